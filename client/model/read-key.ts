@@ -31,10 +31,15 @@ export function readKey(event: KeyPress): string {
   return PUNCTUATION[code]?.[Number(shiftKey)] ?? key
 }
 
-/** Returns the digit (1 to 9) of a key, or null. Unlike `readKey`, it disregards Shift and Num Lock. */
-export function digitOf(event: KeyPress): number | null {
+/** Returns the key as `readKey` does, but in lower case, and disregards Shift and Num Lock on the keys for digits. */
+export function shortcutOf(event: KeyPress): string {
   const key = readKey(event)
-  const digit = key === '' ? '' : (/^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1] ?? key)
+  return key === '' ? '' : (/^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1] ?? key.toLowerCase())
+}
+
+/** Returns the digit (1 to 9) of a key, or null. */
+export function digitOf(event: KeyPress): number | null {
+  const digit = shortcutOf(event)
   return /^[1-9]$/.test(digit) ? Number(digit) : null
 }
 

@@ -7,7 +7,7 @@ import type { Mission, Rng, Rule } from '../sim/model/mission.ts'
 import { triggerOf } from '../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, Self, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { messageOfferKey, nodeEventOf } from './decisions/offers.ts'
+import { messageKey, nodeEventOf } from './decisions/events.ts'
 import { pendingRules } from './decisions/pending-rules.ts'
 
 type Action = MissionTypes['action']
@@ -74,8 +74,8 @@ function isCurrent({ protocol }: Mission, self: Self, event: NodeEvent): boolean
  */
 function latestDuplicateOf(mission: Mission, { inbox }: Self, event: NodeEvent): NodeEvent {
   if (event.on !== 'message' || event.message.handled) return event
-  const key = messageOfferKey(mission, event.message)
-  return { on: 'message', message: inbox.findLast(other => messageOfferKey(mission, other) === key) ?? event.message }
+  const key = messageKey(mission, event.message)
+  return { on: 'message', message: inbox.findLast(other => messageKey(mission, other) === key) ?? event.message }
 }
 
 /** Returns a refusal that the buttons of the event's message or request offer. Empty if there is none. */

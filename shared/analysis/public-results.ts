@@ -1,7 +1,7 @@
 // The results of a round that its players may see.
 
 import type { MoveCounts } from '../sim/model/results.ts'
-import type { Decision } from './decisions/evaluate-decision.ts'
+import type { Decision } from './decisions/decision.ts'
 
 /** A student's moves, and the first few that were wrong or late. */
 export interface QualitySummary {

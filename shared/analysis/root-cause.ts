@@ -18,7 +18,7 @@ import type { Blame, Interference, RootCause } from '../sim/model/results.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
-import type { NodeDecision } from './decisions/decision-quality.ts'
+import type { NodeDecision } from './decisions/decision.ts'
 
 type Violation = FactOf<'violated'>
 

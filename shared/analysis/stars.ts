@@ -1,79 +1,105 @@
-// Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Each star
-// requires the one before. Speed earns nothing, and no amount of throughput makes up for a violation. Every screen,
-// report and grade takes its result from here. See docs/decisions/24-three-stars.md.
+// Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Half of
+// the answers right earns one star, four in five two, and all of them three. A challenge is scored by its outcome. Speed
+// earns nothing. Every screen, report and grade takes its result from here. See docs/decisions/24-three-stars.md.
 
 import { recordingEndMs } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
-import type { NodeId, RoundStart, SimMs } from '../sim/model/types.ts'
+import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { watchChallenge } from './challenge.ts'
-import { countMoves, isLate, isWrongMove, watchDecisionQuality } from './decisions/decision-quality.ts'
+import { countMoves, watchDecisionQuality } from './decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
-import type { Decision } from './decisions/evaluate-decision.ts'
+import type { Attendance } from './decisions/attendance.ts'
+import type { NodeDecision } from './decisions/decision.ts'
 import { watchCoverage } from './invariant-coverage.ts'
 import { createMetricFold, meetsObjective } from './mission-metrics.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { RoundResult, RootCause } from '../sim/model/results.ts'
+import type { ChallengeOutcome, RoundResult, RootCause, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
-import { isSoundWait } from './decisions/waits.ts'
 
-/** The share of requests that a cluster must serve for the first star. Faults make many impossible to serve. */
-const AVAILABILITY_MIN = 0.25
+/** The share of right answers that each star requires. */
+export const STAR_PERCENTS = [50, 80, 100] as const
+/** Students who were away for more than this share of their time get no star. */
+const AWAY_PERCENT_MAX = 20
 
 /** What a result is computed from. */
 interface ResultInputs {
   availability: RoundResult['availability']
-  decisions: readonly Decision[]
+  decisions: readonly NodeDecision[]
+  /** Null if only bots played. */
+  attendance: Attendance | null
   causes: readonly Pick<RootCause, 'violations'>[]
   isExercised: boolean
+  /** False at help level L3, where students only set parameters. */
+  hasCards: boolean
+  /** Whether a round at L3 missed the objective of one of its `scoredMetricsOf`. */
   isObjectiveMissed: boolean
-  /** Whether bots stood in for absent or idle students for at least half of the students' time. */
-  isMostlyAbsent?: boolean
+  challenge?: ChallengeOutcome | undefined
 }
 
-const STARS_AT_SHORTFALL = {
-  'none-served': 0,
-  'few-served': 0,
-  'many-late': 0,
-  absent: 0,
-  violation: 1,
-  'wrong-move': 2,
-  'wasteful-move': 2,
-  objective: 2,
-} as const
+/** A reason to miss a star, whether it applies, and the stars that it leaves. */
+type Check = readonly [shortfall: RoundResult['shortfall'], applies: boolean, stars: RoundResult['stars']]
 
-/** Applies the rule for stars. */
-export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResult {
-  const { availability, decisions, causes, isExercised } = inputs
+const isScoredByAnswers = ({ hasCards, attendance, challenge }: ResultInputs): boolean =>
+  hasCards && attendance !== null && challenge === undefined
+
+/** Applies the rule for stars to the decisions of one student, or of a whole cluster. */
+function scoreOf(inputs: ResultInputs): StudentScore {
+  const { decisions, attendance, challenge } = inputs
   const moves = countMoves(decisions)
-  const unsafeCounts = causes.map(({ violations }) => violations.filter(isUnsafe).length).filter(count => count > 0)
-  const [brokenAssumption] = causes.flatMap(({ violations }) =>
-    violations.flatMap(fact => brokenAssumptionOf(fact) ?? []),
-  )
-  // Bots and automated rules serve clients too, so availability alone would reward a class that does nothing.
-  const unhelpful = decisions.filter(
-    decision => isLate(decision) || (isWrongMove(decision) && protocol.actions[decision.choice]?.refuses === true),
-  )
-  // Nor does waiting serve anybody.
-  const comparedCount = decisions.filter(decision => !isSoundWait(decision)).length
-  const checks = [
-    ['none-served', availability.served === 0],
-    ['few-served', availability.served < AVAILABILITY_MIN * availability.ended],
-    ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= comparedCount],
-    ['absent', inputs.isMostlyAbsent === true],
-    ['violation', unsafeCounts.length > 0],
-    ['wrong-move', decisions.some(decision => isWrongMove(decision) && decision.mistake?.severity === 'unsafe')],
-    ['wasteful-move', moves.wrong > 0],
-    ['objective', inputs.isObjectiveMissed],
-  ] as const
-  const shortfall = checks.find(([, hasFailed]) => hasFailed)?.[0] ?? null
+  const answerCount = moves.right + moves.wrong
+  const percent = Math.floor((100 * moves.right) / Math.max(1, answerCount))
+  const isAway = attendance !== null && 100 * attendance.awayMs > AWAY_PERCENT_MAX * attendance.seatedMs
+  const isViolated = inputs.causes.some(({ violations }) => violations.some(isUnsafe))
+  const firstOf = (...checks: Check[]) => {
+    const [shortfall, , stars] = checks.find(([, applies]) => applies) ?? ([null, true, 3] as const)
+    return { stars, shortfall, moves }
+  }
+  if (isScoredByAnswers(inputs))
+    return {
+      ...firstOf(
+        ['away', isAway, 0],
+        ['no-answers', answerCount === 0, 0],
+        ['under-half', percent < STAR_PERCENTS[0], 0],
+        ['under-four-fifths', percent < STAR_PERCENTS[1], 1],
+        ['wrong-answer', percent < STAR_PERCENTS[2], 2],
+        ['violated', isViolated, 2],
+      ),
+      percent: isAway ? 0 : answerCount === 0 ? null : percent,
+    }
   return {
-    stars: shortfall === null ? 3 : STARS_AT_SHORTFALL[shortfall],
+    ...firstOf(
+      ['untouched', attendance !== null && decisions.every(({ kind }) => kind !== 'move'), 0],
+      ['away', isAway, 0],
+      ['stalled', challenge === undefined && inputs.availability.served === 0, 0],
+      ['violated', isViolated, 1],
+      ['wrong-setting', challenge === undefined && moves.wrong > 0, 2],
+      ['goal-missed', challenge === undefined ? inputs.isObjectiveMissed : !challenge.isMet, 2],
+    ),
+    percent: null,
+  }
+}
+
+/** Returns a cluster's result. */
+export function resultOf(inputs: ResultInputs): RoundResult {
+  const { availability, decisions, causes, isExercised, challenge } = inputs
+  const { stars, shortfall, moves } = scoreOf(inputs)
+  const unsafeCounts = causes.map(({ violations }) => violations.filter(isUnsafe).length).filter(count => count > 0)
+  const brokenAssumption = causes
+    .flatMap(({ violations }) => violations.map(brokenAssumptionOf))
+    .find(code => code !== undefined)
+  const isLucky =
+    unsafeCounts.length === 0 &&
+    brokenAssumption === undefined &&
+    decisions.some(({ kind, mistake }) => (kind === 'move' || kind === 'wait') && mistake?.severity === 'unsafe')
+  return {
+    scoredBy: isScoredByAnswers(inputs) ? 'answers' : 'outcome',
+    stars,
     shortfall,
     availability: { ...availability },
     safety: {
@@ -81,25 +107,42 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
       violations: unsafeCounts.reduce((sum, count) => sum + count, 0),
       isExercised,
       ...(brokenAssumption !== undefined && { brokenAssumption }),
+      ...(isLucky && { isLucky }),
     },
     moves,
+    ...(challenge && { challenge }),
   }
+}
+
+/**
+ * Returns the ids of the metrics that decide the third star. A round at L3 that is no challenge has no goal, so the
+ * metrics of the mission's challenge must meet their ordinary objectives.
+ */
+export function scoredMetricsOf({ stages, scoring }: Mission, { settings }: RoundStart): string[] {
+  const ids = Object.keys(stages.challenge.goal)
+  if (settings.stage === 'challenge') return ids
+  return settings.level === 'L3' ? ids.filter(id => scoring.metrics[id]?.objective) : []
 }
 
 /** Computes the inputs of a result that need only the facts, at a constant cost per fact. */
 export function watchService(
   mission: Mission,
   round: RoundStart,
-): { onFact(fact: Fact): void; result(): Pick<ResultInputs, 'availability' | 'isObjectiveMissed'> } {
-  const objectiveId = round.settings.level === 'L3' ? (mission.scoring.objective ?? '') : ''
-  const metric = mission.scoring.metrics[objectiveId]
-  const objective = metric === undefined ? null : createMetricFold(mission, objectiveId, metric, round)
+): {
+  onFact(fact: Fact): void
+  result(): Pick<ResultInputs, 'availability' | 'hasCards' | 'isObjectiveMissed' | 'challenge'>
+} {
+  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
+  const objectives = Object.entries(mission.scoring.metrics)
+    .filter(([id]) => challenge === null && scoredMetricsOf(mission, round).includes(id))
+    .map(([id, metric]) => createMetricFold(mission, id, metric, round))
   const availability = { served: 0, ended: 0 }
   let nowMs: SimMs = 0
   return {
     onFact(fact) {
       nowMs = fact.atMs
-      objective?.metric.fold(objective.state, fact)
+      challenge?.onFact(fact)
+      for (const { metric, state } of objectives) metric.fold(state, fact)
       if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
       if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
       if (fact.kind === 'complained' && fact.wasServed) availability.served--
@@ -107,33 +150,12 @@ export function watchService(
     result: () => ({
       availability,
       // A metric without a value has not met its objective. Otherwise restarting the measurement would earn the star.
-      isObjectiveMissed:
-        objective !== null &&
-        (meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) !== true ||
-          objective.metric.isTooCostly?.(objective.state) === true),
+      isObjectiveMissed: objectives.some(
+        ({ metric, state }) => meetsObjective(metric, metric.value(state, nowMs)) !== true,
+      ),
+      hasCards: round.settings.level !== 'L3',
+      challenge: challenge?.outcome(),
     }),
-  }
-}
-
-/** Compares the time for which students played their seats with the time for which bots stood in for them. */
-function watchAttendance(getSim: () => Simulation): { onFact(fact: Fact): void; isMostlyAbsent(): boolean } {
-  const standIns = new Set<NodeId>()
-  let studentCount = 0
-  let lastMs: SimMs = 0
-  let playedMs = 0
-  let stoodInMs = 0
-  return {
-    onFact(fact) {
-      playedMs += studentCount * (fact.atMs - lastMs)
-      stoodInMs += standIns.size * (fact.atMs - lastMs)
-      lastMs = fact.atMs
-      if (fact.n > 0 && fact.kind !== 'seat-changed') return
-      studentCount = getSim().world.nodes.filter(({ playedBy }) => playedBy === 'student').length
-      if (fact.kind !== 'seat-changed') return
-      if (fact.reason === 'absent' || fact.reason === 'idle') standIns.add(fact.node)
-      else standIns.delete(fact.node)
-    },
-    isMostlyAbsent: () => stoodInMs > 0 && stoodInMs >= playedMs,
   }
 }
 
@@ -142,6 +164,11 @@ export interface ResultWatcher {
   onFact(fact: Fact): void
   /** Returns the result if the round were to end now. */
   result(): RoundResult
+  /**
+   * Returns the percentage and the stars of a seat's last student, or null if it had none. A classmate's violation does
+   * not lower them, but an outcome is the whole cluster's. A student who plays alone has the stars of `result()`.
+   */
+  studentScore(seat: number): StudentScore | null
   /** Returns the root causes of all violations so far. The array is replaced only after a new violation. */
   causes(): readonly RootCause[]
   /** Returns each violation so far as a cause of its own. */
@@ -156,10 +183,14 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const coverage = watchCoverage(mission, round)
   const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
   const service = watchService(mission, round)
-  const attendance = watchAttendance(getSim)
-  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
-  const causes = (): readonly RootCause[] =>
-    finder.causes(() => [...quality.decisions(), ...quality.botMistakes(), ...quality.delayedMistakes()])
+  const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.excusedMistakes()])
+  const inputs = (): ResultInputs => ({
+    ...service.result(),
+    decisions: quality.decisions(),
+    attendance: quality.attendance(),
+    causes: causes(),
+    isExercised: coverage.isSafetyExercised(),
+  })
   return {
     quality,
     causes,
@@ -172,19 +203,19 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       coverage.onFact(fact)
       finder.onFact(fact)
       service.onFact(fact)
-      attendance.onFact(fact)
-      challenge?.onFact(fact)
     },
-    result: () => ({
-      ...(challenge && { challenge: challenge.outcome() }),
-      ...resultOf(mission, {
-        ...service.result(),
-        isMostlyAbsent: attendance.isMostlyAbsent(),
-        decisions: quality.decisions(),
-        causes: causes(),
-        isExercised: coverage.isSafetyExercised(),
-      }),
-    }),
+    result: () => resultOf(inputs()),
+    studentScore(seat) {
+      const students = quality.result()
+      const own = students.find(student => student.seat === seat)
+      if (own === undefined) return null
+      const { decisions, attendance } = own
+      const cluster = inputs()
+      if (!isScoredByAnswers(cluster)) return { ...scoreOf({ ...cluster, attendance }), moves: countMoves(decisions) }
+      const isByClassmate = ({ decision }: RootCause): boolean =>
+        'node' in decision && students.some(student => student !== own && student.node === decision.node)
+      return scoreOf({ ...cluster, decisions, attendance, causes: causes().filter(cause => !isByClassmate(cause)) })
+    },
   }
 }
 

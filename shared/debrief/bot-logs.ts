@@ -2,14 +2,14 @@
 // example, a node does not announce whom it suspects. In this exercise only, the player can therefore read lines from
 // all peers' bot logs.
 
-import { stateBefore } from '../analysis/decisions/evaluate-decision.ts'
+import { stateBefore } from '../analysis/decisions/events.ts'
 import { judgeUnprompted } from '../analysis/decisions/judge-move.ts'
 import type { BotLogLine } from '../sim/model/view/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { isWait } from '../sim/model/wait.ts'
+import { isCardNote } from '../sim/model/wait.ts'
 
 export interface BotLogEntry extends BotLogLine {
   atMs: SimMs
@@ -37,7 +37,7 @@ export function watchBotLogs(
     onFact(fact, sim) {
       // By the time a timer fires, all rules have handled the earlier events.
       if ((fact.kind !== 'acted' && fact.kind !== 'timer') || fact.node === sim.ids[seat]) return
-      if (fact.kind === 'acted' && isWait(fact.action)) return
+      if (fact.kind === 'acted' && isCardNote(fact.action)) return
       const index = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[index]?.runningSinceMs) return

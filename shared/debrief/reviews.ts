@@ -2,19 +2,18 @@
 // of `RANKS`, and the earliest decision wins within a rank. A good decision is shown only if there was no mistake,
 // and then the costliest comes first. A mission may have a violation from a broken assumption shown in its place.
 
-import { stateBefore } from '../analysis/decisions/evaluate-decision.ts'
-import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
-import { messageOfferKey, nodeEventOf } from '../analysis/decisions/offers.ts'
-import { pendingActions } from '../analysis/decisions/pending-rules.ts'
-import { actionsOf, findWaitedSituation, isSameMove, situationsOf } from '../analysis/decisions/situations.ts'
+import { stateBefore } from '../analysis/decisions/events.ts'
+import type { Decision, NodeDecision } from '../analysis/decisions/decision.ts'
+import { judgeAction } from '../analysis/decisions/judge-press.ts'
+import { actionsOf, situationsOf } from '../analysis/decisions/situations.ts'
 import { isUnsafe } from '../analysis/root-cause.ts'
 import { isServed } from '../analysis/served.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { RootCause } from '../sim/model/results.ts'
-import type { FactNo, Level, MissionTypes, NodeId, RequestId, Self, SimMs } from '../sim/model/types.ts'
-import type { ReviewedDecision, Situation } from '../sim/model/view/play.ts'
+import type { Level, NodeId, RequestId, Self, SimMs } from '../sim/model/types.ts'
+import type { ReviewedDecision } from '../sim/model/view/play.ts'
 import { isWait } from '../sim/model/wait.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { ReplayObserver } from './observed-replay.ts'
@@ -55,30 +54,20 @@ export interface Review {
 interface SeatHistory {
   /** The requests that timed out or were refused. */
   readonly lostRequests: ReadonlySet<RequestId>
-  /** The student's choices to wait, whether they count as decisions or not. */
-  readonly waits: readonly FactOf<'acted'>[]
   /** Returns whether the seat's last student is to blame, rather than a bot or an earlier student. */
   isOwnCause(this: void, cause: RootCause): boolean
 }
 
-const isStudentAction = (fact: Fact, node: NodeId | undefined): fact is FactOf<'acted'> =>
-  fact.kind === 'acted' && fact.node === node && fact.rule === null
-
 /** Collects a seat's history during a replay. */
 export function watchSeatHistory(mission: Mission, node: NodeId): SeatHistory & { onFact(fact: Fact): void } {
   const lostRequests = new Set<RequestId>()
-  const waits: FactOf<'acted'>[] = []
   let seatedAtMs = 0
   return {
     lostRequests,
-    waits,
     onFact(fact) {
       if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact)))
         lostRequests.add(fact.request)
-      if (isStudentAction(fact, node) && isWait(fact.action)) waits.push(fact)
-      if (fact.kind !== 'seat-changed' || fact.node !== node || fact.reason !== 'latecomer') return
-      seatedAtMs = fact.atMs
-      waits.length = 0
+      if (fact.kind === 'seat-changed' && fact.node === node && fact.reason === 'latecomer') seatedAtMs = fact.atMs
     },
     isOwnCause: ({ decision }) =>
       'node' in decision &&
@@ -91,39 +80,21 @@ export function watchSeatHistory(mission: Mission, node: NodeId): SeatHistory & 
 /** The part of a reviewed decision that depends only on the student's node. */
 type Choice = Pick<ReviewedDecision, 'self' | 'situation' | 'action'>
 
-const offers = ({ options }: Situation, action: MissionTypes['action']): boolean =>
-  actionsOf(options).some(offered => isSameMove(offered, action))
-
-/** Returns the card and the option behind a student's action. Call it when the action's fact is emitted. */
-function choiceOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
-  const self = stateBefore(selfAtFact, action)
-  if (isWait(action))
-    return { self, action: 'nothing', situation: findWaitedSituation(mission, level, self, action) ?? null }
-  const situations = situationsOf(mission, level, self)
-  // A retransmission may have replaced the card's message while the student was pressing the button.
-  const answered = self.inbox.find(({ n }) => n === action.message)
-  const isAboutDuplicate = ({ event }: Situation): boolean =>
-    answered !== undefined &&
-    event.on === 'message' &&
-    messageOfferKey(mission, event.message) === messageOfferKey(mission, answered)
-  const situation = situations.find(candidate => offers(candidate, action)) ?? situations.find(isAboutDuplicate)
-  return { self, action, situation: situation ?? null }
+/** Returns the card behind a student's move. Call it when the move's fact is emitted. */
+function moveOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
+  const { self, situation } = judgeAction(mission, level, stateBefore(selfAtFact, action), action)
+  return { self, situation, action }
 }
 
-/** Returns the card that a student left unanswered. `trigger` is the fact that called for an action. */
-function omissionOf(mission: Mission, level: Level, self: Self, trigger: Fact): Choice {
-  const event = nodeEventOf(self, trigger)
-  const expected = event === null ? [] : pendingActions(mission, level, self, event)
-  const situations = situationsOf(mission, level, self)
-  const situation =
-    situations.find(candidate => expected.some(action => offers(candidate, action))) ??
-    situations.find(candidate => mission.protocol.judge(self, candidate.event, 'nothing') !== null)
+/** Returns the card that a student waited on or left unanswered. */
+function omissionOf(mission: Mission, level: Level, self: Self, { card }: Candidate): Choice {
+  const situation = situationsOf(mission, level, self).find(({ key }) => key === card?.key)
   return { self, action: 'nothing', situation: situation ?? null }
 }
 
 /** A decision that may be reviewed. `fact` is its action or, if the student did not answer, its trigger. */
-interface Candidate extends Pick<Decision, 'atMs' | 'fact' | 'mistake'> {
-  choice?: Decision['choice']
+interface Candidate
+  extends Pick<Decision, 'atMs' | 'fact' | 'mistake'>, Partial<Pick<NodeDecision, 'kind' | 'choice' | 'card'>> {
   cause?: RootCause
   /** Set if the candidate is no decision, but this violation, for which nobody is at fault. */
   excused?: FactOf<'violated'>
@@ -132,19 +103,25 @@ interface Candidate extends Pick<Decision, 'atMs' | 'fact' | 'mistake'> {
 interface SeatEvaluation {
   seat: number
   level: Level
-  decisions: readonly Decision[]
+  decisions: readonly NodeDecision[]
+  /** Mistakes that are reviewed only if they caused a violation. */
+  excusedMistakes: readonly NodeDecision[]
   ownCauses: readonly RootCause[]
   /** The first violation that followed from a broken assumption, if the mission reviews those. */
   brokenAssumption: FactOf<'violated'> | undefined
   history: SeatHistory
 }
 
-function listCandidates({ level, decisions, ownCauses, brokenAssumption, history }: SeatEvaluation): Candidate[] {
+function listCandidates(evaluation: SeatEvaluation): Candidate[] {
+  const { level, ownCauses, brokenAssumption, excusedMistakes } = evaluation
+  // A press that a warning stopped had no consequence to picture.
+  const decisions = evaluation.decisions.filter(({ kind }) => kind !== 'warned')
   const causes = ownCauses.flatMap((cause): Candidate[] => {
     const { decision } = cause
     if (!('node' in decision)) return []
     const { n } = decision.kind === 'late' ? decision.trigger : decision.move
-    return [{ atMs: decision.atMs, fact: n, mistake: decision.mistake, cause }]
+    const blamed = [...excusedMistakes, ...decisions].find(({ fact, atMs }) => fact === n && atMs === decision.atMs)
+    return blamed === undefined ? [] : [{ ...blamed, cause }]
   })
   const mistakes = decisions.filter(
     ({ mistake, fact }) => mistake !== null && !causes.some(cause => cause.fact === fact),
@@ -156,7 +133,7 @@ function listCandidates({ level, decisions, ownCauses, brokenAssumption, history
   // At L3 the metrics say whether a setting was good.
   if (level === 'L3') return []
   if (excused.length > 0) return excused
-  return [...decisions, ...history.waits.map(({ n, atMs }) => ({ atMs, fact: n, mistake: null }))]
+  return decisions.filter(({ isCounted, kind }) => isCounted || kind === 'wait')
 }
 
 /** Returns the local number of the request that a choice was about, if any. */
@@ -194,7 +171,6 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
   const { seat, history } = evaluation
   const { protocol } = mission
   const pending = new Set(listCandidates(evaluation))
-  const triggers = new Map<FactNo, Fact>()
   const best = new Map<string, Review>()
   let highestCost = 0
 
@@ -258,7 +234,7 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
   function mayReplace(candidate: Candidate, { rank, atMs }: Review): boolean {
     const lead = RANKS.indexOf(rank) - RANKS.indexOf(bestRankOf(candidate))
     // Within a rank the earliest wins, but a later decision may cost more, and a cause may lead back to a wait.
-    const mayWinTie = rank === 'costly' || candidate.cause !== undefined || sampleTimeOf(candidate) <= atMs
+    const mayWinTie = rank === 'costly' || candidate.cause !== undefined || candidate.atMs <= atMs
     return lead > 0 || (lead === 0 && mayWinTie)
   }
 
@@ -274,28 +250,30 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
 
   const levelOf = ({ world }: Simulation): Level => world.nodes[seat]?.level ?? evaluation.level
   const candidateFacts = new Set([...pending].map(({ fact }) => fact))
-  // An unanswered card is examined just before it became late, because an input in that millisecond may answer it.
-  const sampleTimeOf = ({ atMs }: Candidate): SimMs => atMs - 1
   return {
     result,
     isFirstFinal,
     // Only one good decision is shown.
     isDone: () => pending.size === 0 || (best.has('sound') && isFirstFinal()),
-    extraSampleTimesMs: [...pending].map(sampleTimeOf),
+    extraSampleTimesMs: [...pending].filter(({ kind }) => kind === 'late').map(({ atMs }) => atMs),
     onFact(fact, sim) {
       if (!candidateFacts.has(fact.n)) return
       for (const candidate of pending)
         if (candidate.excused?.n === fact.n) return considerExcused(candidate, candidate.excused, sim)
-      if (!isStudentAction(fact, sim.ids[seat])) return void triggers.set(fact.n, fact)
-      const choice = choiceOf(mission, levelOf(sim), sim.self(seat), fact)
-      for (const candidate of pending) if (candidate.fact === fact.n) consider(candidate, choice, sim)
+      if (fact.kind !== 'acted') return
+      const self = sim.self(seat)
+      for (const candidate of pending) {
+        if (candidate.fact !== fact.n || candidate.kind === 'late') continue
+        const choice = isWait(fact.action)
+          ? omissionOf(mission, levelOf(sim), self, candidate)
+          : moveOf(mission, levelOf(sim), self, fact)
+        consider(candidate, choice, sim)
+      }
     },
     onSample(sim) {
-      for (const candidate of pending) {
-        const trigger = triggers.get(candidate.fact)
-        if (trigger !== undefined && sampleTimeOf(candidate) <= sim.world.nowMs)
-          consider(candidate, omissionOf(mission, levelOf(sim), sim.self(seat), trigger), sim)
-      }
+      for (const candidate of pending)
+        if (candidate.kind === 'late' && candidate.atMs <= sim.world.nowMs)
+          consider(candidate, omissionOf(mission, levelOf(sim), sim.self(seat), candidate), sim)
     },
   }
 }

@@ -12,7 +12,7 @@ import { DELAY } from '../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { Interference, RootCause } from '../sim/model/results.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
-import { isWait } from '../sim/model/wait.ts'
+import { isCardNote, isWait } from '../sim/model/wait.ts'
 import { describeRefusal } from './refusals.ts'
 
 /** Formats a JSON body as its kind followed by field names and values, e.g. `request id 1004`. */
@@ -154,7 +154,8 @@ function describeGeneric(fact: Fact, mission: Mission): string {
 
 /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
 export function describeFact(fact: Fact, mission: Mission, violation?: FactOf<'violated'>): string {
-  if (isWaitFact(fact)) return t.decidesToWait(fact)
+  if (fact.kind === 'acted' && isCardNote(fact.action))
+    return isWait(fact.action) ? t.decidesToWait(fact) : t.isWarned(fact)
   const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
   return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
 }

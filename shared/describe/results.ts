@@ -8,18 +8,21 @@ import type { MoveCounts, RoundResult, Blame } from '../sim/model/results.ts'
 export function shortfallKeyOf({
   shortfall,
   safety,
-}: Pick<RoundResult, 'shortfall' | 'safety'>): keyof typeof texts.shortfall {
+  scoredBy,
+}: Pick<RoundResult, 'shortfall' | 'safety' | 'scoredBy'>): keyof typeof texts.shortfall {
   const key = shortfall ?? 'none'
-  if (safety.brokenAssumption === undefined) return key
+  if (safety.brokenAssumption === undefined) return shortfall ?? (scoredBy === undefined ? 'none' : `none-${scoredBy}`)
   if (key === 'wrong-move' || key === 'wasteful-move') return 'assumption-wrong-move'
   if (key === 'objective') return 'assumption-objective'
   return key === 'none' ? 'assumption-none' : key
 }
 
 /** Summarises a round's safety, e.g. `1 cause, 3 violations`. */
-export function formatSafety({ causes, violations, isExercised, brokenAssumption }: RoundResult['safety']): string {
+export function formatSafety(safety: RoundResult['safety']): string {
+  const { causes, violations, isExercised, brokenAssumption, isLucky } = safety
   if (violations > 0) return texts.safety.violated({ causes, violations })
   if (brokenAssumption !== undefined) return texts.safety.brokenAssumption
+  if (isLucky) return texts.safety.lucky
   return isExercised ? texts.safety.held : texts.safety.notExercised
 }
 

@@ -1,73 +1,103 @@
-// Checks that the stars are fair in every mission: scripted classes of five play at a human pace, at help level L2,
-// under the mission's fault plan. Exits with status 1 if a mission misses a threshold.
+// Checks that the stars are fair in every mission. Scripted students press the real cards: as a class of five, whose
+// rounds alternate between the first two stages, and alone in the second stage, as for homework. Exits with status 1 if
+// a mission misses a threshold.
 
+import { WAIT_KEY } from '#client/model/student/option-keys.ts'
+import { STAR_PERCENTS } from '#shared/analysis/stars.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { playPacedClass } from '../shared/analysis/paced-class.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
+import { scoreDecisionCards } from '../shared/missions/card-students.ts'
+import type { DecisionCardRoundOptions } from '../shared/missions/card-students.ts'
 import { printReport } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
 
-const { json, missions, rounds } = parseMissionArgs(50)
+const { json, missions, rounds } = parseMissionArgs(20)
 const seeds = Array.from({ length: rounds }, (_, index) => index + 1)
 
-/** The thresholds, in percent of rounds. */
-const THRESHOLDS = { faultlessAt3sMin: 95, faultlessAt6sMin: 85, recklessAboveMax: 5, idleWithoutStarMin: 95 }
+/** The thresholds, in percent. */
+const THRESHOLDS = { faultlessMin: 95, servedMin: 50, carelessMin: 90 }
+const PACES_S = [3, 6, 10]
+const SERVED_PACE_S = 6
 
-const percentOf = (test: (index: number) => boolean): number =>
-  (100 * seeds.filter((_, index) => test(index)).length) / rounds
+type Behaviour = Omit<DecisionCardRoundOptions, 'seed'>
+
+/** Presses one key or, on a card without it, the last option. */
+const fixedKey = (key: string): Behaviour => ({ blindStrategy: keys => (keys.includes(key) ? [key] : keys.slice(-1)) })
+
+const CARELESS: { readonly [name: string]: Behaviour } = {
+  'key 1': fixedKey('1'),
+  'key 2': fixedKey('2'),
+  'key 3': fixedKey('3'),
+  wait: fixedKey(WAIT_KEY),
+  random: { blindStrategy: (keys, draw) => keys.slice(draw(Math.max(1, keys.length))).slice(0, 1) },
+  'next key': { blindStrategy: keys => keys, stage: 'guided' },
+  leaves: { stopsHalfway: 'absent' },
+  idles: { stopsHalfway: 'idle' },
+}
+
+const percentOf = <T>(items: readonly T[], test: (item: T) => boolean): number =>
+  (100 * items.filter(test).length) / items.length
+
+/** The stage changes every second seed, because odd and even seeds have different plots. */
+const playClasses = (mission: Mission, behaviour: Behaviour): RoundResult[] =>
+  seeds.map(seed =>
+    scoreDecisionCards(mission, {
+      seed,
+      stage: seed % 4 < 2 ? 'guided' : 'unguided',
+      paceMs: 3_000,
+      ...behaviour,
+    }).result(),
+  )
+
+const playHomework = (mission: Mission, behaviour: Behaviour) =>
+  seeds.flatMap(seed => {
+    const watcher = scoreDecisionCards(mission, { seed, paceMs: 3_000, ...behaviour, stage: 'unguided', isSolo: true })
+    return watcher.studentScore(soloOptionsOfStage(mission, 'unguided').seat) ?? []
+  })
 
 function measure(mission: Mission) {
-  const play = (strategy: string, paceMs: number) =>
-    seeds.map(seed => playPacedClass(mission, { seed, paceMs, strategyOf: () => strategy }).watcher.result())
-  const at3s = play('good', 3_000)
-  const at6s = play('good', 6_000)
-  const reckless = play('agreeing', 1_000)
-  const idle = play('idle', 3_000)
-  const sumOf = (field: 'served' | 'ended'): number => at3s.reduce((sum, result) => sum + result.availability[field], 0)
-  const shortfalls = [...at3s, ...at6s].flatMap(({ shortfall }) => shortfall ?? [])
-  const row = {
-    mission: mission.id,
-    faultlessAt3s: percentOf(index => at3s[index]?.stars === 3),
-    faultlessAt6s: percentOf(index => at6s[index]?.stars === 3),
-    // The reckless class is fast, and is compared with the worse of the two faultless classes on the same seed.
-    recklessAbove: percentOf(index => reckless[index]!.stars > Math.min(at3s[index]!.stars, at6s[index]!.stars)),
-    idleWithoutStar: percentOf(index => idle[index]?.stars === 0),
-    availabilityAt3s: sumOf('ended') === 0 ? null : (100 * sumOf('served')) / sumOf('ended'),
-    shortfalls: [...new Set(shortfalls)]
-      .map(code => `${code} ${shortfalls.filter(other => other === code).length}`)
-      .join(', '),
-  }
+  const classes = PACES_S.map(paceS => playClasses(mission, { paceMs: 1_000 * paceS }))
+  const faultlessRounds = [...classes, playHomework(mission, { paceMs: 10_000 })]
+  const faultless = faultlessRounds.map(scores =>
+    percentOf<Pick<RoundResult, 'stars'>>(scores, ({ stars }) => stars === 3),
+  )
+  const total = (field: 'served' | 'ended'): number =>
+    (classes[PACES_S.indexOf(SERVED_PACE_S)] ?? []).reduce((sum, { availability }) => sum + availability[field], 0)
+  const served = (100 * total('served')) / Math.max(1, total('ended'))
+  const careless = Object.entries(CARELESS).map(([name, behaviour]) => ({
+    name,
+    atMostOneStar: percentOf(playClasses(mission, behaviour), ({ stars }) => stars <= 1),
+    failsHomework: percentOf(playHomework(mission, behaviour), ({ percent }) => (percent ?? 0) < STAR_PERCENTS[1]),
+  }))
   const ok =
-    row.faultlessAt3s >= THRESHOLDS.faultlessAt3sMin &&
-    row.faultlessAt6s >= THRESHOLDS.faultlessAt6sMin &&
-    row.recklessAbove <= THRESHOLDS.recklessAboveMax &&
-    row.idleWithoutStar >= THRESHOLDS.idleWithoutStarMin
-  return { ...row, ok }
+    Math.min(...faultless) >= THRESHOLDS.faultlessMin &&
+    served >= THRESHOLDS.servedMin &&
+    careless.every(cell => Math.min(cell.atMostOneStar, cell.failsHomework) >= THRESHOLDS.carelessMin)
+  const shortfalls = [...new Set(faultlessRounds.flat().flatMap(({ shortfall }) => shortfall ?? []))]
+  return { mission: mission.id, faultless, served, careless, shortfalls, ok }
 }
 
 const results = missions.map(measure)
 const misses = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
-const format = (percent: number | null): string => (percent === null ? '-' : `${Math.round(percent)}%`)
+const format = (percent: number): string => String(Math.floor(percent))
 
 printReport(
   json,
   { bench: 'stars', rounds, thresholds: THRESHOLDS, results, ok: misses.length === 0 },
-  [
-    'mission',
-    '3 stars at 3 s',
-    'at 6 s',
-    'reckless above',
-    'idle: no star',
-    'availability',
-    'faultless classes lacked',
-  ],
-  results.map(row => [
-    row.mission,
-    ...[row.faultlessAt3s, row.faultlessAt6s, row.recklessAbove, row.idleWithoutStar, row.availabilityAt3s].map(format),
-    row.shortfalls,
+  ['mission', ...PACES_S.map(paceS => `${paceS} s`), 'alone', 'served', ...Object.keys(CARELESS), 'faultless lacked'],
+  results.map(({ mission, faultless, served, careless, shortfalls }) => [
+    mission,
+    ...[...faultless, served].map(format),
+    ...careless.map(({ atMostOneStar, failsHomework }) => `${format(atMostOneStar)}/${format(failsHomework)}`),
+    shortfalls.join(', '),
   ]),
   [
     '',
-    `${rounds} seeds a cell. Required: at least ${THRESHOLDS.faultlessAt3sMin}% and ${THRESHOLDS.faultlessAt6sMin}%, at most ${THRESHOLDS.recklessAboveMax}%, at least ${THRESHOLDS.idleWithoutStarMin}%.`,
+    `${rounds} seeds a cell, in percent.`,
+    `Faultless classes, and one student alone at 10 s: rounds with three stars, at least ${THRESHOLDS.faultlessMin}.`,
+    `Served: requests of the faultless classes at ${SERVED_PACE_S} s, at least ${THRESHOLDS.servedMin}.`,
+    `Other columns: classes with at most one star / homework that fails, each at least ${THRESHOLDS.carelessMin}.`,
     misses.length === 0 ? 'Every mission meets the thresholds.' : `Missed: ${misses.join(', ')}.`,
   ],
 )

@@ -19,6 +19,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { WARNED_KIND } from '#shared/sim/model/wait.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
@@ -266,8 +267,10 @@ export function createLocalConnection(
     if (exceeded !== null) return describeReason(exceeded).then(reason => ({ ok: false, reason }))
     const parsed = parseAction({ mission, sim }, seat, action)
     if (!parsed.ok) return { ok: false, reason: parsed.refusal }
-    if (script !== undefined && stopAtMs < Infinity) {
-      if (sim.world.nowMs < stopAtMs) return { ok: false, reason: script.tooEarlyReason }
+    if (script !== undefined && stopAtMs < Infinity && sim.world.nowMs < stopAtMs)
+      return { ok: false, reason: script.tooEarlyReason }
+    // In a retry, time stays stopped while the student reads a warning.
+    if (script !== undefined && stopAtMs < Infinity && action.kind !== WARNED_KIND) {
       script.onChoice(action)
       stopAtMs = Infinity
       lastRunMs = now()

@@ -1,19 +1,30 @@
-// Decides which situation the decision card shows, and turns presses into actions. A card stays until it is settled or
-// the student chooses to wait, so that nothing changes under their finger. Everything here uses only what the node
-// knows. Times are in ms on the page's clock, unless they are the node's `ClockMs`.
+// Decides which situation the decision card shows, and turns presses into actions. A card stays until it is settled, the
+// student chooses to wait, or one arrives that unblocks it. `press-guard.ts` then drops a press that was meant for the
+// old card. Everything here uses only what the node knows. Times are in ms on the page's clock, unless they are the
+// node's `ClockMs`.
 
 import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { signal } from '@preact/signals'
-import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
+import { judgeAnswer } from '#shared/analysis/decisions/judge-press.ts'
+import {
+  actionsOf,
+  answersTo,
+  chooseCard,
+  completeAction,
+  situationsOf,
+  waitActionFor,
+  warnedActionFor,
+} from '#shared/analysis/decisions/situations.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import type { Json, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { isGuided } from '#shared/sim/model/stages.ts'
-import { WAIT_KIND } from '#shared/sim/model/wait.ts'
+import { isWait, WAIT_KIND } from '#shared/sim/model/wait.ts'
 import { texts } from '#text/play'
 import { includesFields } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'
+import { assignKeys } from './option-keys.ts'
 import { missingFields } from './missing-fields.ts'
 import type { StudentFilledField } from './missing-fields.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
@@ -39,6 +50,8 @@ interface OptionView {
   label: string
   note?: string | undefined
   state: 'rest' | 'spent' | 'warned'
+  /** The key that presses it. */
+  shortcut: string
 }
 
 /** A form for the numbers that an action lacks. */
@@ -57,7 +70,7 @@ export interface DecisionCardView {
   options: readonly OptionView[]
   form: ActionForm | null
   isRuleFolded: boolean
-  feedback: { kind: 'alert' | 'done'; text: string } | null
+  feedback: { kind: 'alert' | 'done' | 'remark'; text: string } | null
   /** The other situations. */
   queue: readonly Situation[]
   /** Whether the student has chosen to wait in every situation, or there is none. */
@@ -122,8 +135,14 @@ export function createDecisionCardController({
   let warned: { action: PartialAction; atMs: number } | null = null
   let refusal: { text: string; atMs: number } | null = null
   let lastPress: Press | null = null
-  /** When the situation changed while the student was deciding on it. */
-  let revisedAtMs = -Infinity
+  /** The revision on which the student was deciding when the card last changed, and when that was. */
+  let revised: { from: Situation; atMs: number } | null = null
+  /** Whether the student picked the card from the queue. */
+  let isPicked = false
+  /** The pending situations on which the student's last press was Wait, by key. */
+  const waitedKeys = new Set<string>()
+  /** The ids of the options that each pending situation has had, in the order of their number keys. */
+  const keyOrders = new Map<string, string[]>()
   const ruleUses = new Map<string, number>()
   /** An option that was chosen and then left the current card. It keeps its slot, so that the others keep theirs. */
   let vanished: { option: DecisionOption; index: number; slotCount: number } | null = null
@@ -140,27 +159,27 @@ export function createDecisionCardController({
 
   function show(situation: Situation | null, isDeciding = false): void {
     if (situation?.key !== current?.key) {
-      vanished = refusal = warned = null
-      revisedAtMs = -Infinity
+      vanished = refusal = warned = revised = null
+      isPicked = false
       if (detour?.rootId !== null) detour = null
-    } else if (situation?.revision !== current?.revision && isDeciding) revisedAtMs = now()
+    } else if (current !== null && situation?.revision !== current.revision && isDeciding)
+      revised = { from: current, atMs: now() }
     current = situation
   }
 
   function chooseSituation(): Situation | null {
     const same = situations.find(({ key }) => key === current?.key)
     if (detour !== null && (same !== undefined || detour.rootId === null)) return same ?? null
-    if (same !== undefined && !isWaitedOn(same)) return same
-    const open = situations.filter(situation => !isWaitedOn(situation))
-    const related = open.find(({ group }) => group !== undefined && group === current?.group)
-    return open.find(({ unblocks }) => unblocks) ?? related ?? open[0] ?? same ?? situations[0] ?? null
+    if (same !== undefined && !isWaitedOn(same) && (isPicked || warned !== null)) return same
+    return chooseCard(situations, current, isWaitedOn)
   }
 
-  /** Returns the card that was pressed last, if it is settled but should still be seen. */
+  /** Returns the card that was pressed last, if it is settled or waited on but should still be seen. */
   function lingeringCard(): Press['card'] {
-    const card = pressWithin(LINGER_MS)?.card ?? null
-    const successor = situations.find(({ key }) => key === card?.situation.key)
-    return successor === undefined || isWaitedOn(successor) ? card : null
+    const press = pressWithin(LINGER_MS)
+    if (press === null) return null
+    const successor = situations.find(({ key }) => key === press.card?.situation.key)
+    return successor === undefined || isWait(press.action) || isWaitedOn(successor) ? press.card : null
   }
 
   function slotsOf({ options }: Situation): readonly DecisionOption[] {
@@ -171,13 +190,18 @@ export function createDecisionCardController({
   }
 
   function warningOf(action: PartialAction): string | null {
-    if (seat === null || seat.level === 'L0' || !isGuided(seat.stage)) return null
+    if (seat === null || !isGuided(seat.stage) || (seat.level === 'L0' && seat.stage === undefined)) return null
     const { mission, self } = seat
+    if (isWait(action)) {
+      const mistake = current && judgeAnswer(mission, self, current, action)
+      return mistake?.severity === 'unsafe' ? (mission.view.describeMistake(self.id, mistake).warning ?? null) : null
+    }
     const option = current?.options.find(one => actionsOf([one]).some(offered => includesFields(action, offered)))
     return option?.warning ?? warningFor(mission, self, completeAction(mission, self, action), option && current?.event)
   }
 
   function stateOf(option: DecisionOption): OptionView['state'] {
+    if (option.choice === 'wait' && warned !== null && isWait(warned.action)) return 'warned'
     if (option.choice === 'wait') return current !== null && isWaitedOn(current) ? 'spent' : 'rest'
     const offered = actionsOf([option])
     const isGone = detour === null && current?.options.every(({ id }) => id !== option.id) === true
@@ -199,11 +223,15 @@ export function createDecisionCardController({
     const press = pressWithin(FEEDBACK_MS)
     // The board shows a setting's new value, and the rule, which may depend on it, should stay visible.
     if (press?.card === null && setsNumber(press.action)) return null
-    const pressedKey = press?.card?.situation.key
-    const isAboutAnotherCard = pressedKey !== undefined && current !== null && pressedKey !== current.key
-    if (press === null || isAboutAnotherCard || detour !== null) return null
-    // Without a situation the card shows a status or a bet, and "You chose" would read as the answer to that.
-    const describe = current === null ? texts.card.lastMove : texts.card.youChose
+    if (detour !== null) return null
+    const isLingering = lingeringCard() !== null
+    const isBack = !isLingering && current !== null && waitedKeys.has(current.key) && !isWaitedOn(current)
+    // A guided card states the new facts itself, and needs this line for its rule.
+    if (isBack && !isGuided(seat?.stage)) return { kind: 'remark', text: texts.card.cameBack }
+    if (press === null) return null
+    // Below another card, a status or a bet, "You chose" would read as the answer to that.
+    const isAboutThisCard = current !== null && !isBack && (press.card?.situation ?? current).key === current.key
+    const describe = isAboutThisCard ? texts.card.youChose : texts.card.lastMove
     return { kind: 'done', text: describe({ label: press.label }) }
   }
 
@@ -217,8 +245,9 @@ export function createDecisionCardController({
     else if (option !== undefined) vanished = { option, index, slotCount: options.length }
     if (card !== null && action.kind !== WAIT_KIND)
       ruleUses.set(card.situation.rule, (ruleUses.get(card.situation.rule) ?? 0) + 1)
+    if (card !== null) waitedKeys[isWait(action) ? 'add' : 'delete'](card.situation.key)
     lastPress = press
-    detour = warned = refusal = null
+    detour = warned = refusal = revised = null
     actions.perform(JSON.stringify(action), action, () => {
       if (action.kind === WAIT_KIND) waitIds = waitIds.filter(id => id !== action['situation'])
       if (lastPress === press) lastPress = null
@@ -253,23 +282,47 @@ export function createDecisionCardController({
       refusal = { text: describeRefusal(reason, mission), atMs: now() }
       return onActivity()
     }
+    sendOrWarn(action, label, rootId)
+  }
+
+  /** Sends an action, or warns first. A warned press on a card is its answer, so it is recorded even if it is the last. */
+  function sendOrWarn(action: PartialAction, label: string, rootId: string | null): void {
     if (warningOf(action) === null) return send(action, label, rootId)
     if (warned === null || JSON.stringify(warned.action) !== JSON.stringify(action)) {
       warned = { action, atMs: now() }
-      return onActivity()
+      const index = current === null ? -1 : answersTo(current).findIndex(answer => includesFields(action, answer))
+      if (current === null || index < 0) return onActivity()
+      const note = warnedActionFor(current, index)
+      return actions.perform(JSON.stringify(note), note)
     }
     if (now() - warned.atMs >= CONFIRM_MS_MIN) send(action, label, rootId)
   }
 
   /**
    * Waiting hides the situation until its next change, so it must not apply to a change that the student has not seen.
+   * It then applies to the revision that they read, and the card comes back. The guided stage spares them that if
+   * waiting is still right. Any other stage would give the answer away by doing so.
    */
   function wait({ id, label }: DecisionOption): void {
-    if (current === null) return
-    if (now() - revisedAtMs >= REREAD_MS) return send(waitActionFor(current), label, id)
-    revisedAtMs = -Infinity
-    refusal = { text: texts.card.justChanged, atMs: now() }
-    onActivity()
+    if (current === null || seat === null) return
+    const action = waitActionFor(current)
+    const isKnownRight = isGuided(seat.stage) && judgeAnswer(seat.mission, seat.self, current, action) === null
+    if (revised === null || now() - revised.atMs >= REREAD_MS || isKnownRight) sendOrWarn(action, label, id)
+    else send(waitActionFor(revised.from), label, id)
+  }
+
+  function viewOptions(situation: Situation | null, lingering: Press['card']): OptionView[] {
+    const isOnCard = situation !== null && detour === null
+    const earlier = isOnCard ? keyOrders.get(situation.key) : undefined
+    const { keyed, order } = assignKeys(lingering?.options ?? visibleOptions(), earlier)
+    if (isOnCard) keyOrders.set(situation.key, order)
+    const views = keyed.map(({ option, shortcut }): OptionView => {
+      const { id, label, note } = option
+      const state = lingering === null ? stateOf(option) : id === lingering.optionId ? 'spent' : 'rest'
+      return { id, label, note, shortcut, state }
+    })
+    if (detour === null || 'form' in detour) return views
+    return [...views, { id: BACK_OPTION, label: texts.card.back, shortcut: String(views.length + 1), state: 'rest' }]
   }
 
   function press(optionId: string): void {
@@ -318,13 +371,12 @@ export function createDecisionCardController({
       const lingering = lingeringCard()
       if (lingering === null) show(chooseSituation(), isDeciding)
       const situation = lingering?.situation ?? current
-      const options = (lingering?.options ?? visibleOptions()).map((option): OptionView => {
-        const { id, label, note } = option
-        if (lingering === null) return { id, label, note, state: stateOf(option) }
-        return { id, label, note, state: id === lingering.optionId ? 'spent' : 'rest' }
-      })
-      if (detour !== null && 'options' in detour)
-        options.push({ id: BACK_OPTION, label: texts.card.back, state: 'rest' })
+      for (const key of keyOrders.keys()) {
+        if (key === situation?.key || situations.some(other => other.key === key)) continue
+        keyOrders.delete(key)
+        waitedKeys.delete(key)
+      }
+      const options = viewOptions(situation, lingering)
       return {
         situation,
         boardSituation: situations.find(({ key }) => key === situation?.key) ?? null,
@@ -355,6 +407,7 @@ export function createDecisionCardController({
       const index = candidates.findIndex(({ key }) => key === current?.key)
       detour = lastPress = null
       show(candidates[(index + 1) % candidates.length] ?? null)
+      isPicked = true
     }),
     watchForDecision() {
       if (seat === null) return () => true

@@ -11,7 +11,7 @@ import type { OpenAction, FieldValues } from './open-action.ts'
 import { faultBandLabel } from '../replay/replay-text.ts'
 import { describeFaultTarget } from '../replay/replay.ts'
 import type { ReplayRound } from '../replay/replay.ts'
-import { isWait } from '#shared/sim/model/wait.ts'
+import { isCardNote } from '#shared/sim/model/wait.ts'
 
 const texts = all.whatIf
 
@@ -134,7 +134,7 @@ export function decisionsFrom(
   const { recording } = round.replayed
   const next = inputsOf(recording)
     .flatMap((item, inputNo) =>
-      item.kind === 'act' && !isWait(item.action) && item.atMs >= atMs && (seat === null || item.seat === seat)
+      item.kind === 'act' && !isCardNote(item.action) && item.atMs >= atMs && (seat === null || item.seat === seat)
         ? [{ input: item, inputNo }]
         : [],
     )

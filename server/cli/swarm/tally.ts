@@ -67,9 +67,10 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
       folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
     ) !== null
   // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
-  const { stars, availability } = resultOf(mission, {
+  const { stars, availability } = resultOf({
     ...service.result(),
     decisions: [],
+    attendance: null,
     causes: [{ violations }],
     isExercised: true,
   })

@@ -1,4 +1,4 @@
-// Finds the event against which a mission's `judge` evaluates an action, for actions that answer no known offer.
+// Finds the event against which a mission's `judge` evaluates an action, for actions that no card offers.
 
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'

@@ -2,7 +2,7 @@ import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Level, NodeEvent, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { dueTimers } from './backlog.ts'
-import { messageOfferKey } from './offers.ts'
+import { messageKey } from './events.ts'
 import { pendingRules } from './pending-rules.ts'
 
 /** Something on a node's screen that awaits the student. */
@@ -47,7 +47,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
         if (mission.protocol.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
         const key =
           message !== undefined
-            ? `${action.kind} ${messageOfferKey(mission, message)}`
+            ? `${action.kind} ${messageKey(mission, message)}`
             : request !== undefined
               ? `${action.kind} ${request.n}`
               : JSON.stringify(action)

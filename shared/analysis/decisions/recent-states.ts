@@ -8,6 +8,7 @@ import { cloneJson } from '../../sim/model/json.ts'
 import { GRACE_MS } from '../../sim/model/limits.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
+import { stateBeforeStep } from './events.ts'
 
 /** The facts that precede a change of a node's state, other than a change by the student. */
 const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested', 'timer', 'chosen'])
@@ -32,13 +33,13 @@ export class RecentStates {
     }
     const last = this.#states.at(-1)
     if (!CHANGE_KINDS.has(fact.kind) || last?.untilMs === fact.atMs) return
-    const inbox = fact.kind === 'delivered' ? self.inbox.slice(0, -1) : self.inbox
+    const { inbox, requests } = stateBeforeStep(self, fact)
     const copy = {
       ...self,
       disk: snapshotDisk(self.disk as Disk, (last?.self.disk ?? {}) as Disk, this.#immutableLists),
       memory: cloneJson(self.memory),
       inbox: inbox.map(message => ({ ...message })),
-      requests: [...self.requests],
+      requests: [...requests],
     }
     this.#states = this.#states.filter(({ untilMs }) => untilMs >= fact.atMs - GRACE_MS)
     this.#states.push({ self: copy, untilMs: fact.atMs })

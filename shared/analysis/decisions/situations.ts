@@ -9,9 +9,9 @@ import type { Level, MissionTypes, NodeEvent, Self } from '../../sim/model/types
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '../../sim/model/view/play.ts'
 import { dueTimers } from './backlog.ts'
-import { messageOfferKey } from './offers.ts'
+import { messageKey } from './events.ts'
 import { pendingRules } from './pending-rules.ts'
-import { SITUATION_HASH_COUNT, WAIT_KIND } from '../../sim/model/wait.ts'
+import { SITUATION_HASH_COUNT, WAIT_KIND, WARNED_KIND } from '../../sim/model/wait.ts'
 import { hashOneOffText } from '../../sim/engine/hash.ts'
 
 type Action = MissionTypes['action']
@@ -48,7 +48,7 @@ export function completeAction({ protocol }: Mission, self: Self, action: Partia
  * that one rule has handled may still await another, as when a heartbeat was acknowledged but its term not adopted.
  */
 function openEvents(mission: Mission, self: Self): NodeEvent[] {
-  const messages = new Map(self.inbox.map(message => [messageOfferKey(mission, message), message]))
+  const messages = new Map(self.inbox.map(message => [messageKey(mission, message), message]))
   return [
     ...dueTimers(mission, self),
     ...[...messages.values()].map((message): NodeEvent => ({ on: 'message', message })),
@@ -62,7 +62,7 @@ function describeEvent(mission: Mission, self: Self, event: NodeEvent) {
   if (event.on === 'message') {
     const { message } = event
     const facts = view.describeMessage(self, message)
-    return { subject: messageOfferKey(mission, message), sinceMs: message.atMs, deadlineMs: null, facts }
+    return { subject: messageKey(mission, message), sinceMs: message.atMs, deadlineMs: null, facts }
   }
   if (event.on === 'request') {
     const { n, atMs, deadlineAtMs } = event.request
@@ -128,17 +128,44 @@ export function situationsOf(mission: Mission, level: Level, self: Self): Situat
   return [...decisions, ...routineSituations(mission, level, self, offered)].toSorted((a, b) => dueMsOf(a) - dueMsOf(b))
 }
 
+/**
+ * Returns the situation that the card shows after `shown`. One that unblocks the others comes first. Otherwise a card
+ * stays until it is settled or waited on, and is followed by the rest of its group. Lateness is counted in this order.
+ */
+export function chooseCard(
+  situations: readonly Situation[],
+  shown: Situation | null,
+  isWaitedOn: (situation: Situation) => boolean,
+): Situation | null {
+  const open = situations.filter(situation => !isWaitedOn(situation))
+  const unblocking = open.filter(({ unblocks }) => unblocks)
+  const candidates = [unblocking, open].find(({ length }) => length > 0) ?? situations
+  return (
+    candidates.find(({ key }) => key === shown?.key) ??
+    candidates.find(({ group }) => group !== undefined && group === shown?.group) ??
+    candidates[0] ??
+    null
+  )
+}
+
+type Revision = Pick<Situation, 'key' | 'revision'>
+
+const hashOf = ({ key, revision }: Revision): number => hashOneOffText(`${key}\n${revision}`) % SITUATION_HASH_COUNT
+
 /** Returns the action that records the decision to wait in this revision of a situation. */
-export const waitActionFor = ({ key, revision }: Pick<Situation, 'key' | 'revision'>): PartialAction => ({
-  kind: WAIT_KIND,
-  situation: hashOneOffText(`${key}\n${revision}`) % SITUATION_HASH_COUNT,
+export const waitActionFor = (situation: Revision): PartialAction => ({ kind: WAIT_KIND, situation: hashOf(situation) })
+
+/** Returns the action that records a warned press. `answer` is its index in `answersTo(situation)`. */
+export const warnedActionFor = (situation: Revision, answer: number): PartialAction => ({
+  kind: WARNED_KIND,
+  situation: hashOf(situation),
+  answer,
 })
 
-/** Returns the situation that a wait is about, or undefined if it does not await the student in this state. */
-export const findWaitedSituation = (
-  mission: Mission,
-  level: Level,
-  self: Self,
-  wait: PartialAction,
-): Situation | undefined =>
-  situationsOf(mission, level, self).find(situation => waitActionFor(situation)['situation'] === wait['situation'])
+/** Returns whether a wait or a warned press is about this revision of a situation. */
+export const isNoteAbout = (note: PartialAction, situation: Revision): boolean =>
+  note['situation'] === hashOf(situation)
+
+/** Returns every action that a card can send, including its wait. */
+export const answersTo = (situation: Situation): PartialAction[] =>
+  situation.options.flatMap(option => (option.choice === 'wait' ? [waitActionFor(situation)] : actionsOf([option])))

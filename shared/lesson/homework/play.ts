@@ -1,7 +1,5 @@
 // Replays a homework round, which is fully determined by the exercise and the student's moves.
 
-import type { SeatDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
-import { countGradedMoves, gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
 import { watchResult } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
@@ -112,27 +110,12 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
 }
 
 /** Runs an attempt to its end, and counts the student's decisions for the grade. */
-export function* finishAttemptInSteps(
-  mission: Mission,
-  exercise: SoloRoundOptions,
-  attempt: Attempt,
-): Generator<void, AttemptOutcome, void> {
+export function* finishAttemptInSteps(mission: Mission, attempt: Attempt): Generator<void, AttemptOutcome, void> {
   const { recording, watcher } = yield* attempt.end()
-  // The fault plan picks its targets as the round goes, so it is run anew.
-  function* replay(changed: Recording): Generator<void, SeatDecisionQuality[], void> {
-    const other = startAttempt(mission, exercise)
-    for (const input of inputsOf(changed)) {
-      if (input.kind !== 'act') continue
-      yield* other.runTo(input.atMs)
-      other.submit(input)
-    }
-    return (yield* other.end()).watcher.quality.result()
-  }
-  const own = watcher.quality.result().find(({ seat }) => seat === studentSeatOf(mission))
-  assert(own !== undefined, 'a student plays the homework seat')
-  const graded = yield* gradeDecisionsInSteps(recording, mission, own, replay)
-  const digest = attempt.sim.digest()
-  return { recording, digest, result: { ...watcher.result(), moves: countGradedMoves(own, graded) } }
+  const score = watcher.studentScore(studentSeatOf(mission))
+  assert(score !== null, 'a student plays the homework seat')
+  const result = { ...watcher.result(), ...score, moves: { ...score.moves, missed: 0 } }
+  return { recording, digest: attempt.sim.digest(), result }
 }
 
 /**
@@ -162,7 +145,7 @@ export function* replayAttemptInSteps(
     if (!parsed.ok) return { ok: false, refusal: { ...impossible, reason: parsed.refusal } }
     submit({ kind: 'act', atMs, seat, action: parsed.action })
   }
-  return { ok: true, outcome: yield* finishAttemptInSteps(mission, exercise, attempt) }
+  return { ok: true, outcome: yield* finishAttemptInSteps(mission, attempt) }
 }
 
 /** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */

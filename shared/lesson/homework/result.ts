@@ -1,7 +1,6 @@
 // The result of a homework round, for instructors. This module does not import the simulation.
 
-import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
-import type { RoundResult } from '../../sim/model/results.ts'
+import type { MoveCounts, RoundResult } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
@@ -10,8 +9,11 @@ export const COUNTING_VERSION = 4
 /** Earlier versions rewarded unprompted actions, so their results are recounted. Later results keep their grade. */
 const TRUSTED_COUNTING_MIN = 2
 
-/** The result of a homework round, with the student's moves as they are graded. */
-export type GradedResult = Omit<RoundResult, 'moves'> & { moves: GradedMoves }
+/** A student's moves. Only version 1.0 counted decisions as `missed`, if the student never answered them. */
+export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
+
+/** The result of a homework round. `percent` is the `StudentScore`'s, and absent in results of version 1.0. */
+export type GradedResult = Omit<RoundResult, 'moves' | 'challenge'> & { moves: GradedMoves; percent?: number | null }
 
 /**
  * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.
@@ -72,7 +74,8 @@ export function storedResultOf({ found }: Pick<Submission, 'found'>): Omit<Homew
   // The server stores one of these in `found` for every submitted round, so the cast is safe.
   const stored = found as VerifiedResult | EarlierResult
   const { madeAtMs } = stored
-  if ('result' in stored) return { result: stored.result, quality: qualityPercentOf(stored.result.moves), madeAtMs }
+  if ('result' in stored)
+    return { result: stored.result, quality: stored.result.percent ?? qualityPercentOf(stored.result.moves), madeAtMs }
   return {
     result: null,
     quality: stored.offered === 0 ? null : Math.round((100 * stored.agreed) / stored.offered),

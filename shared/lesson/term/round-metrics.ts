@@ -1,5 +1,4 @@
-import { countGradedMoves, gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
-import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
+import type { GradedMoves } from '../homework/result.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
@@ -74,19 +73,15 @@ export function computeRoundMetrics(mission: Mission, text: string, cachedFacts?
   const { recording, endMs } = round
   const { header } = recording
   const watcher = round.fromCache ? null : runToCompletion(computeResultInSteps(recording, mission, endMs))
-  const quality = watcher?.quality.result() ?? []
   return {
     level: header.settings.level,
     result: watcher?.result() ?? null,
     seats: header.nodes.map((node, seat) => {
-      const own = quality.find(candidate => candidate.seat === seat)
+      const score = watcher?.studentScore(seat) ?? null
       return {
         node,
         played: Math.ceil((100 * playedMs(round, seat)) / Math.max(1, endMs)),
-        moves:
-          own === undefined
-            ? null
-            : countGradedMoves(own, runToCompletion(gradeDecisionsInSteps(recording, mission, own))),
+        moves: score && { ...score.moves, missed: 0 },
       }
     }),
   }

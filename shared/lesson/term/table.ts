@@ -1,7 +1,7 @@
 // The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
 // never shown as zero.
 
-import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
+import type { GradedMoves } from '../homework/result.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'

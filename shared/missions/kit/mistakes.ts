@@ -71,8 +71,9 @@ type DescribeMistake = MissionView['describeMistake']
 export function createMistakeDescriber(table: object, kit: KitText): DescribeMistake {
   // `MistakeTable` has checked each entry against the values of its code.
   const entries: { readonly [code: string]: Entry<Mistake['values']> } = { ...kit.mistakes, ...table }
-  return (node, { code, values }) => {
-    const { sentence, warning, ...parts } = entries[code] ?? fail(`there is no text for the mistake "${code}"`)
+  return (node, { code, severity, values }) => {
+    const entry = entries[code] ?? fail(`there is no text for the mistake "${code}"`)
+    const { sentence, warning = severity === 'unsafe' ? kit.anyMistake.warning : undefined, ...parts } = entry
     const format = (message: typeof sentence): string => formatText(message, { ...values, node })
     return {
       ...Object.fromEntries(Object.entries(parts).map(([part, message]) => [part, format(message)])),

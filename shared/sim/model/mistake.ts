@@ -23,7 +23,7 @@ export interface Mistake<
 export interface MistakeDescription {
   /** What the node did and why that was wrong, in the past tense and at most 18 words. It names "Node A". */
   sentence: string
-  /** Shown before the move, from help level L1. Pressing again makes the move. Without it, there is no warning. */
+  /** Shown before the move in the guided stage. Pressing again makes the move. An unsafe mistake has a default. */
   warning?: string
   /** The answer on the projector, such as "Node A voted twice in one term". Every unsafe mistake has it. */
   headline?: string

@@ -5,8 +5,8 @@ import type { Mistake } from './mistake.ts'
 import type { NodeId, SimMs } from './types.ts'
 
 /**
- * A count of decisions. A move is `right` if a correct node with the same knowledge could have made it, and `wrong`
- * otherwise. `late` counts the times that a necessary move was not made within ten seconds.
+ * A count of answers. One is `right` if a correct node with the same knowledge could have given it, and `wrong`
+ * otherwise. `late` counts the cards that needed an answer and were shown for ten seconds without one.
  */
 export interface MoveCounts {
   right: number
@@ -14,8 +14,19 @@ export interface MoveCounts {
   late: number
 }
 
-/** The reasons why a round may miss a star. `wasteful-move` replaces `wrong-move` if no wrong move was unsafe. */
+/** The reasons why a round may miss a star. */
 export const SHORTFALLS = [
+  'away',
+  'no-answers',
+  'under-half',
+  'under-four-fifths',
+  'wrong-answer',
+  'violated',
+  'untouched',
+  'goal-missed',
+  'wrong-setting',
+  'stalled',
+  // Only results that version 1.0 stored have the following.
   'none-served',
   'few-served',
   'many-late',
@@ -28,7 +39,8 @@ export const SHORTFALLS = [
 
 /** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
 export interface RoundResult {
-  /** One for serving clients, a second for violating no invariant, a third for making no wrong move. */
+  /** A challenge, and a round without cards, is scored by its outcome. Absent in results that version 1.0 stored. */
+  scoredBy?: 'answers' | 'outcome'
   stars: 0 | 1 | 2 | 3
   /** Why the next star was not earned. Null with three stars. */
   shortfall: (typeof SHORTFALLS)[number] | null
@@ -37,13 +49,23 @@ export interface RoundResult {
   /**
    * The violations that cost a star, and their number of root causes. `isExercised` is false until something has
    * happened that could have violated a safety invariant. `brokenAssumption` is the code of the first assumption of the
-   * algorithm whose failure led to a violation, if any did. Such violations are not counted.
+   * algorithm whose failure led to a violation, if any did. Such violations are not counted. `isLucky` is set if there
+   * was no violation although a student made an unsafe move.
    */
-  safety: { causes: number; violations: number; isExercised: boolean; brokenAssumption?: string }
+  safety: { causes: number; violations: number; isExercised: boolean; brokenAssumption?: string; isLucky?: true }
   /** The moves of all students. Bots' moves never count. */
   moves: MoveCounts
   /** Only in a challenge. */
   challenge?: ChallengeOutcome
+}
+
+/** One student's own result, which the debrief, homework and the term's table all show. */
+export interface StudentScore extends Pick<RoundResult, 'stars' | 'shortfall' | 'moves'> {
+  /**
+   * The share of right answers, rounded down, or 0 if the student was away. Null if they gave no answer, or if the
+   * round is scored by its outcome.
+   */
+  percent: number | null
 }
 
 /**

@@ -1,5 +1,6 @@
-// The decision to wait. It is an action of every mission, so that it is sent, recorded and replayed like any other, but
-// it is not in `Protocol.actions`: no rule takes it, and it has no button of its own. A decision card offers it.
+// Card notes: the decision to wait, and a press that met a warning. Both are actions of every mission, so that they are
+// sent, recorded and replayed like any other. They are not in `Protocol.actions`: they change nothing, no rule takes
+// them, and only a decision card sends them.
 
 import { integerField } from './fields.ts'
 import type { ActionSpec, Mission } from './mission.ts'
@@ -7,20 +8,28 @@ import type { MissionTypes } from './types.ts'
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 
-/** The kind of the action. No mission may use it for an action of its own. */
+/** The kinds of the two actions. No mission may use them for actions of its own. */
 export const WAIT_KIND = 'wait'
+export const WARNED_KIND = 'warned'
 
 /**
  * The number of values that identify a situation. Few await a student at once, and each bit lengthens a homework code.
  */
 export const SITUATION_HASH_COUNT = 4096
 
-const waitSpec: Spec = {
-  fields: { situation: integerField('', '', 0, SITUATION_HASH_COUNT - 1, SITUATION_HASH_COUNT / 2) },
-  label: () => '',
-  isOffered: () => false,
-  perform: () => undefined,
-}
+/** A bound on the answers of one card, including those of nested options. */
+const ANSWERS_MAX = 64
+
+const situation = integerField('', '', 0, SITUATION_HASH_COUNT - 1, SITUATION_HASH_COUNT / 2)
+const inert = { label: () => '', isOffered: () => false, perform: () => undefined }
+const noteSpecs = new Map<string, Spec>([
+  [WAIT_KIND, { ...inert, fields: { situation } }],
+  [WARNED_KIND, { ...inert, fields: { situation, answer: integerField('', '', 0, ANSWERS_MAX - 1, 0) } }],
+])
+
+/** Returns whether an action only records a press: a wait, or one that met a warning. */
+export const isCardNote = (action: { readonly kind: string }): boolean =>
+  noteSpecs.has(action.kind) && 'situation' in action
 
 /** Returns whether an action is the decision to wait. */
 export const isWait = (action: { readonly kind: string }): boolean => action.kind === WAIT_KIND && 'situation' in action
@@ -28,9 +37,11 @@ export const isWait = (action: { readonly kind: string }): boolean => action.kin
 /** Returns the specification of a kind of action, or undefined if a node cannot take it. `kind` may be untrusted. */
 export function actionSpecOf({ protocol }: Pick<Mission, 'protocol'>, kind: string): Spec | undefined {
   if (Object.hasOwn(protocol.actions, kind)) return protocol.actions[kind]
-  return kind === WAIT_KIND ? waitSpec : undefined
+  return noteSpecs.get(kind)
 }
 
 /** Returns every kind of action that a node can take, with its specification. */
-export const actionSpecsOf = ({ protocol }: Pick<Mission, 'protocol'>): [kind: string, spec: Spec][] =>
-  Object.entries({ ...protocol.actions, [WAIT_KIND]: protocol.actions[WAIT_KIND] ?? waitSpec })
+export const actionSpecsOf = ({ protocol }: Pick<Mission, 'protocol'>): [kind: string, spec: Spec][] => [
+  ...Object.entries(protocol.actions),
+  ...noteSpecs,
+]

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { countMoves, qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
-import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/offers.ts'
+import type { Decision } from '#shared/analysis/decisions/decision.ts'
+import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/seat-decisions.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -23,7 +23,7 @@ function collectDecisions(
   options: Omit<PlayOptions, 'seed'>,
 ): { decisionCount: number; soundCount: number; decisions: Decision[] } {
   const all = SEEDS.flatMap(seed => play(mission, { seed, ...options }).quality ?? [])
-  const decisions = all.flatMap(item => item.decisions)
+  const decisions = all.flatMap(item => item.decisions).filter(({ isCounted, kind }) => isCounted || kind === 'late')
   return { decisionCount: decisions.length, soundCount: countMoves(decisions).right, decisions }
 }
 const formatDecision = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
@@ -167,7 +167,9 @@ describe('decision quality edge cases', () => {
       playFirstSeat(
         { extraInputs: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
         missions['quorum-store'],
-      ).decisions.map(({ choice, mistake }) => `${choice} ${mistake === null}`)
+      )
+        .decisions.filter(({ isCounted }) => isCounted)
+        .map(({ choice, mistake }) => `${choice} ${mistake === null}`)
     expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual([])
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum-sizes false'])
   })
@@ -177,9 +179,7 @@ describe('decision quality edge cases', () => {
     const summary = qualitySummaryForSeat({ result: () => [all] }, all.seat)
     expect(all.decisions.length).toBeGreaterThan(12)
     expect(qualitySummaryForSeat({ result: () => [all] }, all.seat + 1)).toBeNull()
-    expect(summary).toEqual({
-      moves: { right: 0, wrong: 0, late: all.decisions.length },
-      mistakes: all.decisions.filter(({ mistake }) => mistake !== null).slice(0, 12),
-    })
+    expect(summary?.moves).toEqual({ right: 0, wrong: 0, late: all.decisions.length })
+    expect(all.decisions.slice(0, 12)).toMatchObject([...summary!.mistakes])
   })
 })

@@ -1,6 +1,7 @@
 // Judges decisions in tests: the options of a decision card, and the moves in a recording.
 
-import { computeDecisionQualityInSteps } from '#shared/analysis/decisions/decision-quality.ts'
+import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
+import { watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import { actionsOf, completeAction } from '#shared/analysis/decisions/situations.ts'
 import { recordingEndMs } from '#shared/recording/format.ts'
@@ -20,4 +21,6 @@ export function isOptionAllowed(mission: Mission, self: Self, { event }: Situati
 
 /** Computes decision quality for a whole recording synchronously. */
 export const computeDecisionQuality = (recording: Recording, mission: Mission): SeatDecisionQuality[] =>
-  runToCompletion(computeDecisionQualityInSteps(recording, mission, recordingEndMs(recording)))
+  runToCompletion(
+    watchReplayInSteps(recording, mission, recordingEndMs(recording), getSim => watchDecisionQuality(mission, getSim)),
+  ).result()

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { NodeDecision } from '#shared/analysis/decisions/decision-quality.ts'
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { RootCauseFinder } from '#shared/analysis/root-cause.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -26,7 +26,19 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     return n
   }
   const decide = (node: string, fact: FactNo, choice: string, mistake: Mistake = unsafe('earlyAck', {})): FactNo => {
-    decisions.push({ node, fact, choice, atMs: fact * 1_000, about: 'request', mistake, applicableRules: [] })
+    decisions.push({
+      node,
+      fact,
+      choice,
+      atMs: fact * 1_000,
+      about: 'request',
+      mistake,
+      applicableRules: [],
+      kind: choice === 'nothing' ? 'late' : 'move',
+      isCounted: true,
+      card: null,
+      label: '',
+    })
     return fact
   }
   return {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
-import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
+import { DELAY, NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { RecentStates } from '#shared/analysis/decisions/recent-states.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { computeResultInSteps, resultOf } from '#shared/analysis/stars.ts'
-import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -19,18 +19,21 @@ import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 
-const decision = (choice: string, isSound: boolean) =>
-  ({ choice, mistake: isSound ? null : unsafe('wrong', {}) }) as Decision
-const RIGHT = decision('reply-ok', true)
-const WRONG = decision('reply-ok', false)
-const LATE = decision('nothing', false)
-const WRONG_REFUSAL = decision('reply-fail', false)
+const RIGHT = { kind: 'move', isCounted: true, mistake: null } as NodeDecision
+const WRONG: NodeDecision = { ...RIGHT, mistake: unsafe('wrong', {}) }
+const LATE: NodeDecision = { ...RIGHT, kind: 'late', isCounted: false, mistake: DELAY }
+const answers = (right: number, wrong: number) => ({
+  decisions: Array.from({ length: right + wrong }, (_, index) => (index < right ? RIGHT : WRONG)),
+})
+const goal = (isMet: boolean) => ({ challenge: { objectives: [], violations: 0, isMet } })
 const causeOf = (...violations: object[]) =>
   ({ violations: violations.map(fields => ({ severity: 'severe', values: {}, ...fields })) }) as unknown as RootCause
 
-type Inputs = Parameters<typeof resultOf>[1]
+type Inputs = Parameters<typeof resultOf>[0]
 const resultWith = (inputs: Partial<Inputs>) =>
-  resultOf(quorumStore, {
+  resultOf({
+    attendance: { seatedMs: 100, awayMs: 0 },
+    hasCards: true,
     availability: { served: 25, ended: 100 },
     decisions: [RIGHT, RIGHT],
     causes: [],
@@ -41,22 +44,40 @@ const resultWith = (inputs: Partial<Inputs>) =>
 
 describe('the rule for stars', () => {
   test.each<[string, Partial<Inputs>, number]>([
-    ['a quarter of the requests served without a mistake', {}, 3],
-    ['one request fewer', { availability: { served: 24, ended: 100 } }, 0],
-    ['a round that ends before any request', { availability: { served: 0, ended: 0 }, decisions: [] }, 0],
-    ['a late decision among three', { decisions: [RIGHT, RIGHT, LATE] }, 3],
-    ['half of the decisions late or wrong refusals', { decisions: [RIGHT, RIGHT, LATE, WRONG_REFUSAL] }, 0],
-    ['a harmless wrong move', { decisions: [RIGHT, WRONG] }, 2],
-    ['a missed objective', { isObjectiveMissed: true }, 2],
-    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 1],
+    ['right answers that served nobody', { availability: { served: 0, ended: 100 } }, 3],
+    ['no answers', answers(0, 0), 0],
+    ['just under half right', answers(99, 100), 0],
+    ['half right', answers(1, 1), 1],
+    ['just under four in five right', answers(399, 100), 1],
+    ['four in five right', answers(4, 1), 2],
+    ['one wrong answer in 300', answers(299, 1), 2],
+    ['mostly late answers', { decisions: [RIGHT, LATE, LATE] }, 3],
+    ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20 } }, 3],
+    ['more time away', { attendance: { seatedMs: 100, awayMs: 21 } }, 0],
+    ['a challenge whose goal is met', { ...goal(true), ...answers(0, 1) }, 3],
+    ['a challenge whose goal is missed', goal(false), 2],
+    ['a challenge with a violation', { ...goal(false), causes: [causeOf({})] }, 1],
+    ['an untouched challenge', { ...goal(true), decisions: [LATE] }, 0],
+    ['an untouched round at L3', { hasCards: false, decisions: [] }, 0],
+    ['a missed objective at L3', { hasCards: false, isObjectiveMissed: true }, 2],
+    ['a wrong setting at L3', { hasCards: false, ...answers(0, 1) }, 2],
+    ['a safe round of bots', { attendance: null, decisions: [] }, 3],
+    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 2],
     ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 3],
     ['a violation after a broken assumption', { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }, 3],
   ])('gives its stars to %s', (_title, inputs, stars) => expect(resultWith(inputs).stars).toBe(stars))
 
-  test('puts a safe round down to luck only if a wrong move was unsafe', () => {
-    const wasteful = { ...WRONG, mistake: NEEDLESS }
-    expect(resultWith({ decisions: [wasteful] })).toMatchObject({ stars: 2, shortfall: 'wasteful-move' })
-    expect(resultWith({ decisions: [wasteful, WRONG] })).toMatchObject({ stars: 2, shortfall: 'wrong-move' })
+  test.each<[string, Partial<Inputs>, boolean]>([
+    ['an unsafe move', { decisions: [WRONG] }, true],
+    ['a wasteful move', { decisions: [{ ...WRONG, mistake: NEEDLESS }] }, false],
+    ['a press that a warning stopped', { decisions: [{ ...WRONG, kind: 'warned' }] }, false],
+    ['a violation', { decisions: [WRONG], causes: [causeOf({})] }, false],
+  ])('tells whether a round with %s was safe by luck', (_title, inputs, isLucky) =>
+    expect(resultWith(inputs).safety.isLucky === true).toBe(isLucky),
+  )
+
+  test('keeps the wording of a result that version 1.0 stored', () => {
+    expect(shortfallKeyOf({ shortfall: null, safety: resultWith({}).safety })).toBe('none')
   })
 
   test('records the first broken assumption', () => {
@@ -68,10 +89,9 @@ describe('the rule for stars', () => {
   test.each([[RIGHT], [WRONG], [{ ...WRONG, mistake: NEEDLESS }]])(
     'never calls a round with a broken assumption safe',
     move => {
-      const describeWith = (causes: RootCause[]) =>
-        texts.shortfall[shortfallKeyOf(resultWith({ causes, decisions: [move] }))]
-      expect(describeWith([])).toMatch(/safe/i)
-      expect(describeWith([causeOf({ values: { assumption: 'clock-drift' } })])).toMatch(/broken assumption/)
+      const result = resultWith({ causes: [causeOf({ values: { assumption: 'clock-drift' } })], decisions: [move] })
+      expect(texts.shortfall[shortfallKeyOf(result)]).not.toMatch(/safe/i)
+      expect(formatSafety(result.safety)).toBe('broken assumption')
     },
   )
 
@@ -126,8 +146,8 @@ test('a recording gives the same result and causes as the live round', () => {
 })
 
 test.each([
-  [100_000, 'absent'],
-  [140_000, null],
+  [185_000, 'away'],
+  [200_000, null],
 ])('students who leave a round of four minutes after %i ms lack: %s', (atMs, shortfall) => {
   const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000 })
   const leaving = [0, 1, 2, 3, 4].map((seat): Input => ({

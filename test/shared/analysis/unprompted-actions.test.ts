@@ -5,7 +5,6 @@
 import { describe, expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { finishAttemptInSteps, startAttempt, studentSeatOf } from '#shared/lesson/homework/play.ts'
-import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
@@ -101,7 +100,7 @@ function playRound(
       if (!isAnswer) act(action)
     }
   }
-  return qualityPercentOf(runToCompletion(finishAttemptInSteps(mission, exercise, attempt)).result.moves)
+  return runToCompletion(finishAttemptInSteps(mission, attempt)).result.percent ?? null
 }
 
 describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {

@@ -6,8 +6,11 @@ import { createDecisionCardController } from '#client/model/student/card-control
 import type { DecisionCardController, DecisionCardView } from '#client/model/student/card-controller.ts'
 import { includesFields } from '#client/model/student/action-queue.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
+import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
+import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import { fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { levelOfStage } from '#shared/sim/model/stages.ts'
@@ -21,6 +24,8 @@ import {
   isSameMove,
   waitActionFor,
 } from '#shared/analysis/decisions/situations.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
@@ -37,7 +42,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, Self, Settings, SimMs, Stage } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
-import { isWait } from '#shared/sim/model/wait.ts'
+import { isWait, WARNED_KIND } from '#shared/sim/model/wait.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
@@ -59,6 +64,12 @@ export interface Turn {
 
 /** Returns a student's answer to a card. Null leaves it unanswered until its next revision. */
 export type Strategy = (turn: Turn) => PartialAction | null
+
+/**
+ * Plays without reading. Given the keys of a card's options, returns those to try in order. The student takes the next
+ * after a warning or a refusal, and confirms a warning on the last.
+ */
+export type BlindStrategy = (keys: readonly string[], draw: Turn['draw']) => readonly string[]
 
 /** What a student sees at one look, before answering. */
 export interface Look {
@@ -95,6 +106,10 @@ export interface DecisionCardRoundOptions {
   durationMs?: number
   /** Default: `answerCorrectly`. */
   strategy?: Strategy
+  /** Replaces `strategy`. */
+  blindStrategy?: BlindStrategy
+  /** The students stop halfway through the round. In a class, bots then stand in as they do on the server. */
+  stopsHalfway?: 'absent' | 'idle'
   onLook?(look: Look): void
   onFact?(fact: Fact, sim: Simulation): void
 }
@@ -187,6 +202,9 @@ class Student {
   /** The time spent on confirming warnings. It passes on the page only, so that the state stays the one judged. */
   #confirmingMs = 0
   #hasSetSliders = false
+  #lastSent: PartialAction | null = null
+  /** The time on the wall clock for which work has been pending since the student stopped playing. */
+  #idleMs = 0
 
   constructor(round: Round, seat: number) {
     this.#round = round
@@ -204,6 +222,7 @@ class Student {
     const { sim, options } = this.#round
     const seat = this.#seat
     const node = sim.world.nodes[seat]
+    if (options.stopsHalfway && 2 * atMs >= sim.world.settings.durationMs) return this.#stayAway(options.stopsHalfway)
     if (node?.isUp !== true || node.pausedAtMs !== null) {
       this.#thought = null
       this.#hasSetSliders &&= node?.isUp === true
@@ -226,6 +245,17 @@ class Student {
       this.#answer(self, shown, atMs)
   }
 
+  #stayAway(reason: 'absent' | 'idle'): void {
+    const { mission, sim, options } = this.#round
+    const seat = this.#seat
+    const node = sim.world.nodes[seat]
+    if (options.isSolo || node?.playedBy !== 'student') return
+    if (node.isUp && node.pausedAtMs === null && backlogOf(mission, node.level, sim.self(seat)).rule !== null)
+      this.#idleMs += LOOK_INTERVAL_MS / Math.min(1, this.#speed)
+    if (reason === 'absent' || this.#idleMs >= STAND_IN_S_DEFAULT * 1_000)
+      this.#round.submit({ kind: 'seat', atMs: sim.world.nowMs, seat, playedBy: 'bot', reason })
+  }
+
   #thinkMs(): number {
     const { paceMs } = this.#round.options
     const [min, max] = paceMs === undefined ? THINK_MS : [paceMs / 2, (3 * paceMs) / 2]
@@ -242,6 +272,7 @@ class Student {
     const { mission, sim } = this.#round
     const seat = this.#seat
     const parsed = parseAction({ mission, sim }, seat, action)
+    this.#lastSent = action
     if (parsed.ok) this.#round.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
   }
 
@@ -255,10 +286,40 @@ class Student {
     const { mission, sim, options } = this.#round
     const { strategy = answerCorrectly } = options
     const draw = (count: number): number => this.#round.drawBetween(0, count - 1)
-    const answer = strategy({ mission, level: sim.world.settings.level, self, situation, atMs, draw })
     this.#thought = null
-    if (answer === null || isWait(answer)) this.#passed.set(situation.key, situation.revision)
-    if (answer !== null) this.#press(pathTo(situation.options, answer), answer)
+    if (options.blindStrategy === undefined) {
+      const answer = strategy({ mission, level: sim.world.settings.level, self, situation, atMs, draw })
+      if (answer === null) this.#passed.set(situation.key, situation.revision)
+      else this.#press(pathTo(situation.options, answer), answer)
+    } else if (!this.#pressBlindly(options.blindStrategy, draw)) this.#passed.set(situation.key, situation.revision)
+    // A card that changed just before the student pressed Wait comes back.
+    if (this.#lastSent !== null && includesFields(this.#lastSent, waitActionFor(situation)))
+      this.#passed.set(situation.key, situation.revision)
+    this.#lastSent = null
+  }
+
+  /** Presses the keys of a strategy, also among further options. Returns whether the card took one. */
+  #pressBlindly(strategy: BlindStrategy, draw: Turn['draw']): boolean {
+    const cards = this.#cards
+    const { options, prompt } = this.#view()
+    // The last of further options leads back.
+    const answers = prompt === null ? options : options.slice(0, -1)
+    const keys = strategy(
+      answers.map(({ shortcut }) => shortcut),
+      draw,
+    )
+    for (const key of keys) {
+      const id = answers.find(({ shortcut }) => shortcut === key)?.id ?? ''
+      cards.press(id)
+      if (key === keys.at(-1) && this.#lastSent?.kind === WARNED_KIND) {
+        this.#confirmingMs += CONFIRM_MS_MIN
+        cards.press(id)
+      }
+      if (this.#lastSent !== null && this.#lastSent.kind !== WARNED_KIND) return true
+      if (this.#view().prompt !== prompt && this.#pressBlindly(strategy, draw)) return true
+    }
+    cards.cancel()
+    return false
   }
 
   /** Presses the options of `path`, supplies any missing fields, and confirms a warning. */
@@ -346,6 +407,20 @@ export function runDecisionCards(
   }
   submit({ kind: 'end', atMs: untilMs })
   return { seed, settings, inputs }
+}
+
+/** Like `runDecisionCards`, and scores the round as it is played. */
+export function scoreDecisionCards(mission: Mission, options: DecisionCardRoundOptions): ResultWatcher {
+  let watcher: ResultWatcher | undefined
+  runDecisionCards(mission, {
+    ...options,
+    onFact(fact, sim) {
+      watcher ??= watchResult(mission, { seed: options.seed, settings: sim.world.settings }, () => sim)
+      watcher.onFact(fact)
+      options.onFact?.(fact, sim)
+    },
+  })
+  return watcher ?? fail('a round has at least one fact')
 }
 
 /** Like `runDecisionCards`, and returns the round's recording. */

@@ -24,10 +24,16 @@ config({ jitless: true })
 
 const movesSchema = z.object({ right: z.int(), wrong: z.int(), late: z.int() })
 const resultSchema = z.object({
+  scoredBy: z.enum(['answers', 'outcome']).exactOptional(),
   stars: z.literal([0, 1, 2, 3]),
   shortfall: z.enum(SHORTFALLS).nullable(),
   availability: z.object({ served: z.int(), ended: z.int() }),
-  safety: z.object({ causes: z.int(), violations: z.int(), isExercised: z.boolean() }),
+  safety: z.object({
+    causes: z.int(),
+    violations: z.int(),
+    isExercised: z.boolean(),
+    isLucky: z.literal(true).exactOptional(),
+  }),
   moves: movesSchema,
 })
 const seatSchema = z.object({

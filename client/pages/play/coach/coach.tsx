@@ -16,6 +16,7 @@ import { drawLesson, NO_PROGRESS, optionOf, pickOption, prepareLesson } from '..
 import type { LessonProgress, PreparedLesson } from '../../../model/student/coach-lesson.ts'
 import { createPacketAnimations } from '../../../model/student/packet-animations.ts'
 import { missionName } from '../../../localized/course.ts'
+import { assignKeys } from '../../../model/student/option-keys.ts'
 import { texts } from '#text/coach'
 import { DecisionCard, EventGlyph } from '../round/decision-card.tsx'
 import type { DecisionButton } from '../round/decision-card.tsx'
@@ -47,7 +48,13 @@ function optionsOf({ lesson, situation }: PreparedLesson, { undoneIds, frameInde
     if (undoneIds.includes(id)) return lesson.otherOptions[id]?.isDetour ? 'spent' : 'crossed'
     return frameIndex !== null && id === lesson.rightOption ? 'spent' : 'rest'
   }
-  return situation.options.map(({ id, label, note }) => ({ id, label, note, state: stateOf(id) }))
+  return assignKeys(situation.options).keyed.map(({ option: { id, label, note }, shortcut }) => ({
+    id,
+    label,
+    note,
+    shortcut,
+    state: stateOf(id),
+  }))
 }
 
 function RemarkBox({ remark: { title, text, icon, prompt, isRisk } }: { remark: Remark }) {

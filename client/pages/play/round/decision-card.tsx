@@ -8,7 +8,7 @@ import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { PacketGlyph } from '../../../components/stage/glyphs.tsx'
 import { announcementKey } from '../../../model/announcement.ts'
-import { digitOf } from '../../../model/read-key.ts'
+import { shortcutOf } from '../../../model/read-key.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../../model/student/press-guard.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
@@ -27,6 +27,8 @@ export interface DecisionButton {
    * second press. Default: `rest`.
    */
   state?: 'rest' | 'spent' | 'crossed' | 'warned'
+  /** The key that presses it. Default: its position, counted from 1. */
+  shortcut?: string
 }
 
 export interface DecisionCardProps {
@@ -89,6 +91,8 @@ const STATE_ICONS = { spent: 'chosen', crossed: 'cross' } as const
 
 const isPressable = ({ state = 'rest' }: DecisionButton): boolean => state === 'rest' || state === 'warned'
 
+const keyOf = ({ shortcut }: DecisionButton, index: number): string => shortcut ?? String(index + 1)
+
 /** Returns a guard against presses that were meant for earlier buttons, and whether it lets presses through by now. */
 function usePressGuard(buttons: string) {
   const guard = useMemo(createPressGuard, [])
@@ -110,7 +114,7 @@ export function DecisionCard(props: DecisionCardProps) {
     if (guard.accepts(input, performance.now()) && isPressable(option)) onPress(option.id)
   }
   useShortcutKeys(event => {
-    const option = options[(digitOf(event) ?? 0) - 1]
+    const option = options.find((candidate, index) => keyOf(candidate, index) === shortcutOf(event))
     if (!hasKeys || option === undefined) return
     event.preventDefault()
     press(option, 'key')
@@ -160,13 +164,13 @@ export function DecisionCard(props: DecisionCardProps) {
                 class={`decision-option is-${state}`}
                 data-option={option.id}
                 aria-disabled={!isPressable(option) || undefined}
-                aria-keyshortcuts={hasKeys ? String(index + 1) : undefined}
+                aria-keyshortcuts={hasKeys ? keyOf(option, index) : undefined}
                 onPointerDown={() => guard.beginTouch(performance.now())}
                 // A click that the keyboard or a screen reader made has no click count.
                 onClick={event => press(option, event.detail === 0 ? 'key' : 'touch')}
               >
                 <span class="decision-key" aria-hidden="true">
-                  {state === 'spent' || state === 'crossed' ? <Icon name={STATE_ICONS[state]} /> : index + 1}
+                  {state === 'spent' || state === 'crossed' ? <Icon name={STATE_ICONS[state]} /> : keyOf(option, index)}
                 </span>
                 <span class="decision-label">
                   {option.label}

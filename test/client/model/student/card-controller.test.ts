@@ -28,6 +28,17 @@ describe('the situation on the card', () => {
     expect(student.card().situation?.key).toBe('vote B 1')
   })
 
+  test('gives way to one that unblocks it, unless the student picks it again', () => {
+    const { play } = missions['election']!
+    const situations: typeof play.situations = (self, level) =>
+      play.situations(self, level).map(card => ({ ...card, unblocks: card.key === 'request 2' }))
+    const student = seatStudent({ ...missions['election']!, play: { ...play, situations } })
+    student.run(clientRequest(1))
+    expect(student.run(clientRequest(2)).situation?.key).toBe('request 2')
+    student.cards.showNext()
+    expect(student.card().situation?.key).toBe('request 1')
+  })
+
   test('is one for all copies of a repeated message', () => {
     const { situation, queue } = seat().run(requestVote('B', 1), requestVote('B', 1), requestVote('B', 1))
     expect([situation?.key, queue]).toEqual(['vote B 1', []])
@@ -110,14 +121,35 @@ describe('waiting', () => {
   })
 
   test.each([
-    [REREAD_MS - 1, 0],
-    [REREAD_MS, 1],
-  ])('%i ms after the situation changed sends %i waits', (afterMs, count) => {
-    const student = seat()
+    ['guided', ['B'], REREAD_MS - 1, true],
+    ['guided', ['B', 'C'], REREAD_MS - 1, false],
+    ['unguided', ['B'], REREAD_MS - 1, false],
+    ['unguided', ['B', 'C'], REREAD_MS - 1, false],
+    ['unguided', ['B', 'C'], REREAD_MS, true],
+  ] as const)(
+    'in the %s stage with new votes of %j is accepted after %i ms, and lasts: %s',
+    (stage, voters, afterMs, isQuiet) => {
+      const student = seatStudent(missions['election']!, 'L2', stage)
+      student.run(startElection)
+      student.run(...voters.map(vote))
+      expect(student.press('wait', afterMs).feedback?.kind).toBe('done')
+      expect([student.sent.length, student.settle().isQuiet]).toEqual([1, isQuiet])
+    },
+  )
+
+  test('ends with a remark in the stage whose cards state no facts', () => {
+    const student = seatStudent(missions['election']!, 'L2', 'unguided')
     student.run(startElection)
-    student.run(vote('B'))
-    student.press('wait', afterMs)
-    expect(student.sent).toHaveLength(count)
+    student.press('wait')
+    student.settle()
+    expect(student.run(vote('B')).feedback?.kind).toBe('remark')
+  })
+
+  test('is still acknowledged on the next card', () => {
+    const student = seat()
+    student.run(clientRequest(1), clientRequest(2))
+    student.press('wait')
+    expect(student.settle().feedback?.text).toMatch(/^Your last move/)
   })
 
   test('does not count if the page is offline', () => {
@@ -152,9 +184,9 @@ describe('a press', () => {
     expect(student.press('serve').feedback?.kind).toBe('alert')
     student.press('serve', CONFIRM_MS_MIN - 1)
     student.press('serve', CONFIRM_MS_MAX)
-    expect(student.sent).toEqual([])
+    expect(student.sent).toMatchObject([{ kind: 'warned' }, { kind: 'warned' }])
     student.press('serve', CONFIRM_MS_MIN)
-    expect(student.sent).toEqual([{ kind: 'serve', request: 1 }])
+    expect(student.sent.slice(2)).toEqual([{ kind: 'serve', request: 1 }])
   })
 
   test('does not confirm the warning about another client', () => {
@@ -163,7 +195,7 @@ describe('a press', () => {
     student.press('serve')
     student.cards.showNext()
     student.press('serve', CONFIRM_MS_MIN)
-    expect(student.sent).toEqual([])
+    expect(student.sent).toMatchObject([{ kind: 'warned' }, { kind: 'warned' }])
   })
 
   test('gets no warning at L0', () => {

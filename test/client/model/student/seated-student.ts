@@ -3,13 +3,13 @@ import { createDecisionCardController, LINGER_MS } from '#client/model/student/c
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level } from '#shared/sim/model/types.ts'
+import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
-import { WAIT_KIND } from '#shared/sim/model/wait.ts'
+import { isCardNote } from '#shared/sim/model/wait.ts'
 
 /** Connects a decision card to a scripted node, which performs the student's actions only when `settle` is called. */
-export function seatStudent(mission: Mission, level: Level = 'L2') {
+export function seatStudent(mission: Mission, level: Level = 'L2', stage?: Stage) {
   let node = createScriptedNode(mission)
   const page = { nowMs: 0, isLive: true }
   const sent: PartialAction[] = []
@@ -23,7 +23,7 @@ export function seatStudent(mission: Mission, level: Level = 'L2') {
   })
   const cards = createDecisionCardController({ now: () => page.nowMs, actions, onActivity() {} })
   const card = (isCrashed = false): DecisionCardView =>
-    cards.update({ round: 0, mission, level, self: node.self }, isCrashed)
+    cards.update({ round: 0, mission, level, stage, self: node.self }, isCrashed)
   function run(...steps: ScriptStep[]): DecisionCardView {
     node = runScript(mission, node, steps)
     return card()
@@ -45,7 +45,7 @@ export function seatStudent(mission: Mission, level: Level = 'L2') {
     },
     /** Lets the node perform the queued actions, and returns the card once the last press no longer lingers. */
     settle(): DecisionCardView {
-      run(...actions.queuedActions().flatMap(act => (act.kind === WAIT_KIND ? [] : [{ act }])))
+      run(...actions.queuedActions().flatMap(act => (isCardNote(act) ? [] : [{ act }])))
       actions.handleOutcome('nothing left')
       page.nowMs += LINGER_MS
       return card()

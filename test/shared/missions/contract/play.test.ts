@@ -17,7 +17,7 @@ import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
-import { messageOfferKey } from '#shared/analysis/decisions/offers.ts'
+import { messageKey } from '#shared/analysis/decisions/events.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 import { sampledMissions } from '../../../missions.ts'
 
@@ -163,15 +163,13 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
   test('a card offers everything that a correct node would do', () => {
     const missing = samples().flatMap(({ self, situations, level }) => {
       // A message that arrived more than once gets one card, for any one of its duplicates.
-      const latest = new Map(self.inbox.map(message => [messageOfferKey(mission, message), message]))
+      const latest = new Map(self.inbox.map(message => [messageKey(mission, message), message]))
       const inbox = [...latest.values()]
       const offered = situations
         .flatMap(({ options }) => actionsOf(options))
         .map(action => {
           const message = self.inbox.find(({ n }) => n === action.message)
-          return message === undefined
-            ? action
-            : { ...action, message: latest.get(messageOfferKey(mission, message))!.n }
+          return message === undefined ? action : { ...action, message: latest.get(messageKey(mission, message))!.n }
         })
       return pendingTasks(mission, level, { ...self, inbox }).flatMap(({ action }) =>
         action === null || offered.some(other => isSameMove(other, action)) ? [] : [`${action.kind} at ${level}`],

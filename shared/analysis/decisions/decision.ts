@@ -1,0 +1,32 @@
+// A student's decisions, as the stars, the root causes and the debrief read them.
+
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type { FactNo, NodeId, SimMs, Trigger } from '../../sim/model/types.ts'
+
+/** A student's decision, evaluated with the mission's `judge` against what the node knew at the time. */
+export interface Decision {
+  atMs: SimMs
+  /** The fact of the press or, if the student did not respond, of the event that the card was about. */
+  fact: FactNo
+  /** The trigger, e.g. `message request-vote`, `request` or `timer election`. */
+  about: Trigger
+  /** The kind of the action, or `nothing` for a wait or no response. */
+  choice: string
+  /** Null if the decision was sound. */
+  mistake: Mistake | null
+  /** Ids of the rules that would have acted. */
+  applicableRules: readonly string[]
+}
+
+/** A decision with its node and its part in the result. */
+export interface NodeDecision extends Decision {
+  node: NodeId
+  /** `warned`: the student drew back after a warning, so the node did nothing. `late`: a card was left unanswered. */
+  kind: 'move' | 'wait' | 'warned' | 'late'
+  /** Whether it is one of the answers by which the student is scored. */
+  isCounted: boolean
+  /** The card's key, and its text in the mission's language. Null if no card offered the move. */
+  card: { key: string; facts: string } | null
+  /** The label of the button, in the mission's language. Empty if none was pressed. */
+  label: string
+}

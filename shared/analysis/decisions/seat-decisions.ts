@@ -1,0 +1,351 @@
+// Follows one student through a round: it rebuilds their queue of cards from the node's state, and judges each press.
+//
+// An answer is the first press on a card that has a wrong option. A card that returns with a new revision is asked
+// anew. A press is right if a correct node could have made it at any time of the grace period (`recent-states.ts`).
+//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars.
+//   - A press that met a warning counts, and the press after it on that card does not.
+//   - A move that no card offered counts only if it is wrong. Right answers to the cards that it provoked do not count.
+//   - A move that a paused or slow node performed late is never held against the student.
+//   - Nothing counts while the node has a secret role that plays against the protocol.
+//
+// Listing the cards is the costly step. It is done for each press and once per simulated second, never for each fact.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { isAdversary } from '../../sim/model/secret-roles.ts'
+import { triggerOf } from '../../sim/model/types.ts'
+import type { FactNo, MissionTypes, NodeEvent, Self, SimMs } from '../../sim/model/types.ts'
+import type { PartialAction } from '../../sim/model/view/board.ts'
+import type { Situation } from '../../sim/model/view/play.ts'
+import { isCardNote, isWait } from '../../sim/model/wait.ts'
+import type { NodeWorld } from '../../sim/model/world.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+import { AttendanceTracker } from './attendance.ts'
+import type { NodeDecision } from './decision.ts'
+import { nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
+import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-press.ts'
+import type { Verdict } from './judge-press.ts'
+import { pendingActions, pendingRules } from './pending-rules.ts'
+import { pendingTasks } from './pending-tasks.ts'
+import { Provocation } from './provocation.ts'
+import { RecentStates } from './recent-states.ts'
+import { answersTo, chooseCard, isNoteAbout, situationsOf } from './situations.ts'
+
+type Action = MissionTypes['action']
+
+/** A student is late if a card that needs an answer has been shown for this long while the node was running. */
+export const DECISION_TIMEOUT_MS = 10_000
+const LOOK_INTERVAL_MS = 1_000
+/** Bounds the work for a fact that ends a long time without any. */
+const LOOKS_PER_FACT_MAX = 60
+/** Changes of one setting within this time are judged once, as the last. A slider passes through wrong values. */
+const SETTING_MS = 10_000
+
+/** What is remembered about a card for as long as it is pending. */
+interface CardState {
+  /** For how long the card has been asking its question, in the queue and on screen. Null after a press. */
+  asking: { revision: string; isDue: boolean; openMs: number; shownMs: number; delay?: 'queued' | 'shown' } | null
+  waitedRevision?: string
+  /** The last answer. `question` identifies the card's revision and options. */
+  answer?: { question: string; decision: NodeDecision }
+  /** The warned press, until the student presses something else or confirms it. */
+  warned?: NodeDecision | undefined
+}
+
+function eventKeyOf(event: NodeEvent): string {
+  if (event.on === 'message') return `message ${event.message.n}`
+  return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
+}
+
+const canPerform = ({ inbox, requests }: Self, { message, request }: Action): boolean =>
+  (message === undefined || inbox.some(({ n }) => n === message)) &&
+  (request === undefined || requests.some(({ n }) => n === request))
+
+/** The decisions of one student in one seat. */
+export class SeatDecisions {
+  /** Every press and every late card, in order. */
+  readonly decisions: NodeDecision[] = []
+  /** Mistakes that can explain a violation, but are not held against the student. */
+  readonly excusedMistakes: NodeDecision[] = []
+  readonly attendance = new AttendanceTracker()
+  hadStudent = false
+
+  readonly #mission: Mission
+  readonly #seat: number
+  readonly #provocation: Provocation
+  readonly #recentStates: RecentStates
+  readonly #cards = new Map<string, CardState>()
+  /** The fact of each event at the node, and whether the student provoked it. */
+  readonly #events = new Map<string, { fact: FactNo; isProvoked: boolean }>()
+  /** The unprompted moves, by kind and target, that have not cancelled a right answer yet. */
+  readonly #unprompted = new Set<string>()
+  #node: NodeWorld
+  #isChallenge = false
+  #shown: Situation | null = null
+  #lastEventFact: FactNo = 0
+  #nextLookMs: SimMs = 0
+  #couldAnswer = false
+  #hasStandIn = false
+  /** Since when the node has been running without a processing delay. Null while it is not. */
+  #responsiveSinceMs: SimMs | null = -1
+
+  constructor(mission: Mission, seat: number, node: NodeWorld) {
+    this.#mission = mission
+    this.#seat = seat
+    this.#node = node
+    this.#provocation = new Provocation(mission, node.self.id)
+    this.#recentStates = new RecentStates(mission)
+  }
+
+  /** Call with every fact of the cluster, in order. `node` is the seat's node in `sim`. */
+  onFact(fact: Fact, sim: Simulation, node: NodeWorld): void {
+    this.#node = node
+    this.#isChallenge = sim.world.settings.stage === 'challenge'
+    const isOwn = fact.node === node.self.id
+    const isStudent = node.playedBy === 'student'
+    if (fact.atMs > this.#nextLookMs) this.#lookUntil(fact, sim)
+    if (isOwn && fact.kind === 'seat-changed') this.#hasStandIn = fact.reason === 'absent' || fact.reason === 'idle'
+    this.attendance.advance(fact.atMs, isStudent ? 'student' : this.#hasStandIn ? 'stand-in' : 'bot')
+    this.hadStudent ||= isStudent
+
+    const isRunning = node.isUp && node.pausedAtMs === null
+    this.#responsiveSinceMs = isRunning && node.processingMs === 0 ? (this.#responsiveSinceMs ?? fact.atMs) : null
+    this.#couldAnswer = isStudent && isRunning
+    this.#provocation.onFact(fact, node.self, sim.world.settings.syncMs)
+    if (!isOwn) return
+    if (!isStudent || !node.isUp) return this.#cards.clear()
+
+    if (fact.kind === 'acted' && fact.rule === null) {
+      if (isAdversary(this.#mission, node.self)) return this.attendance.endSilence()
+      if (isCardNote(fact.action)) return this.#onNote(fact)
+      this.#onMove(fact)
+    }
+    this.#recentStates.onFact(fact, node.self)
+    const event = nodeEventOf(node.self, fact)
+    if (event === null || node.level === 'L3') return
+    this.#events.set(eventKeyOf(event), { fact: fact.n, isProvoked: this.#provocation.isProvoked })
+    this.#lastEventFact = fact.n
+  }
+
+  #stateOf({ key }: Situation): CardState {
+    const card = this.#cards.get(key) ?? { asking: null }
+    this.#cards.set(key, card)
+    return card
+  }
+
+  readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision
+
+  /** Looks at the cards at each whole second since the previous fact. Only the node's clock has changed meanwhile. */
+  #lookUntil(fact: Fact, sim: Simulation): void {
+    const endMs = Math.ceil(fact.atMs / LOOK_INTERVAL_MS) * LOOK_INTERVAL_MS
+    const fromMs = Math.max(this.#nextLookMs, endMs - LOOKS_PER_FACT_MAX * LOOK_INTERVAL_MS)
+    this.#nextLookMs = endMs
+    const { isUp, backlog, level } = this.#node
+    if (!this.#couldAnswer || !isUp || level === 'L3' || backlog.some(({ kind }) => kind === 'act')) return
+    const now = sim.self(this.#seat)
+    const self = fact.node === now.id ? stateBeforeStep(now, fact) : now
+    for (let atMs = fromMs; atMs < endMs; atMs += LOOK_INTERVAL_MS)
+      this.#look({ ...self, clockMs: self.clockMs - (fact.atMs - atMs) }, atMs)
+  }
+
+  #look(self: Self, atMs: SimMs): void {
+    const situations = situationsOf(this.#mission, this.#node.level, self)
+    for (const key of this.#cards.keys()) if (situations.every(other => other.key !== key)) this.#cards.delete(key)
+    this.#shown = chooseCard(situations, this.#shown, this.#isWaitedOn)
+    const open = situations.filter(situation => !this.#isWaitedOn(situation))
+    if (open.length === 0) return
+    if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
+    const isAnswerNeeded = open.some(
+      situation => this.#stateOf(situation).asking?.isDue || situation.options.every(({ choice }) => choice !== 'wait'),
+    )
+    this.attendance.onCard(atMs, isAnswerNeeded ? LOOK_INTERVAL_MS : 0)
+  }
+
+  /** Adds one look to a card's age, and records the delay if it is overdue. Time in the queue is not the student's. */
+  #age(self: Self, situation: Situation, atMs: SimMs): void {
+    const { event, revision } = situation
+    const card = this.#stateOf(situation)
+    if (card.asking === null || (!card.asking.isDue && card.asking.revision !== revision))
+      card.asking = { revision, isDue: false, openMs: 0, shownMs: 0 }
+    const { asking } = card
+    const mistake = this.#mission.protocol.judge(self, event, 'nothing')
+    asking.isDue = mistake !== null
+    asking.openMs += LOOK_INTERVAL_MS
+    asking.shownMs = situation === this.#shown ? asking.shownMs + LOOK_INTERVAL_MS : 0
+    const delay = asking.shownMs > DECISION_TIMEOUT_MS ? 'shown' : 'queued'
+    if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
+      return
+    asking.delay = delay
+    const n = this.#events.get(eventKeyOf(event))?.fact ?? this.#lastEventFact
+    const decision = this.#toDecision('late', { atMs, n }, { self, situation, event, mistake }, null)
+    if (delay === 'shown') this.decisions.push(decision)
+    else this.excusedMistakes.push(decision)
+  }
+
+  #toDecision(
+    kind: NodeDecision['kind'],
+    { atMs, n }: Pick<Fact, 'atMs' | 'n'>,
+    verdict: Verdict,
+    answer: PartialAction | null,
+  ): NodeDecision {
+    const { self, situation, event, mistake } = verdict
+    const rules = event === undefined ? [] : pendingRules(this.#mission, this.#node.level, self, event)
+    return {
+      kind,
+      atMs,
+      fact: n,
+      node: self.id,
+      about: event === undefined ? 'start' : triggerOf(event),
+      choice: answer === null || isWait(answer) ? 'nothing' : answer.kind,
+      mistake,
+      applicableRules: rules.map(([id]) => id),
+      isCounted: false,
+      card: situation && { key: situation.key, facts: situation.facts },
+      label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
+    }
+  }
+
+  /** Records a Wait or a warned press. Neither changes the node, so neither provokes anything. */
+  #onNote(fact: FactOf<'acted'>): void {
+    const note: PartialAction = fact.action
+    const { level, self } = this.#node
+    const cardsIn = (state: Self) =>
+      situationsOf(this.#mission, level, state).map(situation => ({ self: state, situation }))
+    const recentCards = () => this.#recentStates.before(fact.atMs, self).flatMap(cardsIn)
+    const isPressed = ({ situation }: { situation: Situation }): boolean => isNoteAbout(note, situation)
+    const pressed = cardsIn(self).find(isPressed) ?? recentCards().findLast(isPressed)
+    if (pressed === undefined) return
+    const { situation } = pressed
+    const answer = isWait(note) ? note : answersTo(situation)[Number(note['answer'])]
+    if (answer === undefined || (isWait(answer) && this.#isWaitedOn(situation))) return
+
+    const judge = (card: typeof pressed) => judgeAnswer(this.#mission, card.self, card.situation, answer)
+    // A revision that the student has already waited on is no excuse for waiting on the next.
+    const isExcuse = (card: typeof pressed): boolean =>
+      card.situation.key === situation.key &&
+      (isWait(answer) ? !this.#isWaitedOn(card.situation) : canPerform(card.self, answer)) &&
+      judge(card) === null
+    const mistake = judge(pressed) === null || recentCards().some(isExcuse) ? null : judge(pressed)
+    if (!isWait(note) && mistake === null) return
+    const verdict = { ...pressed, event: situation.event, mistake }
+    this.#onCardPress(this.#toDecision(isWait(note) ? 'wait' : 'warned', fact, verdict, answer), pressed, false)
+    if (isWait(note)) this.#stateOf(situation).waitedRevision = situation.revision
+  }
+
+  /** Returns the most favourable verdict of the grace period: a sound one, and then one with a card. */
+  #judgeWithGrace({ action, atMs }: FactOf<'acted'>): Verdict {
+    const { level, self } = this.#node
+    const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, level, stateBefore(state, action), action)
+    const latest = judgeIn(self)
+    if (latest.mistake === null) return latest
+    const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
+    const verdicts = earlier.map(judgeIn)
+    const sound = verdicts.findLast(({ mistake }) => mistake === null)
+    return (
+      sound ?? { ...latest, situation: verdicts.findLast(({ situation }) => situation !== null)?.situation ?? null }
+    )
+  }
+
+  #onMove(fact: FactOf<'acted'>): void {
+    const { action, atMs } = fact
+    const verdict = this.#judgeWithGrace(fact)
+    const { self, situation } = verdict
+    const decision = this.#toDecision('move', fact, verdict, action)
+    if (situation === null) return this.#onUnpromptedMove(fact, decision, self)
+    const isProvoked = this.#events.get(eventKeyOf(situation.event))?.isProvoked === true
+    this.#provocation.onAction(this.#node.self, atMs, isProvoked)
+    this.#onCardPress(decision, { self, situation }, isProvoked)
+  }
+
+  #onUnpromptedMove(fact: FactOf<'acted'>, decision: NodeDecision, self: Self): void {
+    const { action, atMs } = fact
+    const { kind } = action
+    const { protocol } = this.#mission
+    const { level } = this.#node
+    const hasNoEvent = decision.about === 'start'
+    const spec = protocol.actions[kind]
+    const isSetting =
+      (hasNoEvent || spec?.isNeverOffered === true) &&
+      Object.values(spec?.fields ?? {}).some(({ type }) => type === 'integer')
+    // A shortcut on the board may take a step that a rule calls for, but whose card is not there yet.
+    const isCalledFor = [
+      ...pendingTasks(this.#mission, level, self).map(task => task.action),
+      ...pendingActions(this.#mission, level, self, { on: 'start', restarted: false }),
+    ].some(step => step?.kind === kind && step.request === action.request && step.message === action.message)
+    this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
+    if (isSetting) this.#supersede(decision)
+    else if (!isCalledFor) this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
+    // The action of a rule can be judged only against an event of that rule.
+    if (hasNoEvent && protocol.rules[kind] !== undefined) decision.mistake = null
+    decision.isCounted = !this.#excuse(decision) && decision.mistake !== null
+    this.decisions.push(decision)
+  }
+
+  /** Withdraws the previous change of a setting, if it was made only just before. */
+  #supersede({ choice, atMs }: NodeDecision): void {
+    const previous = this.decisions.findLast(other => other.choice === choice)
+    if (previous === undefined || previous.card !== null || atMs - previous.atMs >= SETTING_MS) return
+    this.#withdraw(previous)
+    if (previous.mistake !== null) this.excusedMistakes.push(previous)
+  }
+
+  #withdraw(decision: NodeDecision): void {
+    this.decisions.splice(this.decisions.lastIndexOf(decision), 1)
+  }
+
+  /**
+   * Sets a decision's mistake aside if the student is not to blame, and returns whether it did. A delayed press was
+   * queued behind messages that they could not see. In a challenge, only the outcome tells what was wasteful.
+   */
+  #excuse(decision: NodeDecision): boolean {
+    const { mistake, atMs } = decision
+    const wasDelayed = this.#responsiveSinceMs === null || this.#responsiveSinceMs === atMs
+    if (mistake === null || !(wasDelayed || (this.#isChallenge && mistake.severity === 'wasteful'))) return false
+    this.excusedMistakes.push({ ...decision })
+    decision.mistake = null
+    return true
+  }
+
+  /** Records a press on a card, and decides whether it is an answer. */
+  #onCardPress(decision: NodeDecision, pressed: { self: Self; situation: Situation }, isProvoked: boolean): void {
+    const { self, situation } = pressed
+    const card = this.#stateOf(situation)
+    const { warned, answer } = card
+    const question = JSON.stringify([situation.revision, answersTo(situation)])
+    const isAnswered = answer?.question === question
+    const isExcused = this.#excuse(decision)
+    this.#shown = situation
+    card.asking = null
+    if (!isProvoked) this.attendance.endSilence()
+    this.decisions.push(decision)
+
+    if (warned !== undefined) {
+      if (decision.kind === 'warned') return
+      card.warned = undefined
+      if (decision.mistake === null || decision.label !== warned.label) return
+      // The student confirmed the warning, so the two presses are one move.
+      decision.isCounted = warned.isCounted
+      return this.#withdraw(warned)
+    }
+    if (isExcused) return
+    if (decision.kind === 'warned') card.warned = decision
+    // A right first press is no licence for a wrong second one.
+    if (decision.mistake !== null) decision.isCounted = !isAnswered || answer.decision.mistake === null
+    else if (decision.kind === 'move' && !isAnswered && !isProvoked) {
+      const isOptionalRepeat =
+        answer?.decision.label === decision.label && !this.#mission.protocol.judge(self, situation.event, 'nothing')
+      decision.isCounted =
+        !isOptionalRepeat && hasWrongOption(this.#mission, this.#node.level, self, situation) && !this.#cancelAnswer()
+    }
+    if (decision.isCounted) card.answer = { question, decision }
+  }
+
+  /**
+   * Returns whether an earlier unprompted move cancels a right answer. Each cancels one, because it can also provoke a
+   * card through the node's state: suspecting a live peer leads to the card that trusts it again.
+   */
+  #cancelAnswer(): boolean {
+    const [move] = this.#unprompted
+    return move !== undefined && this.#unprompted.delete(move)
+  }
+}

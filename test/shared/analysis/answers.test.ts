@@ -1,0 +1,150 @@
+import { describe, expect, test } from 'vitest'
+import { countMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { waitActionFor, warnedActionFor } from '#shared/analysis/decisions/situations.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
+import { describeFact } from '#shared/describe/facts.ts'
+import { BitReader, BitWriter } from '#shared/lesson/homework/code/bits.ts'
+import { readMoves, writeMoves } from '#shared/lesson/homework/code/moves.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { isWait, WAIT_KIND, WARNED_KIND } from '#shared/sim/model/wait.ts'
+import { answerCorrectly, playDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
+import type { DecisionCardRoundOptions, Strategy } from '../missions/card-students.ts'
+import { computeDecisionQuality } from './decisions.ts'
+import { sampledMissions } from '../../missions.ts'
+
+type Act = Extract<Input, { kind: 'act' }>
+
+const ROUND_MS = 180_000
+const quorumStore = missions['quorum-store']!
+const alwaysWait: Strategy = ({ situation }) => waitActionFor(situation)
+
+const play = (mission: Mission, strategy: Strategy, seed = 1): Recording =>
+  playDecisionCards(mission, { seed, seats: [0], durationMs: ROUND_MS, strategy })
+const qualityOf = (recording: Recording, mission = quorumStore) => computeDecisionQuality(recording, mission)[0]!
+
+function answersOf(recording: Recording) {
+  const { right, wrong } = countMoves(qualityOf(recording).decisions)
+  return { right, wrong }
+}
+
+const playAlone = (options: Partial<DecisionCardRoundOptions>) =>
+  scoreDecisionCards(quorumStore, { seed: 1, stage: 'guided', isSolo: true, ...options })
+
+/** Replaces each wait of a recording with the inputs that `change` returns. */
+const mapWaits = ({ header, entries }: Recording, change: (wait: Act) => Act[]): Recording => ({
+  header,
+  entries: entries.flatMap(entry =>
+    entry.t === 'input' && entry.input.kind === 'act' && isWait(entry.input.action)
+      ? change(entry.input).map(input => ({ ...entry, input }))
+      : [entry],
+  ),
+})
+
+describe('a wait', () => {
+  const honest = play(quorumStore, answerCorrectly)
+  const waiting = play(quorumStore, alwaysWait)
+
+  test('is listed but does not count if it is right', () => {
+    expect(qualityOf(honest).decisions.map(({ kind }) => kind)).toContain('wait')
+    expect(answersOf(honest)).toEqual(answersOf(mapWaits(honest, () => [])))
+  })
+
+  test('is a wrong answer, and not a late one, if waiting is not allowed', () => {
+    expect(answersOf(waiting).wrong).toBeGreaterThan(0)
+    expect(countMoves(qualityOf(waiting).decisions)).toMatchObject({ right: 0, late: 0 })
+  })
+
+  test('counts once if it is repeated', () => {
+    expect(answersOf(mapWaits(waiting, wait => [wait, wait, wait]))).toEqual(answersOf(waiting))
+  })
+
+  test('counts for nothing if it matches no situation', () => {
+    const action = { kind: WAIT_KIND, situation: waitActionFor({ key: 'no such key', revision: '' })['situation'] }
+    expect(answersOf(mapWaits(waiting, wait => [{ ...wait, action }])).wrong).toBe(0)
+  })
+
+  test('is sound if it was sound during the grace period', () => {
+    // The answer changes as replies arrive, and a slow student sometimes presses Wait just after that.
+    let wrongAtPressCount = 0
+    const strategy: Strategy = turn => {
+      if (quorumStore.protocol.judge(turn.self, turn.situation.event, 'nothing') !== null) wrongAtPressCount++
+      return alwaysWait(turn)
+    }
+    const { wrong } = scoreDecisionCards(quorumStore, { seed: 1, paceMs: 6_000, strategy }).result().moves
+    expect(wrong).toBeLessThan(wrongAtPressCount)
+  })
+
+  test('is described as a decision', () => {
+    const facts: Fact[] = []
+    runToCompletion(
+      watchReplayInSteps(honest, quorumStore, ROUND_MS, () => ({ onFact: fact => void facts.push(fact) })),
+    )
+    const wait = facts.find(fact => fact.kind === 'acted' && isWait(fact.action))!
+    expect(describeFact(wait, quorumStore)).toBe('A decides to wait.')
+  })
+
+  test('survives a homework code, as a warned press does', () => {
+    const card = { key: 'request 1', revision: 'query 2 2' }
+    const moves = [waitActionFor(card), warnedActionFor(card, 2)].map(action => ({ atMs: 4_000, action }))
+    const writer = new BitWriter()
+    writeMoves(writer, moves, quorumStore, ['A', 'B', 'C'])
+    expect(readMoves(new BitReader(writer.bits), quorumStore, ['A', 'B', 'C'])).toEqual(moves)
+  })
+})
+
+describe('a press that meets a warning', () => {
+  test('is a wrong answer, and the next press on its card does not count', () => {
+    const decisions = playAlone({ paceMs: 1_000, blindStrategy: keys => keys }).quality.decisions()
+    const index = decisions.findIndex(({ kind }) => kind === 'warned')
+    expect(decisions.slice(index, index + 2)).toMatchObject([
+      { isCounted: true, mistake: { severity: 'unsafe' } },
+      { isCounted: false, card: { key: decisions[index]?.card?.key } },
+    ])
+  })
+
+  test('is one wrong move together with its confirmation', () => {
+    const decisions = playAlone({ paceMs: 1_000, blindStrategy: () => ['1'] }).quality.decisions()
+    const unsafe = decisions.filter(({ mistake }) => mistake?.severity === 'unsafe')
+    expect([...new Set(unsafe.map(({ kind, isCounted }) => `${kind} ${isCounted}`))]).toEqual(['move true'])
+  })
+})
+
+describe('a student who plays alone', () => {
+  test('gets three stars at ten seconds a card', () =>
+    expect(playAlone({ paceMs: 10_000 }).studentScore(0)).toMatchObject({ stars: 3, percent: 100 }))
+
+  test('gets nothing for right answers in half of the round', () =>
+    expect(playAlone({ stopsHalfway: 'idle' }).studentScore(0)).toMatchObject({
+      stars: 0,
+      percent: 0,
+      shortfall: 'away',
+      moves: { wrong: 0 },
+    }))
+})
+
+test('time in the queue is not lateness', () => {
+  const { quality } = scoreDecisionCards(missions['crdt']!, { seed: 1, paceMs: 5_000 })
+  expect(quality.excusedMistakes().map(({ kind }) => kind)).toContain('late')
+  expect(countMoves(quality.decisions()).late).toBe(0)
+})
+
+const missionsWithCards = Object.values(sampledMissions).filter(({ setup }) => setup.defaultLevel !== 'L3')
+
+describe.each(missionsWithCards)('waiting in $id', mission => {
+  test('is not also an action of the mission', () => {
+    for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
+  })
+
+  test.each([1, 2])('at every card earns no star and no grade (seed %i)', seed => {
+    const scoreOf = (strategy: Strategy) =>
+      runToCompletion(computeResultInSteps(play(mission, strategy, seed), mission)).studentScore(0)
+    expect(scoreOf(alwaysWait)).toMatchObject({ stars: 0, percent: 0 })
+    expect(scoreOf(answerCorrectly)).toMatchObject({ stars: 3, percent: 100 })
+  })
+})
