@@ -5,7 +5,7 @@ import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { parseOwnRecording } from '#shared/recording/header.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
-import { parseSoloChoice, formatSoloChoice } from './choice-url.ts'
+import { parseSoloChoice, formatSoloChoice, presetOfStage } from './choice-url.ts'
 import { startSolo } from './solo-game.ts'
 import type { SoloGame, SoloChoice } from './solo-game.ts'
 
@@ -52,7 +52,8 @@ export function deleteSavedRound(): void {
  */
 export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): SoloGame | null {
   const [savedSearch, ...lines] = (getTabItem('practice') ?? '').split('\n')
-  const { mission, minutes, chaos = false, hidden = false, role } = parseSoloChoice(search, missions)
-  if (savedSearch !== search || mission === undefined || minutes === undefined) return null
+  const { mission, stage = 'guided', ...requested } = parseSoloChoice(search, missions)
+  if (savedSearch !== search || mission === undefined) return null
+  const { minutes = presetOfStage(mission, stage).minutes, chaos = false, hidden = false, role } = requested
   return deserializeRound(lines.join('\n'), { mission, minutes, chaos, hidden, role })
 }

@@ -40,6 +40,7 @@ export function lobbyFields({
         ? isPracticeRound(record, record.round)
         : record.session !== undefined && isPracticeNext(record.session),
     missionId: record.setup.missionId,
+    stage: record.setup.stage ?? '',
     level: record.setup.level,
     clusterSize: record.setup.clusterSize,
     minutes: record.setup.minutes ?? ROUND_MINUTES_DEFAULT,

@@ -14,6 +14,7 @@ import type { ClassContext } from './context.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { findBet, QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
 const betCounts = new WeakMap<Cluster, number[]>()
@@ -135,7 +136,8 @@ async function submitAction(
   if (session.roundLoader.refusal !== null) return session.roundLoader.refusal
   const place = seatOf(session.record, id)
   if (session.round === null || session.record.phase !== 'round' || place === null) return { code: 'no-round' }
-  if (!session.round.running) return { code: 'round-paused' }
+  const isWaitingForSliders = isSliderChallenge(session.record.setup) && session.round.elapsedMs === 0
+  if (!session.round.running && !isWaitingForSliders) return { code: 'round-paused' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
   if (refusal === null) session.newcomers.markActive(id)
   return refusal

@@ -187,8 +187,13 @@ export class RoundLifecycle {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
-    const { missionId: mission, position } = playing.setup
-    const roundInfo = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
+    const { missionId: mission, stage, position } = playing.setup
+    const roundInfo = {
+      round: playing.round,
+      mission,
+      ...(stage && { stage }),
+      ...(position === undefined ? {} : { position }),
+    }
     this.#class.connections.sendToInstructors('recordings', { ...roundInfo, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const place = seatOf(this.#class.record, id)

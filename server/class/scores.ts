@@ -51,9 +51,16 @@ class ClusterResults {
   /** Returns what the chart shows. Added faults count only once the round is over, because they are secret. */
   chartResult(): ClusterResult {
     this.foldTo()
-    const { stars, availability, safety } = this.result()
+    const { stars, availability, safety, challenge } = this.result()
     const { header, ended } = this.#cluster
-    return { name: header.cluster, stars, availability, safety, addedFaultCount: ended ? this.#addedFaultCount : 0 }
+    return {
+      name: header.cluster,
+      stars,
+      availability,
+      safety,
+      ...(challenge && { challenge }),
+      addedFaultCount: ended ? this.#addedFaultCount : 0,
+    }
   }
 }
 

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os'
 import { Option } from '@commander-js/extra-typings'
 import type { Command } from '@commander-js/extra-typings'
 import { missions, missionOf } from '#shared/missions/index.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
+import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import { findStartPosition, validateStartPosition } from '#shared/sim/model/start-position.ts'
 import { parseChaosOption } from './chaos.ts'
 import { integerOption } from './options.ts'
@@ -13,6 +13,8 @@ import { formatInteger } from './print.ts'
 import { MINUTES_MAX } from './sim-request.ts'
 import type { SimRequest } from './sim-request.ts'
 import { parseChoice, parseInteger, UsageError } from './usage.ts'
+import { setupOfStage } from '#shared/classroom/stage-setup.ts'
+import { seatCountOf } from '#shared/sim/create-world.ts'
 
 const SEEDS_MAX = 1_000_000
 const JOBS_MAX = 64
@@ -84,7 +86,13 @@ export const declareSim = (command: Command) =>
         'default plan. With --rules all, a misconception that needs a position starts from it.',
     )
     .addOption(
-      new Option('--level <level>', "help level, which sets the mission's pace").choices(LEVELS).default('L2' as const),
+      new Option(
+        '--stage <stage>',
+        'a stage of the mission: it sets the clients, the default plan, the level and any start position',
+      ).choices(STAGES),
+    )
+    .addOption(
+      new Option('--level <level>', "help level, which sets the mission's pace; L2 without --stage").choices(LEVELS),
     )
     .option('--json', 'one JSON object instead of text')
     .option(
@@ -116,8 +124,9 @@ export const declareSim = (command: Command) =>
 
 /** Validates the options that depend on the mission or on each other, and returns the request. Throws `UsageError`. */
 export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest {
-  const { minutes, level, position } = options
   const mission = missionOf({ missionId: options.mission })
+  const preset = options.stage && mission.stages[options.stage]
+  const { minutes, stage, level = preset?.level ?? 'L2', position = preset?.position } = options
   const { seed, seeds } = parseSeeds(options.seeds ?? '1', options.seed)
   const { min, defaultCount, max } = mission.setup.nodes
   const usualNodes = findStartPosition(mission, position)?.nodes ?? defaultCount
@@ -152,6 +161,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
       durationMs: minutes * 60_000,
       level,
       nodes,
+      ...(stage && { stage, parameters: setupOfStage(mission, stage, seatCountOf(mission, nodes)).chosen }),
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
       chaos: parseChaosOption(options.chaos, { mission, nodes, position: position ?? null }),

@@ -49,12 +49,12 @@ export function headlessOptionsForRules({ mission, plan, rules: all }: SimReques
 export function reproductionCommand(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
   const plan = headlessOptionsForRules(request, rules)
-  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.stage === undefined ? '' : ` --stage ${plan.stage}`}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */
 export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
+  return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}`
 }
 
 /** Runs one round and returns its encoded recording. */

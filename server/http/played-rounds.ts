@@ -24,12 +24,15 @@ export function roundsFor(
     if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
     if (record !== null && isPracticeRound(record, item.round)) continue
     // The cast is safe because only this program writes the store. Before version 7, the mission was `scenario`.
-    const header = item.header as Pick<RecordingHeader, 'cluster'> & ({ missionId: string } | { scenario: string })
+    const header = item.header as Pick<RecordingHeader, 'cluster'> &
+      Partial<Pick<RecordingHeader, 'settings'>> &
+      ({ missionId: string } | { scenario: string })
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     rounds.set(item.round, {
       round: record === null ? item.round : roundNumberOf(record, item.round),
       mission: 'missionId' in header ? header.missionId : header.scenario,
+      ...(header.settings?.stage && { stage: header.settings.stage }),
       ...(simVersions === null ? {} : { simVersions }),
       clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
     })

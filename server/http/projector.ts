@@ -40,6 +40,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
   const {
     missionId: mission,
+    stage,
     level,
     position,
     chosen,
@@ -52,6 +53,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(isPractice ? { isPractice } : {}),
     mission,
     ...(position === undefined ? {} : { position }),
+    ...(stage === undefined ? {} : { stage }),
     level,
     ...(chosen === undefined ? {} : { chosen }),
     paused,

@@ -24,7 +24,7 @@ export interface OwnedClass {
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
-  const { missionId: id, level, clusterSize, chosen, position } = playing.setup
+  const { missionId: id, stage, level, clusterSize, chosen, position } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) => ({
@@ -42,6 +42,7 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
           {},
           chosen,
         ),
+        ...(stage === undefined ? {} : { stage }),
         ...(turn === undefined ? {} : { turn }),
         ...(position === undefined ? {} : { position }),
       },

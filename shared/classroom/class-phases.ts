@@ -15,6 +15,7 @@ import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
+import { setupOfStage } from './stage-setup.ts'
 
 /** Returns a new class in the lobby, set up for `mission`. */
 export function createClassRecord(mission: Mission, title: string, keys?: ClassRecord['keys']): ClassRecord {
@@ -28,22 +29,22 @@ export function createClassRecord(mission: Mission, title: string, keys?: ClassR
     playing: null,
     applied: [],
     ...(keys === undefined ? {} : { keys }),
-    setup: {
-      missionId: mission.id,
-      level: mission.setup.defaultLevel ?? 'L2',
-      clusterSize: mission.setup.nodes.defaultCount,
-    },
+    setup: setupOfStage(mission, 'guided', mission.setup.nodes.defaultCount),
   }
 }
 
 /**
- * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because
- * the briefing may no longer apply.
+ * Sets the mission, stage, help level and cluster size, between rounds. A challenge overrides the settings on which its
+ * goal depends. A class in a briefing returns to the lobby, because the briefing may no longer apply.
  */
-export function configureRound(missions: MissionsById, record: ClassRecord, setup: RoundSetup): ClassChange {
+export function configureRound(missions: MissionsById, record: ClassRecord, requested: RoundSetup): ClassChange {
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
-  const mission = findMission(missions, setup.missionId)
+  const mission = findMission(missions, requested.missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  const setup = {
+    ...requested,
+    ...(requested.stage === 'challenge' && setupOfStage(mission, 'challenge', requested.clusterSize)),
+  }
   const { min, max } = clusterSizeRange(mission)
   if (setup.position === undefined && (setup.clusterSize < min || setup.clusterSize > max))
     return rejectChange({ code: 'cluster-size-out-of-range', min, max })
@@ -69,7 +70,7 @@ export function configureRound(missions: MissionsById, record: ClassRecord, setu
     if (!Number.isInteger(value) || value < low || value > high)
       return rejectChange({ code: 'parameter-out-of-range', name, min: low, max: high })
   }
-  return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setup: { ...setup } })
+  return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setup })
 }
 
 /** Removes from a stored class's setup the parameters that its mission no longer has. */
@@ -116,7 +117,7 @@ export const sharesSeed = (missions: MissionsById, { sameSeed, missionId }: Roun
 
 /**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
- * `connected` play their seats from the start, and bots play the others.
+ * `connected` play their seats from the start, and bots play the others. A challenge always has its own faults.
  */
 export function startRound(
   missions: MissionsById,
@@ -127,11 +128,13 @@ export function startRound(
 ): ClassChange {
   if (record.phase !== 'briefing') return rejectChange({ code: 'briefing-required' })
   const round = record.round + 1
-  const { missionId: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setup
+  const { missionId: id, stage, level, minutes = ROUND_MINUTES_DEFAULT } = record.setup
   const mission = missions[id]
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  const isChallenge = stage === 'challenge'
+  const hasHeadStart = mission.setup.giveHeadStart !== undefined && stage !== undefined && !isChallenge
   const turns =
-    mission.setup.assignRoles === undefined
+    mission.setup.assignRoles === undefined && !hasHeadStart
       ? undefined
       : { missionId: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
   const playing: RoundRecord = {
@@ -139,8 +142,8 @@ export function startRound(
     ...(record.practiceRounds === undefined ? {} : { roundNumber: roundNumberOf(record, round) }),
     setup: record.setup,
     durationMs: minutesToSimulatedMs(mission, level, minutes),
-    chaos,
-    ...(record.plan === undefined ? {} : { plan: record.plan }),
+    chaos: chaos || isChallenge,
+    ...(record.plan === undefined || isChallenge ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {
       const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed }
       const turn = turns?.seats[index]

@@ -2,7 +2,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
-import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
+import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
 import type { RunningSession } from './session/plan.ts'
 import type { ActiveSlide } from './session/slides.ts'
 import type { StoredResults } from './stored-results.ts'
@@ -121,6 +121,8 @@ export interface Student extends RosterEntry, StoredToken {
  */
 export interface RoundSetup {
   missionId: string
+  /** Without a stage, as in a class of version 1.0, a round is guided and has the mission's default fault plan. */
+  stage?: Stage | undefined
   level: Level
   /** The number of seats for students. The mission's bot-only nodes are not counted. */
   clusterSize: number
@@ -156,7 +158,7 @@ interface RoundCluster {
   seed: Seed
   name: string
   playedBy: readonly PlayedBy[]
-  /** The seat with the role that only one node has. Absent in missions without roles. */
+  /** The seat with the role that only one node has, or with the head start. Absent in missions with neither. */
   turn?: number
 }
 

@@ -3,7 +3,7 @@
 
 import type { ClassRecord, RoundRecord } from './class-record.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
-import type { ClusterResult, RoundResults } from './stored-results.ts'
+import type { ClusterResult, RoundResults, StoredResults } from './stored-results.ts'
 
 /** How many rounds are retained. Of rounds with the same conditions, only the latest two are. */
 const ROUNDS_RETAINED_MAX = 6
@@ -13,23 +13,30 @@ const ROUNDS_RETAINED_MAX = 6
  * and the faults' parameters, so that a shortened round, or the same schedule on other nodes, can be compared.
  */
 function conditionsOf({ setup, chaos, plan }: RoundRecord): string {
-  const { missionId, level, clusterSize, position = null, chosen = {} } = setup
+  const { missionId, stage, level, clusterSize, position = null, chosen = {} } = setup
   const parameters = Object.entries(chosen).toSorted(([a], [b]) => a.localeCompare(b))
   const schedule = plan?.steps.map(step =>
     step.do === 'fault' ? [step.atMs, step.type, step.durationMs] : [step.atMs],
   )
   const faults = chaos ? (schedule ?? 'default') : []
-  return JSON.stringify([missionId, level, clusterSize, position, parameters, faults])
+  return JSON.stringify([missionId, level, clusterSize, position, parameters, faults, ...(stage ? [stage] : [])])
 }
 
-/** Returns the results of the latest round before the current one that was played under the same conditions. */
+/**
+ * Returns the results with which the current round is compared: those of the latest earlier round that had the same
+ * conditions or, if the class is now on its own, that was a guided round of the same mission.
+ */
 export function previousResults(record: ClassRecord): RoundResults | null {
   const { playing, results = [] } = record
   if (playing === null) return null
   const conditions = conditionsOf(playing)
   const round = roundNumberOf(record, playing.round)
-  const found = results.findLast(stored => stored.round < round && stored.conditions === conditions)
-  return found === undefined ? null : { round: found.round, clusters: found.clusters }
+  const { missionId, stage } = playing.setup
+  const isComparable = (stored: StoredResults): boolean =>
+    stored.conditions === conditions ||
+    (stage === 'unguided' && stored.stage === 'guided' && stored.missionId === missionId)
+  const found = results.findLast(stored => stored.round < round && isComparable(stored))
+  return found === undefined ? null : { round: found.round, stage: found.stage, clusters: found.clusters }
 }
 
 /** Stores the results of the round that has just ended, unless it was practice. */
@@ -38,11 +45,13 @@ export function withResults(record: ClassRecord, clusters: readonly ClusterResul
   if (playing === null || clusters.length === 0 || isPracticeRound(record, playing.round)) return record
   const conditions = conditionsOf(playing)
   const previous = previousResults(record)
+  const { missionId, stage } = playing.setup
   const retained = results.filter(stored => stored.conditions !== conditions || stored.round === previous?.round)
   return {
     ...record,
-    results: [...retained, { round: roundNumberOf(record, playing.round), conditions, clusters }].slice(
-      -ROUNDS_RETAINED_MAX,
-    ),
+    results: [
+      ...retained,
+      { round: roundNumberOf(record, playing.round), missionId, stage, conditions, clusters },
+    ].slice(-ROUNDS_RETAINED_MAX),
   }
 }

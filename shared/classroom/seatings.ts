@@ -10,7 +10,7 @@
 export interface Seating {
   round: number
   clusters: readonly (readonly (string | null)[])[]
-  /** For a mission with roles: its id, and the seat in each cluster with the role that only one node has. */
+  /** For a mission with a single-node role or a head start: its id, and the seat in each cluster that had it. */
   turns?: { missionId: string; seats: readonly number[] }
 }
 

@@ -1,9 +1,10 @@
 // The results of a round, as the class record stores them.
 
 import type { RoundResult } from '../sim/model/results.ts'
+import type { Stage } from '../sim/model/types.ts'
 
 /** What the chart shows of one cluster's round. */
-export interface ClusterResult extends Pick<RoundResult, 'stars' | 'availability' | 'safety'> {
+export interface ClusterResult extends Pick<RoundResult, 'stars' | 'availability' | 'safety' | 'challenge'> {
   name: string
   /** The number of faults that an instructor added to the preset ones. */
   addedFaultCount: number
@@ -12,10 +13,13 @@ export interface ClusterResult extends Pick<RoundResult, 'stars' | 'availability
 export interface RoundResults {
   /** Does not count practice rounds. */
   round: number
+  stage?: Stage | undefined
   clusters: readonly ClusterResult[]
 }
 
 export interface StoredResults extends RoundResults {
   /** Equal for rounds that can be compared. */
   conditions: string
+  /** Absent in the results of version 1.0. */
+  missionId?: string
 }

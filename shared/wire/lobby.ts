@@ -37,6 +37,8 @@ export const Lobby = schema(
     /** Whether the running round is practice, or between rounds, whether the next one is. */
     isPractice: t.boolean(),
     missionId: t.string(),
+    /** Empty if the round has no stage. */
+    stage: t.string(),
     level: t.string(),
     clusterSize: t.number(),
     /** Length of the next round, in wall-clock minutes. */

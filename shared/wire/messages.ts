@@ -12,7 +12,7 @@ import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'
-import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
+import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
@@ -90,6 +90,8 @@ export type InstructorCommand =
   | {
       kind: 'set-up'
       missionId: string
+      /** A challenge overrides the level, the length, the parameters and the start position. */
+      stage?: Stage | undefined
       level: Level
       clusterSize: number
       minutes?: number | undefined
@@ -229,6 +231,7 @@ export interface MessagesToClient extends SeatMessages {
   recordings: {
     round: number
     mission: string
+    stage?: Stage
     position?: string
     recordings: { cluster: number; name: string; id: string }[]
   }
@@ -333,6 +336,7 @@ export interface ProjectorView {
   mission: string
   /** The start position. Absent for the mission's initial state. */
   position?: string
+  stage?: Stage
   level: Level
   /** The cluster-wide parameters that differ from their defaults. */
   chosen?: { readonly [name: string]: number }

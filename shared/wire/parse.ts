@@ -25,7 +25,7 @@ import type { RetentionOption } from './retention.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { ShareRequest } from './share.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
-import { LEVELS } from '../sim/model/types.ts'
+import { LEVELS, STAGES } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { ServerError } from './errors.ts'
@@ -77,6 +77,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({
       kind: z.literal('set-up'),
       missionId: id,
+      stage: z.enum(STAGES).optional(),
       level: z.enum(LEVELS),
       clusterSize: z.int().min(1).max(99),
       minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),

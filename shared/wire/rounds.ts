@@ -1,4 +1,5 @@
 import type { SimVersions } from '../recording/format.ts'
+import type { Stage } from '../sim/model/types.ts'
 
 /**
  * A finished round, with the recordings that the requester may watch, one for each cluster. `mission` is the mission's
@@ -7,6 +8,7 @@ import type { SimVersions } from '../recording/format.ts'
 export interface PlayedRound {
   round: number
   mission: string
+  stage?: Stage
   /** Present if another simulation version recorded the round, so that it cannot be replayed. */
   simVersions?: SimVersions
   clusters: readonly { id: string; name: string }[]

@@ -13,7 +13,7 @@ export interface RoundListProps {
   code: string
   secret: string
   /** Looks up a mission's title by id. Omit it if the page has no titles. */
-  missionTitle?: (id: string) => string | undefined
+  missionTitle?: (id: string, stage: PlayedRound['stage']) => string | undefined
   /** Omits this round and later ones, which the page shows elsewhere. */
   beforeRound?: number
   /** Rendered above the list, unless the list is empty. */
@@ -52,10 +52,10 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
     <>
       {header}
       <ol class="rounds">
-        {visibleRounds.map(({ round, mission, clusters }) => (
+        {visibleRounds.map(({ round, mission, stage, clusters }) => (
           <li key={round}>
             <h3>
-              {texts.round({ n: round })} <span class="quiet">{missionTitle?.(mission)}</span>
+              {texts.round({ n: round })} <span class="quiet">{missionTitle?.(mission, stage)}</span>
             </h3>
             <ul>
               {clusters.map(({ id, name }) => (

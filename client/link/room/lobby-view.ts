@@ -1,5 +1,5 @@
-import { LEVELS } from '#shared/sim/model/types.ts'
-import type { Level } from '#shared/sim/model/types.ts'
+import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
+import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
@@ -23,6 +23,7 @@ export interface LobbyView {
   /** Whether the running round is practice, or between rounds, whether the next one is. */
   isPractice: boolean
   missionId: string
+  stage?: Stage | undefined
   level: Level
   clusterSize: number
   minutes: number
@@ -76,6 +77,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
+    stage: STAGES.find(each => each === state.stage),
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
     pauseReason: state.pauseReason,

@@ -23,6 +23,30 @@ export interface RunbookEntryStatus {
   when?: PlanCondition
 }
 
+/** How much later than its runbook entry a planned fault may start and still be the one that it was written for. */
+const LATE_MS_MAX = 60_000
+
+/**
+ * Returns the runbook for one of a stage's fault plans. Each entry about a fault moves to a step with a fault of that
+ * type, or is dropped if none is left. The notes that follow the entry go with it.
+ */
+export function fitRunbookToPlan(runbook: readonly RunbookEntry[], steps: readonly PlanStep[]): RunbookEntry[] {
+  const unmatched = new Set(steps.toSorted((a, b) => a.atMs - b.atMs))
+  const fitted: RunbookEntry[] = []
+  let shiftMs: number | null = 0
+  for (const entry of runbook) {
+    if (entry.faultType !== undefined) {
+      const candidates = [...unmatched].filter(step => step.do === 'fault' && step.type === entry.faultType)
+      const step =
+        candidates.find(({ atMs }) => atMs >= entry.atMs && atMs <= entry.atMs + LATE_MS_MAX) ?? candidates[0]
+      shiftMs = step === undefined ? null : step.atMs - entry.atMs
+      if (step !== undefined) unmatched.delete(step)
+    }
+    if (shiftMs !== null) fitted.push({ ...entry, atMs: entry.atMs + shiftMs })
+  }
+  return fitted.toSorted((a, b) => a.atMs - b.atMs)
+}
+
 /** The server gives manually started faults ids such as `h12` or `h12-DEVICE`. */
 const isManual = ({ id }: Pick<ObservedFault, 'id'>): boolean => /^h\d+(?:-|$)/.test(id)
 

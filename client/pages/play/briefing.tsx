@@ -14,7 +14,9 @@ import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '#text/common'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { texts as stageTexts } from '#text/stages'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
@@ -35,9 +37,9 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
   const ownNode = place?.node ?? ''
   const fullMission = getMissionIfLoaded(lobby.missionId)
   const mission = fullMission && missionForRole(fullMission, roles[ownNode])
-  const position = findStartPosition(fullMission, lobby.position)
+  const briefing = mission && briefingOf(mission, lobby)
   const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
-  const isCoachDue = !coach.isRepeat && !coach.hasFailed
+  const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
   return (
     <div class="play">
       <PlayTopBar game={game}>
@@ -46,17 +48,21 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
       </PlayTopBar>
       <main class={isCoachDue ? 'briefing is-before-coach' : 'briefing'}>
         <section class="briefing-mission">
-          <p class="quiet">{texts.briefing}</p>
-          <h1>{(position ?? mission)?.title}</h1>
+          <p class="quiet">
+            {texts.briefing}
+            {lobby.stage !== undefined && ` · ${stageTexts.names[lobby.stage]}`}
+          </p>
+          <h1>{briefing?.title}</h1>
           {isCoachDue && <p class="briefing-goal">{mission?.play.goal}</p>}
-          {mission && (
+          {mission && briefing && (
             <GlossaryRegion label={texts.briefing}>
-              <p class="briefing-text" key={lobby.position ?? mission.id} translate>
-                <GlossaryText text={(position ?? mission.lesson).brief} glossary={mission.lesson.glossary} />
+              <p class="briefing-text" key={briefing.title} translate>
+                <GlossaryText text={briefing.brief} glossary={mission.lesson.glossary} />
               </p>
             </GlossaryRegion>
           )}
-          {!isCoachDue && <p class="quiet">{common.starRule}</p>}
+          {mission && !lobby.isPractice && <StageBriefing mission={mission} round={lobby} />}
+          {!isCoachDue && lobby.stage !== 'challenge' && <p class="quiet">{common.starRule}</p>}
           {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <div class="briefing-you">

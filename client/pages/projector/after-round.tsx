@@ -15,6 +15,7 @@ import { texts } from '#text/projector'
 import { CauseAnswer, CauseQuestion } from './cause.tsx'
 import { describeBrokenAssumption, ResultChart } from './chart.tsx'
 import { Screen } from './screen.tsx'
+import { ChallengeResults } from './challenge-results.tsx'
 
 /** Presentation remotes send Page Up and Page Down. */
 const KEY_DIRECTIONS: { readonly [key: string]: number } = {
@@ -91,7 +92,15 @@ export function ProjectorDebrief({ view, part: selectedPart, cause, hasKeys }: P
 
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])
-    return <ResultChart current={{ round: view.round, clusters }} previous={view.previous} mission={mission} />
+    if (view.stage === 'challenge' && mission !== undefined)
+      return <ChallengeResults mission={mission} clusters={clusters} />
+    return (
+      <ResultChart
+        current={{ round: view.round, stage: view.stage, clusters }}
+        previous={view.previous}
+        mission={mission}
+      />
+    )
   }
   if (position !== undefined)
     return <PositionClosing view={view} mission={mission} position={position} isAnswered={part === 'answer'} />

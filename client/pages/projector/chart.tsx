@@ -150,9 +150,10 @@ export function describeSafety({ clusters, round }: RoundResults): string {
 }
 
 /** Returns the sentences below the headline. */
-export function describeResults({ clusters }: RoundResults, previous: RoundResults | null): string {
+export function describeResults({ stage, clusters }: RoundResults, previous: RoundResults | null): string {
   const untestedCount = clusters.filter(result => isSafe(result) && !result.safety.isExercised).length
   const faultsDiffer = previous !== null && countSharedFaults(previous.clusters) !== countSharedFaults(clusters)
+  const isHarder = stage === 'unguided' && previous?.stage === 'guided'
   const remark = faultsDiffer ? t.faultsDiffer : t.starRule
   return [
     previous !== null &&
@@ -161,7 +162,8 @@ export function describeResults({ clusters }: RoundResults, previous: RoundResul
         safe: previous.clusters.filter(isSafe).length,
         total: previous.clusters.length,
       }),
-    untestedCount > 0 ? t.notExercised({ count: untestedCount }) : remark,
+    isHarder && t.harder,
+    untestedCount > 0 ? t.notExercised({ count: untestedCount }) : !isHarder && remark,
   ]
     .filter(sentence => sentence !== false)
     .join(' ')

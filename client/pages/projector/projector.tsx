@@ -22,6 +22,8 @@ import { ProjectorPoll } from './poll.tsx'
 import { ProjectorDebrief } from './after-round.tsx'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
+import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { texts as stageTexts } from '#text/stages'
 
 const BLANK = { kind: 'blank' } as const
 
@@ -146,30 +148,39 @@ function Header({ view, showsMission = true }: HeaderProps) {
 function Briefing({ view }: { view: ProjectorView }) {
   const mission = getMissionIfLoaded(view.mission) ?? undefined
   const position = findStartPosition(mission, view.position)
+  const briefing = mission && briefingOf(mission, view)
   const seats = view.clusters[0]?.seats
   const parameters = mission && seats ? listParameters(mission, nodeCountOf(mission, seats.length), view.chosen) : []
   return (
     <main class={position === undefined ? 'projector projector-briefing' : 'projector projector-briefing has-position'}>
       <Header view={view} />
       <section>
-        <p class="projector-kicker">{texts.briefing}</p>
-        <h1>{(position ?? mission)?.title}</h1>
-        <p class="projector-brief">{(position ?? mission?.lesson)?.brief}</p>
+        <p class="projector-kicker">
+          {texts.briefing}
+          {view.stage !== undefined && ` · ${stageTexts.names[view.stage]}`}
+        </p>
+        <h1>{briefing?.title}</h1>
+        <div class="projector-brief">
+          <p>{briefing?.brief}</p>
+          {mission !== undefined && view.isPractice !== true && <StageBriefing mission={mission} round={view} />}
+        </div>
       </section>
-      <section>
-        <h2>
-          {mission?.lesson.ruleCard.title}
-          {parameters.length > 0 && <small class="projector-parameters"> {parameters.join(' · ')}</small>}
-        </h2>
-        <ol>
-          {mission !== undefined &&
-            ruleCardAtLevel(mission, view.level).map(({ strong, rest }) => (
-              <li>
-                <b>{strong}</b> {rest}
-              </li>
-            ))}
-        </ol>
-      </section>
+      {view.stage !== 'challenge' && (
+        <section>
+          <h2>
+            {mission?.lesson.ruleCard.title}
+            {parameters.length > 0 && <small class="projector-parameters"> {parameters.join(' · ')}</small>}
+          </h2>
+          <ol>
+            {mission !== undefined &&
+              ruleCardAtLevel(mission, view.level).map(({ strong, rest }) => (
+                <li>
+                  <b>{strong}</b> {rest}
+                </li>
+              ))}
+          </ol>
+        </section>
+      )}
       {position !== undefined && (
         <aside class="projector-position">
           <PositionPicture picture={position.closing.picture} />

@@ -24,6 +24,8 @@ export interface SoloDebriefProps {
   solo: SoloGame
   /** If set, the last screen offers to repeat the round with the same seed. */
   onAgain?: (choice: SoloChoice) => void
+  /** Starts a new round after a missed challenge. */
+  onTryAgain?: () => void
   /** The main button of the last screen. */
   nextButton: ComponentChildren
   /** Buttons in the top bar that lead away from this round. */
@@ -33,7 +35,14 @@ export interface SoloDebriefProps {
 }
 
 /** The debrief of a round that ran in this page. If a bot had a hidden misconception, the student guesses it first. */
-export function SoloDebrief({ solo, onAgain, nextButton, navButtons, offersSheets = true }: SoloDebriefProps) {
+export function SoloDebrief({
+  solo,
+  onAgain,
+  onTryAgain,
+  nextButton,
+  navButtons,
+  offersSheets = true,
+}: SoloDebriefProps) {
   const { choice, hidden } = solo
   const { mission, previousStars } = choice
   const recording = useMemo(() => solo.partialRecording(), [solo])
@@ -73,6 +82,7 @@ export function SoloDebrief({ solo, onAgain, nextButton, navButtons, offersSheet
         names={{}}
         previousStars={previousStars}
         topBar={topBar}
+        onTryAgain={onTryAgain}
         nextSteps={
           <>
             {nextButton}

@@ -86,6 +86,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
       return module === null ? null : (
         <module.SoloRound
           solo={screen.solo}
+          onTryAgain={() => playAnother(screen.solo.choice)}
           nextButton={<NextSteps solo={screen.solo} onPlay={playAnother} />}
           navButtons={
             <>

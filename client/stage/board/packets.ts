@@ -6,10 +6,11 @@ import type { Board, BoardSize, Point } from '#shared/sim/model/view/board.ts'
 import { showSprite } from '../layers/surface.ts'
 import type { Surface } from '../layers/surface.ts'
 import { alphaAt, FADE_FRACTION, fractionAt } from '../packet-motion.ts'
-import { paintPacket } from '../paint-packet.ts'
+import { paintPacket, paintPacketLabel } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
 import type { StagePacket } from '../scene.ts'
 import { pointOnArc } from './motion.ts'
+import { labelSpritePx } from '../packet-labels.ts'
 
 /** Above every mark. */
 const DEPTH = 10_000
@@ -19,6 +20,8 @@ const TRAIL_ALPHA = 0.55
 const DOT_SPACING_PX = 14
 /** A trail keeps this distance from the centres of its nodes, so that it does not cross their names. */
 const CLEARANCE_PX = 26
+/** How many packets of each kind carry their name. By then the student knows the shape, and names would be clutter. */
+const LABELLED_PER_KIND_MAX = 12
 
 export interface PacketLayer {
   /** Draws the packets at a time on their own time axis. Returns how many are visible. */
@@ -34,6 +37,16 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
   const trails = phaserScene.add.graphics().setDepth(DEPTH - 1)
   const images: Phaser.GameObjects.Image[] = []
   const textureKeys = new Set<string>()
+
+  /** The keys of the packets that have carried each label. */
+  const labelledKeys = new Map<string, Set<string>>()
+
+  /** Returns whether a packet is one of the first of its kind, and if so counts it. */
+  function claimLabel({ key, label }: StagePacket): boolean {
+    const keys = labelledKeys.get(label) ?? new Set()
+    if (keys.size < LABELLED_PER_KIND_MAX) labelledKeys.set(label, keys.add(key))
+    return keys.has(key)
+  }
 
   function pointAt(from: Point, to: Point, fraction: number): Point {
     const [x, y] = pointOnArc(from, to, fraction, size)
@@ -55,6 +68,14 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
   return {
     draw(packets, { marks }, nowMs, isReducedMotion) {
       let visibleCount = 0
+      let imageCount = 0
+      const shownLabels = new Set<string>()
+      const show = (key: string, sizePx: number, paint: (context: CanvasRenderingContext2D) => void) => {
+        textureKeys.add(key)
+        const image = showSprite(surface, images[imageCount], { key, sizePx, depth: DEPTH }, paint)
+        images[imageCount++] = image
+        return image.setVisible(true)
+      }
       trails.clear()
       for (const packet of packets) {
         const fraction = fractionAt(packet, nowMs, isReducedMotion, FADE_FRACTION)
@@ -64,20 +85,24 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
         if (!from || !to || from === to) continue
         const alpha = alphaAt(packet, nowMs, fraction, FADE_FRACTION)
         const angle = packet.family === 'answer' && to[0] < from[0] ? Math.PI : 0
-        const key = `packet ${packet.family} ${packet.hollow} ${angle}`
-        textureKeys.add(key)
-        const image = showSprite(
-          surface,
-          images[visibleCount],
-          { key, sizePx: packetPx * 1.6, depth: DEPTH },
-          context => paintPacket(context, packet, angle, packetPx, palette),
+        const { family, hollow, label } = packet
+        const [x, y] = pointAt(from, to, fraction)
+        const shape = show(`packet ${family} ${hollow} ${angle}`, packetPx * 1.6, context =>
+          paintPacket(context, packet, angle, packetPx, palette),
         )
-        images[visibleCount++] = image.setVisible(true).setAlpha(alpha)
-        image.setPosition(...pointAt(from, to, fraction))
+        shape.setAlpha(alpha).setPosition(x, y)
+        visibleCount++
+        if (!shownLabels.has(label) && claimLabel(packet)) {
+          shownLabels.add(label)
+          const name = show(`packet label ${label}`, labelSpritePx(label), context =>
+            paintPacketLabel(context, label, palette),
+          )
+          name.setAlpha(alpha).setPosition(x, y - packetPx)
+        }
         // Heartbeats are so frequent that their trails would cover the board.
         if (packet.fate === 'fades' && packet.family !== 'beat') drawTrail(packet, from, to, fraction, alpha)
       }
-      for (const image of images.slice(visibleCount)) image.setVisible(false)
+      for (const image of images.slice(imageCount)) image.setVisible(false)
       return visibleCount
     },
     destroy() {

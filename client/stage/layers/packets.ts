@@ -1,6 +1,6 @@
 import type Phaser from 'phaser'
 import type { PartitionLine } from '../groups.ts'
-import { boxesOfNode, labelWidthPx, placePacketLabels } from '../packet-labels.ts'
+import { boxesOfNode, labelSpritePx, placePacketLabels } from '../packet-labels.ts'
 import type { PacketLabel } from '../packet-labels.ts'
 import { packetPoseAt, offsetInQueue, fractionAtLine } from '../packet-motion.ts'
 import type { PacketPose } from '../packet-motion.ts'
@@ -79,7 +79,7 @@ function drawLabels(
 ): void {
   const placed = placePacketLabels(wanted, packetPx, Object.values(positions).flatMap(boxesOfNode))
   for (const [index, { label, x, y }] of placed.entries()) {
-    const sprite = { key: `packet label ${label}`, sizePx: 2 * Math.ceil(labelWidthPx(label) / 2 + 10), depth: 7 }
+    const sprite = { key: `packet label ${label}`, sizePx: labelSpritePx(label), depth: 7 }
     images[index] = showSprite(surface, images[index], sprite, context =>
       paintPacketLabel(context, label, surface.palette),
     )

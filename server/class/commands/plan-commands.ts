@@ -9,7 +9,7 @@ import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
+import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { faultIdSuffix } from './command-deduplicator.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
@@ -27,11 +27,12 @@ const PLANS_MAX = 16
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
  * on the class record, so a restored round runs the same plan.
  */
-export function initialPlanOf({ chaos, plan, setup, durationMs }: RoundRecord): InitialFaultPlan {
+export function initialPlanOf(playing: RoundRecord): InitialFaultPlan {
+  const { chaos, plan, setup, durationMs, round, roundNumber = round } = playing
   const mission = missions[setup.missionId]
   if (!chaos || mission === undefined) return NO_FAULT_PLAN
   return plan === undefined
-    ? { steps: fitStepsToRound(mission, durationMs, setup), name: '', seed: null }
+    ? { steps: stepsOfClassRound(mission, setup, roundNumber, durationMs), name: '', seed: null }
     : {
         steps: expandChosenPlan(plan, mission, nodeCountOf(mission, setup.clusterSize), durationMs),
         name: CUSTOM_PLAN_PREFIX,

@@ -32,6 +32,7 @@ import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 
 type SessionCommandContext = Pick<
   ClassContext,
@@ -215,7 +216,7 @@ async function runStartCommand(
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.createRound(playing)
-  await round.run(null)
+  await (isSliderChallenge(playing.setup) ? round.pause(null) : round.run(null))
   logger.info({ class: context.id, round: round.number }, 'Round started.')
   context.changed()
   return null

@@ -54,6 +54,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           mission: mission.id,
           seed: plan.seed,
           nodes: plan.nodes,
+          stage: plan.stage,
           position: plan.position,
           minutes: request.minutes,
           rules: plan.rules,

@@ -123,7 +123,16 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
 /** Formats the `--json` output as one object. With several rule sets, their reports are listed under `results`. */
 export function swarmJson(request: SimRequest, results: readonly SwarmResult[]): string {
   const { mission, plan, minutes, chaos, level, jobs, rules } = request
-  const options = { mission: mission.id, seed: plan.seed, nodes: plan.nodes, minutes, chaos, level, jobs }
+  const options = {
+    mission: mission.id,
+    seed: plan.seed,
+    nodes: plan.nodes,
+    stage: plan.stage,
+    minutes,
+    chaos,
+    level,
+    jobs,
+  }
   const reports = results.map(result => reportOf(request, result))
   return JSON.stringify(
     rules.length > 1 ? { ...options, rules: 'all', results: reports } : { ...options, ...reports[0] },

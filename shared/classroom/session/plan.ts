@@ -1,7 +1,7 @@
 // A session plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
 // through. The built-in plans are in `shared/lesson/sessions`.
 
-import type { Level } from '../../sim/model/types.ts'
+import type { Level, Stage } from '../../sim/model/types.ts'
 import type { Slide } from './slides.ts'
 
 export const SESSION_FORMAT = 'netsplit-session/1'
@@ -16,16 +16,17 @@ export interface SessionPlan {
 }
 
 /**
- * The faults in a session's rounds: the mission's default plan, two partitions and a crash in nine minutes, a partition
- * or a leader pause after a minute, or none.
+ * The faults in a session's rounds: the plan of each round's stage, two partitions and a crash in nine minutes, a
+ * partition or a leader pause after a minute, or none.
  */
 export const SESSION_FAULTS = ['mission', 'partitions-and-crash', 'cut', 'leader-paused', 'none'] as const
 export type SessionFaults = (typeof SESSION_FAULTS)[number]
 
-/** The mission settings for all rounds of a session. */
+/** The mission settings for all rounds of a session. A challenge has its own level and faults. */
 export interface SessionMission {
   missionId: string
-  level: Level
+  /** Default: the level of each round's stage. */
+  level?: Level
   sameSeed: boolean
   faults: SessionFaults
 }
@@ -39,6 +40,7 @@ export const STEP_KINDS = [
   'play',
   'debrief',
   'compare',
+  'challenge',
   'replay',
   'worksheet',
   'discuss',
@@ -74,8 +76,9 @@ export type Cue = { late?: LateCuePolicy } & (
   /**
    * Like `rules`, and the next press starts the round. `position` is the id of a start position of the mission. A
    * practice round has no faults and no result. With `isVoted`, one of the mission's questions is due during the round.
+   * The stage is guided by default, and always in practice. A challenge has its own length and start position.
    */
-  | { kind: 'round'; minutes: number; position?: string; isPractice?: boolean; isVoted?: boolean }
+  | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
   /** The instructor opens another page: a cluster's replay or the lab. */
   | { kind: 'replay' | 'lab' }
 )

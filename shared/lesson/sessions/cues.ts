@@ -9,6 +9,7 @@ import type {
   SessionPlan,
   SessionStep,
 } from '../../classroom/session/plan.ts'
+import type { Stage } from '../../sim/model/types.ts'
 
 /** A plan and the indices of its shortened steps. */
 export type PlanWithShortenedSteps = Pick<RunningSession, 'plan' | 'shortened'>
@@ -45,8 +46,17 @@ export function cuePositionsFrom(
 export const shortenedCueMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
   Math.max(1, kind === 'round' ? minutes - 1 : Math.floor(minutes / 2))
 
+/** Returns the stage in which a round of a plan is played. */
+export const stageOfCue = ({ stage = 'guided', isPractice }: RoundCue): Stage =>
+  isPractice === true ? 'guided' : stage
+
+/** Returns whether a cue is the round of a challenge, whose length and start position are fixed. */
+export const isChallengeCue = (cue: Cue | undefined): boolean =>
+  cue?.kind === 'round' && stageOfCue(cue) === 'challenge'
+
 /** Returns true if a cue can be shortened, as opposed to only skipped. */
-export const hasShortForm = ({ kind }: Cue): boolean => ['round', 'sheet', 'sentences', 'replay'].includes(kind)
+export const hasShortForm = (cue: Cue): boolean =>
+  ['round', 'sheet', 'sentences', 'replay'].includes(cue.kind) && !isChallengeCue(cue)
 
 /** Returns true if a step has a cue that can be skipped or shortened. */
 export const canShorten = ({ cues }: SessionStep): boolean =>

@@ -1,12 +1,11 @@
-// The built-in session plans. The first lesson and the mission lessons have one shape: practise, play, discuss the
-// cause of a violation, learn the concept, play again under the same conditions, and compare. The concepts lecture
-// covers many ideas in one hour, with a single round.
+// The built-in session plans. The first lesson and the mission lessons have one shape: practise, play a guided round,
+// discuss the cause of a violation, learn the concept, play on your own, compare, and take the challenge. The concepts
+// lecture covers many ideas in one hour, with a single round.
 
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep, LateCuePolicy } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
 import type { CourseEntry } from '../../missions/meta.ts'
-import type { Level } from '../../sim/model/types.ts'
 import type { ConceptCardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 
@@ -25,30 +24,41 @@ const result = (part: ResultPart): Cue => ({ kind: 'result', part })
 const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
 
 /** Returns the steps up to the first debrief. The step of round 1 has an extra minute, for its paused vote. */
-const untilFirstDebrief = (minutes: { practice: number; round: number; debrief: number }): SessionStep[] => [
+const untilFirstDebrief = (minutes: { practice: number; debrief: number }): SessionStep[] => [
   step('orient', 3, { kind: 'code' }),
   step('brief', 1, { kind: 'rules' }),
   step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
-  step('play', minutes.round + 1, { kind: 'round', minutes: minutes.round, isVoted: true }),
+  step('play', 6, { kind: 'round', minutes: 5, isVoted: true }),
   step('debrief', minutes.debrief, result('chart'), result('cause'), result('answer')),
 ]
+
+const unguidedStep = step('play', 5, { kind: 'round', minutes: 5, stage: 'unguided' })
+
+/** It follows the worksheet, which asks about the decisions of the latest round. */
+const challengeStep = step(
+  'challenge',
+  7,
+  whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' }),
+  whenLate('skip', result('chart')),
+)
 
 /** The first hour of a course. */
 export const firstLesson: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'first',
-  mission: { missionId: 'quorum-store', level: 'L2', sameSeed: true, faults: 'partitions-and-crash' },
+  mission: { missionId: 'quorum-store', sameSeed: true, faults: 'mission' },
   steps: [
-    ...untilFirstDebrief({ practice: 3, round: 9, debrief: 10 }),
+    ...untilFirstDebrief({ practice: 3, debrief: 10 }),
     step('concepts', 9, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
-    step('play', 9, { kind: 'round', minutes: 9 }),
+    unguidedStep,
     step('compare', 7, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
-    step('slack', 2, home('reflection')),
+    challengeStep,
+    step('slack', 3, home('reflection')),
   ],
 }
 
-/** What a mission's lesson teaches besides its two rounds. */
+/** What a mission's lesson teaches besides its rounds. */
 interface LessonContents {
   /** One card between the rounds, one after the comparison, and optionally one before the close. */
   cards: readonly ConceptCardId[]
@@ -56,12 +66,6 @@ interface LessonContents {
   /** The number of the worksheet question to use. */
   question?: number
   hasLab?: true
-  /** A start position, which is played in place of the replay. */
-  position?: string
-  /** The length of that round. Default: 5. */
-  positionMinutes?: number
-  /** Default: L2. */
-  level?: Level
 }
 
 const CONTENTS: { readonly [missionId: string]: LessonContents } = {
@@ -69,61 +73,37 @@ const CONTENTS: { readonly [missionId: string]: LessonContents } = {
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
   'logical-clocks': { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
   cap: { cards: ['cap', 'ladder'], sheet: 'reflection', question: 3 },
-  crdt: {
-    cards: ['or-set', 'crdt', 'ladder'],
-    sheet: 'reflection',
-    question: 3,
-    position: 'last-seat',
-    positionMinutes: 2,
-  },
+  crdt: { cards: ['or-set', 'crdt', 'ladder'], sheet: 'reflection', question: 3 },
   election: { cards: ['silence', 'lease', 'loop'], sheet: 'leader-map' },
   lease: { cards: ['fencing', 'compared', 'truetime'], sheet: 'reflection', question: 2 },
   'exactly-once': { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
-  'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget', level: 'L3' },
-  'replicated-log': {
-    cards: ['raft', 'ladder', 'idempotency'],
-    sheet: 'reflection',
-    question: 5,
-    position: 'figure-8',
-  },
-  byzantine: { cards: ['byzantine', 'failures'], sheet: 'reflection', position: 'three-generals' },
+  'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget' },
+  'replicated-log': { cards: ['raft', 'ladder', 'idempotency'], sheet: 'reflection', question: 5 },
+  byzantine: { cards: ['byzantine', 'failures'], sheet: 'reflection' },
   paxos: { cards: ['paxos', 'quorum', 'compared'], sheet: 'reflection', question: 1 },
-  truetime: { cards: ['truetime', 'snapshots', 'clocks'], sheet: 'reflection', position: 'bad-clock' },
+  truetime: { cards: ['truetime', 'snapshots', 'clocks'], sheet: 'reflection' },
 }
 
 /** For a mission that has no entry in `CONTENTS`. */
 const DEFAULT_CONTENTS: LessonContents = { cards: [], sheet: 'reflection' }
 
-/** Returns the step after the comparison: a start position with its question, or else a replay and perhaps the lab. */
-function closerLook({ position, positionMinutes = 5, hasLab }: LessonContents): SessionStep {
-  if (position !== undefined)
-    return step(
-      'play',
-      7,
-      whenLate('short', { kind: 'round', minutes: positionMinutes, position }),
-      result('cause'),
-      result('answer'),
-    )
-  const lab = hasLab ? [whenLate('skip', { kind: 'lab' })] : []
-  return step('replay', 7, whenLate('short', { kind: 'replay' }), ...lab)
-}
-
 /** Returns a mission's lesson of 50 minutes. */
 export function missionLesson(missionId: string): SessionPlan {
   const contents = CONTENTS[missionId] ?? DEFAULT_CONTENTS
-  const { cards, level = 'L2' } = contents
+  const { cards, hasLab } = contents
+  const lab = hasLab ? [whenLate('skip', { kind: 'lab' })] : []
   return {
     format: SESSION_FORMAT,
     ready: 'mission',
-    mission: { missionId, level, sameSeed: true, faults: 'mission' },
+    mission: { missionId, sameSeed: true, faults: 'mission' },
     steps: [
-      ...untilFirstDebrief({ practice: 2, round: 5, debrief: 7 }),
+      ...untilFirstDebrief({ practice: 2, debrief: 7 }),
       step('concepts', 5, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
-      step('play', 5, { kind: 'round', minutes: 5 }),
-      step('compare', 5, result('chart'), ...cards.slice(1, 2).map(optionalCard)),
-      closerLook(contents),
+      unguidedStep,
+      step('compare', 5, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(contents.sheet, 6, contents.question))),
+      challengeStep,
       step('slack', 3, ...cards.slice(2).map(optionalCard), home()),
     ],
   }
@@ -137,7 +117,7 @@ export const lessonOfClass = ({ id, classNumber }: CourseEntry): SessionPlan =>
 export const conceptsLecture: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'lesson',
-  mission: { missionId: 'quorum-store', level: 'L2', sameSeed: false, faults: 'cut' },
+  mission: { missionId: 'quorum-store', sameSeed: false, faults: 'cut' },
   steps: [
     step('orient', 5, { kind: 'code' }, optionalCard('definition')),
     step(

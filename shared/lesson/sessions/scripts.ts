@@ -4,7 +4,7 @@
 
 import type { Cue, CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
-import { cueAt, roundsBefore } from './cues.ts'
+import { cueAt, isChallengeCue, roundsBefore } from './cues.ts'
 
 export type ScriptId =
   | Exclude<Cue['kind'], 'result'>
@@ -16,7 +16,12 @@ export type ScriptId =
   /** The briefing between two rounds, in which each cluster agrees on a rule. */
   | 'agree'
   | 'round-again'
+  | 'unguided'
   | 'compare'
+  /** The comparison of a round on one's own with the easier, guided one before it. */
+  | 'compare-stages'
+  | 'challenge'
+  | 'challenge-outcome'
 
 /** Returns the id of the script of the cue at `position`, or null if there is no such cue. */
 export function scriptIdAt(plan: SessionPlan, position: CuePosition): ScriptId | null {
@@ -30,12 +35,16 @@ export function scriptIdAt(plan: SessionPlan, position: CuePosition): ScriptId |
       return earlierRounds.length > 0 ? 'agree' : 'rules'
     case 'round':
       if (cue.isPractice === true) return 'practice'
+      if (cue.stage === 'challenge') return 'challenge'
       if (cue.position !== undefined) return 'position'
+      if (cue.stage === 'unguided') return 'unguided'
       return earlierRounds.length > 0 ? 'round-again' : 'round'
     case 'result': {
-      const isAfterPosition = earlierRounds.at(-1)?.position !== undefined
-      if (isAfterPosition) return cue.part === 'cause' ? 'position-question' : cue.part
-      return cue.part === 'chart' && earlierRounds.length > 1 ? 'compare' : cue.part
+      const [last, beforeLast] = earlierRounds.toReversed()
+      if (isChallengeCue(last)) return cue.part === 'chart' ? 'challenge-outcome' : cue.part
+      if (last?.position !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
+      if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
+      return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'
     }
     default:
       return cue.kind

@@ -4,9 +4,16 @@
 
 import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
-import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class-record.ts'
 import { isPracticeRound } from '../../classroom/practice.ts'
-import type { Cue, CuePosition, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
+import type {
+  Cue,
+  CuePosition,
+  RoundCue,
+  RunningSession,
+  SessionMission,
+  SessionPlan,
+} from '../../classroom/session/plan.ts'
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
@@ -22,6 +29,7 @@ import {
   nextUnplayedRound,
   shortenedCueMinutes,
   homeworkSheetIds,
+  stageOfCue,
   wasPlayed,
 } from './cues.ts'
 import { faultPlanFor } from './round-faults.ts'
@@ -30,6 +38,8 @@ import type { ServerError } from '../../wire/errors.ts'
 import { fitClusterSize } from '../../classroom/cluster-size.ts'
 import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { setupOfStage } from '../../classroom/stage-setup.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface SessionContext {
@@ -90,15 +100,45 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
     : goToCue(started, position, context)
 }
 
-/** Returns the cluster size for a round: the class's current size, or the closest one that the round allows. */
-function clusterSizeFor(
+/**
+ * Sets up a round of a plan with the settings of its stage, unless the plan names others. The cluster size is the
+ * class's, or the closest one that the round allows. The instructor's parameters are retained if the mission and the
+ * size are unchanged.
+ */
+function configureCue(
   missions: MissionsById,
-  { setup }: ClassRecord,
-  missionId: string,
-  position: string | undefined,
-): number {
+  record: ClassRecord,
+  { missionId, level, sameSeed }: SessionMission,
+  cue: RoundCue,
+): ClassChange {
   const mission = findMission(missions, missionId)
-  return mission === undefined ? setup.clusterSize : fitClusterSize(mission, position, setup.clusterSize)
+  if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  const before = record.setup
+  const stage = stageOfCue(cue)
+  const position = cue.position ?? mission.stages[stage].position
+  const clusterSize = fitClusterSize(mission, position, before.clusterSize)
+  const preset = setupOfStage(mission, stage, clusterSize)
+  const isSameCluster = before.missionId === missionId && before.clusterSize === clusterSize
+  const chosen = { ...preset.chosen, ...(isSameCluster && instructorsParameters(mission, before)) }
+  const setup = {
+    ...preset,
+    level: level ?? preset.level,
+    minutes: cue.minutes,
+    clusterSize,
+    position,
+    sameSeed,
+    chosen,
+  }
+  return configureRound(missions, record, setup)
+}
+
+/** Returns the parameters of a setup that its stage did not preset. */
+function instructorsParameters(
+  mission: Mission,
+  { stage, clusterSize, chosen = {} }: RoundSetup,
+): RoundSetup['chosen'] {
+  const preset = stage === undefined ? {} : setupOfStage(mission, stage, clusterSize).chosen
+  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => preset[name] !== value))
 }
 
 /**
@@ -108,19 +148,14 @@ function clusterSizeFor(
 function validateRounds(
   missions: MissionsById,
   record: ClassRecord,
-  { mission: { faults, ...mission }, steps }: SessionPlan,
+  { mission, steps }: SessionPlan,
 ): ServerError | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
-  for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
-    const clusterSize = clusterSizeFor(missions, record, mission.missionId, position)
-    const configured = configureRound(
-      missions,
-      { ...record, phase: 'lobby' },
-      { ...mission, clusterSize, minutes, position },
-    )
+  for (const cue of [{ kind: 'round', minutes: 1 } as const, ...rounds]) {
+    const configured = configureCue(missions, { ...record, phase: 'lobby' }, mission, cue)
     if (!configured.ok) return configured.reason
   }
-  return faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
+  return mission.faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
     ? { code: 'mission-has-no-leader' }
     : null
 }
@@ -178,10 +213,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
   }
 }
 
-/**
- * Sets up a round of the plan and starts its briefing. Retains the cluster parameters if the mission and cluster size
- * are unchanged.
- */
+/** Sets up a round of the plan and starts its briefing. */
 function briefRound(
   missions: MissionsById,
   record: ClassRecord,
@@ -189,22 +221,14 @@ function briefRound(
   cuePosition: CuePosition | undefined,
   connected: readonly string[],
 ): ClassChange {
-  const { faults, ...mission } = running.plan.mission
+  const { mission } = running.plan
   const cue = roundCueAt(running.plan, cuePosition)
   const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
   const minutes = isShort ? shortenedCueMinutes(cue) : (cue?.minutes ?? ROUND_MINUTES_DEFAULT)
-  const startPosition = cue?.position
-  const clusterSize = clusterSizeFor(missions, record, mission.missionId, startPosition)
-  const { chosen, missionId } = record.setup
-  const isSameSetup = missionId === mission.missionId && clusterSize === record.setup.clusterSize
-  const configured = configureRound(missions, record, {
-    ...mission,
-    clusterSize,
-    minutes,
-    position: startPosition,
-    ...(isSameSetup ? { chosen } : {}),
-  })
+  const configured = configureCue(missions, record, mission, { kind: 'round', ...cue, minutes })
   if (!configured.ok) return configured
+  const { stage, clusterSize, position: startPosition } = configured.record.setup
+  const faults = stage === 'challenge' ? 'mission' : mission.faults
   const earlierRounds = roundsBefore(running.plan, cuePosition ?? running.at).length
   const faultPlan = faultPlanFor(cue?.isPractice === true ? 'none' : faults, { clusterSize, earlierRounds })
   const planned = setFaultPlan(configured.record, faultPlan)

@@ -15,7 +15,7 @@ import {
 import type { SessionPlan } from '../../classroom/session/plan.ts'
 import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
-import { LEVELS } from '../../sim/model/types.ts'
+import { LEVELS, STAGES } from '../../sim/model/types.ts'
 import { singleLineTextSchema } from '../single-line-text.ts'
 
 const HOME_SHEETS_MAX = 8
@@ -53,6 +53,7 @@ const cue = z.discriminatedUnion('kind', [
   result.extend(late),
   variant('round').extend({
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX),
+    stage: z.enum(STAGES).exactOptional(),
     position: id.exactOptional(),
     isPractice: z.boolean().exactOptional(),
     isVoted: z.boolean().exactOptional(),
@@ -74,7 +75,7 @@ export const sessionPlanSchema = z.strictObject({
   title: singleLineTextSchema(TITLE_LENGTH_MAX).exactOptional(),
   mission: z.strictObject({
     missionId: id,
-    level: z.enum(LEVELS),
+    level: z.enum(LEVELS).exactOptional(),
     sameSeed: z.boolean(),
     faults: z.enum(SESSION_FAULTS),
   }),

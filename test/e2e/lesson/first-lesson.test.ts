@@ -51,8 +51,7 @@ describe('the built-in lessons', () => {
     await reachStep('Round 1')
     expect(ada.all('result')).toEqual([])
 
-    const presetTimes = page.getByRole('region', { name: 'Preset faults' }).locator('time')
-    await expect.poll(() => presetTimes.allTextContents()).toEqual(['1:55', '4:30', '6:00'])
+    await page.locator('.runbook-list li', { hasText: '1:55' }).getByText('minority').first().waitFor()
     await startRound('Round 1')
     await space('Pause and ask')
     await ada.first('question', ({ question }) => question?.text.includes('minority') === true)
@@ -78,7 +77,8 @@ describe('the built-in lessons', () => {
     await startRound('Round 2')
     await reachStep('Compare')
     await projector.locator('.result-change .result-arrow').waitFor()
-    await expectSentence('Why did no safe cluster serve 100%?')
+    await projector.getByText('This round was harder').waitFor()
+    await expectSentence('Round 2 was harder')
     await nextButton(page).filter({ hasText: 'CAP' }).waitFor()
   })
 

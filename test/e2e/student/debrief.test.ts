@@ -83,7 +83,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     expect(Math.abs(leadInS - 3)).toBeLessThan(1)
     await replay.close()
     await press(page, 'Continue')
-    await press(page, 'Play again')
+    await press(page, 'Same round')
     await waitForRound(page)
     await page.reload()
     await chooseMenuItem(page, 'End the round')

@@ -15,11 +15,12 @@ export async function resumeSoloRound(
 ): Promise<void> {
   const {
     seed,
-    settings: { level, nodes, durationMs, position },
+    settings: { stage, level, nodes, durationMs, position },
   } = header
   const search = formatSoloChoice({
     mission,
     seed,
+    stage,
     level,
     nodes,
     minutes: durationMs / 60_000,

@@ -28,6 +28,7 @@ import { pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { describeFaultPlan } from '../setup/setup.tsx'
 import type { SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
+import { texts as stageTexts } from '#text/stages'
 
 interface ProjectedProps {
   lobby: LobbyView
@@ -102,7 +103,10 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
         <Note title={sessionTexts.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
       {story !== undefined && <IfYouHear replies={repliesTo(story)} />}
-      {currentResultPart(lobby) === 'chart' && (
+      {currentResultPart(lobby) === 'chart' && played?.stage === 'challenge' && (
+        <Note title={stageTexts.question} text={played.mission.stages.challenge.explanation} />
+      )}
+      {currentResultPart(lobby) === 'chart' && played?.stage !== 'challenge' && (
         <div>
           <Note title={texts.chart.question} text={texts.chart.answer} />
           <Note title={resultText.safetyLabel} text={texts.chart.safety} />

@@ -5,10 +5,12 @@ import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { useChosenCause } from '../../../components/hooks/use-chosen-cause.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import type { SessionProps } from '../state/session.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 
 /** The round under debrief. */
 export interface PlayedRound {
   mission: Mission
+  stage: Stage | undefined
   position: StartPosition | undefined
   /** Recording ids, in cluster order. */
   ids: readonly string[]
@@ -28,5 +30,5 @@ export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | 
   const ids = saved?.recordings.map(({ id }) => id) ?? []
   const cause = useChosenCause(position === undefined ? (mission ?? undefined) : undefined, ids)
   if (mission === null || ids.length === 0) return null
-  return { mission, position, ids, cause: position === undefined ? cause : null }
+  return { mission, stage: saved?.stage, position, ids, cause: position === undefined ? cause : null }
 }

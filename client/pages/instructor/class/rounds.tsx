@@ -7,10 +7,13 @@ import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { RetentionControls } from './close-class.tsx'
 import type { InstructorSession } from '../state/session.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
+import { texts as stageTexts } from '#text/stages'
 
-function missionTitle(id: string): string | undefined {
-  const entry = findCourseEntry(id)
-  return entry === undefined ? undefined : missionHeading(entry.id).question
+function missionTitle(id: string, stage: Stage | undefined): string | undefined {
+  if (findCourseEntry(id) === undefined) return undefined
+  const { question } = missionHeading(id)
+  return stage === undefined ? question : `${question} · ${stageTexts.names[stage]}`
 }
 
 /**

@@ -8,6 +8,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import {
   filterFaultsWithTheirNotes,
   firstSentence,
+  fitRunbookToPlan,
   runbookEntryStatus,
   scheduleRunbook,
 } from '../../../model/faults/runbook.ts'
@@ -24,6 +25,7 @@ import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
+import { missionStepsOf } from '../setup/round-setup.ts'
 
 /** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */
 function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
@@ -52,9 +54,12 @@ function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
   )
 }
 
+/** Returns whether a fault plan runs. Otherwise the instructor injects the runbook's faults by hand. */
+const runsFaultPlan = (session: InstructorSession): boolean =>
+  session.runningPlan.value !== null || shouldAutoRunPlan.value
+
 /** Returns whether another fault plan replaces the mission's own, for which the runbook was written. */
-const hasOtherFaultPlan = (session: InstructorSession): boolean =>
-  session.plan.value !== null && (session.runningPlan.value !== null || shouldAutoRunPlan.value)
+const hasOtherFaultPlan = (session: InstructorSession): boolean => session.plan.value !== null && runsFaultPlan(session)
 
 /** Lists the faults of a plan with their times, in place of the runbook. */
 function PresetFaults({ title, steps }: { title: string; steps: readonly { step: PlanStep; atMs: number }[] }) {
@@ -79,11 +84,18 @@ function PresetFaults({ title, steps }: { title: string; steps: readonly { step:
 
 /**
  * Returns the runbook of the round's start position (a prepared situation that the round begins in), or else that of
- * the mission.
+ * the mission, fitted to the stage's fault plan. The mission's runbook does not apply to its challenge.
  */
 function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
   const mission = session.mission()
-  return (findStartPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
+  const lobby = session.link.lobby.value
+  if (mission === null || lobby === null) return []
+  const position = findStartPosition(mission, lobby.position)
+  if (position !== undefined) return position.runbook
+  if (lobby.stage === 'challenge') return []
+  const { runbook } = mission.lesson
+  if (lobby.stage === undefined || !runsFaultPlan(session)) return runbook
+  return fitRunbookToPlan(runbook, session.plan.value?.steps ?? missionStepsOf(mission, lobby))
 }
 
 /** Returns a cluster's current and next runbook entries, each null if there is none. */
@@ -103,8 +115,14 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
   return {
     nowMs,
     entry: current?.entry ?? null,
-    /** Returns how long ago the entry with this question came up, or at most 0 if it has not. */
-    questionAgeMs: (text: string): number => nowMs - (due.find(({ entry }) => entry.question === text)?.atMs ?? nowMs),
+    /**
+     * Returns how long ago the entry with this question came up, or at most 0 if it has not. A question whose fault is
+     * not in this round comes up halfway through it.
+     */
+    questionAgeMs(this: void, text: string): number {
+      const { atMs } = due.find(({ entry }) => entry.question === text) ?? { atMs: lobby.durationMs / 2 }
+      return nowMs - (atMs ?? nowMs)
+    },
     next,
     /** Returns the status of the past or planned fault that an entry is about, or null if there is no such fault. */
     findCause,
@@ -192,7 +210,8 @@ export function RunbookList({ session }: { session: InstructorSession }) {
     )
     return <PresetFaults title={texts.presetFaults} steps={steps.map(withTime)} />
   }
-  const upcoming = shouldAutoRunPlan.value ? (mission?.faults.plan ?? []).map(withTime) : []
+  if (runbook.length === 0) return null
+  const upcoming = runsFaultPlan(session) && mission && lobby ? missionStepsOf(mission, lobby).map(withTime) : []
   return (
     <section class="runbook-list" aria-label={texts.runbook}>
       <h2 class="frame-label">{texts.runbook}</h2>
@@ -200,7 +219,7 @@ export function RunbookList({ session }: { session: InstructorSession }) {
         {scheduleRunbook(runbook, endMs, [], upcoming, 0).map(({ entry }) => {
           const cause = runbookEntryStatus(runbook, entry, [], upcoming, 0)
           return (
-            <li key={entry.atMs}>
+            <li key={entry.cue}>
               <time class="mono">{formatClock(entry.atMs, 'm:ss')}</time>
               <div>
                 <p>

@@ -11,6 +11,9 @@ import { selectMission, updateSetup } from '../setup/round-setup.ts'
 import type { SessionProps } from '../state/session.ts'
 import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
+import { StageField } from '../setup/stage-field.tsx'
+import { texts as stageTexts } from '#text/stages'
+import { texts as sessionTexts } from '#text/session'
 
 const texts = instructorTexts.activities
 
@@ -32,7 +35,7 @@ export function ActivityPanel({ session, lobby }: SessionProps) {
         ))}
       </div>
       <MissionField session={session} current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
-      {plan !== null && <PrintNotesLink plan={plan} />}
+      {plan === null ? <StageField session={session} lobby={lobby} /> : <PrintNotesLink plan={plan} />}
     </section>
   )
 }
@@ -57,10 +60,10 @@ function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
   const isPlay = steps.map(({ cues }) => cues.some(({ kind }) => kind === 'round'))
   const kinds = steps.map(({ kind }) => kind)
   const labels = new Map([
-    [steps.length - 1, texts.outline.compare],
-    [kinds.lastIndexOf('play', kinds.indexOf('compare')), texts.outline.playAgain],
-    [kinds.indexOf('debrief'), texts.outline.discuss],
-    [isPlay.indexOf(true), texts.outline.play],
+    [steps.length - 1, stageTexts.names.challenge],
+    [kinds.lastIndexOf('play', kinds.indexOf('compare')), stageTexts.names.unguided],
+    [kinds.indexOf('debrief'), sessionTexts.steps.discuss],
+    [isPlay.indexOf(true), stageTexts.names.guided],
   ])
   return (
     <span class="plan-outline" aria-hidden="true">

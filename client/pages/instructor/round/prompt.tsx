@@ -17,6 +17,8 @@ import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } 
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { pauseAction } from './time-controls.tsx'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { texts as stageTexts } from '#text/stages'
 
 /** A question is due this long after its runbook entry, so that the students have met the situation. Simulated ms. */
 const QUESTION_DELAY_MS = 15_000
@@ -38,6 +40,8 @@ export function useRoundPrompt({ session, lobby }: SessionProps): Pick<BottomBar
     const visible = question.text === plannedQuestion ? { ...question, correctAnswer: null } : question
     return { prompt: { kind: 'ask', text: question.text }, action: nextPollAction(session, visible, pause) }
   }
+  if (isSliderChallenge(lobby) && lobby.paused && lobby.elapsedMs === 0)
+    return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: { ...pause, label: stageTexts.run } }
   const { entry, questionAgeMs, findCause } = currentRunbookState(session, lobby)
   const wanted = running === null ? entry?.question : plannedQuestion
   const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)

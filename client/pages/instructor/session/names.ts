@@ -58,7 +58,11 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
       return texts.sheet({ title: sheetName(cue.sheet) })
     case 'round':
       if (cue.isPractice === true) return texts.practice({ minutes: cue.minutes })
-      return texts.round({ minutes: cue.minutes, mission: roundName(plan.mission.missionId, cue.position) })
+      if (cue.stage === 'challenge') return texts.challenge
+      return texts[cue.stage === 'unguided' ? 'unguidedRound' : 'round']({
+        minutes: cue.minutes,
+        mission: roundName(plan.mission.missionId, cue.position),
+      })
     case 'result':
       return texts.results[cue.part]
     default:

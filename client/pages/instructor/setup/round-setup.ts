@@ -1,17 +1,22 @@
 // Changes the settings of the next round. The lobby's mission menu and the form under Advanced share this.
 
-import { maxRoundMinutes } from '#shared/classroom/round-length.ts'
+import { maxRoundMinutes, minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
-import { createRandomPlan, isRandomPlan, shouldAutoRunPlan } from '../faults/plans.ts'
+import { createRandomPlan, isRandomPlan, setAutoRunPlan, shouldAutoRunPlan } from '../faults/plans.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { fitClusterSize } from '#shared/classroom/cluster-size.ts'
+import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { MissionStep } from '#shared/sim/model/plan.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const LOBBY_SYNC_MS = 300
 
 export type RoundSetup = Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' | 'minutes' | 'sameSeed' | 'chosen'> & {
+  stage: Stage
   position: LobbyView['position']
 }
 
@@ -22,6 +27,7 @@ const pendingSetups = new WeakMap<InstructorSession, RoundSetup>()
 export function updateSetup({ session, lobby }: SessionProps, change: Partial<RoundSetup>): void {
   const setup: RoundSetup = {
     missionId: lobby.missionId,
+    stage: lobby.stage ?? 'guided',
     level: lobby.level,
     clusterSize: lobby.clusterSize,
     minutes: lobby.minutes,
@@ -38,7 +44,8 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
   }
   const isOtherCluster = setup.missionId !== lobby.missionId || setup.clusterSize !== lobby.clusterSize
   // Parameters chosen for another mission or cluster size may be invalid here.
-  if (isOtherCluster) setup.chosen = {}
+  if (isOtherCluster)
+    setup.chosen = mission === null ? {} : setupOfStage(mission, setup.stage, setup.clusterSize).chosen
   pendingSetups.set(session, setup)
   void session.command({ kind: 'set-up', ...setup }).finally(() =>
     setTimeout(() => {
@@ -46,21 +53,47 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
     }, LOBBY_SYNC_MS),
   )
   // A random plan names specific nodes, so regenerate it for a new size or mission.
-  if (mission !== null && isOtherCluster && faultSourceOf(session) === 'random')
+  if (mission !== null && isOtherCluster && setup.stage !== 'challenge' && faultSourceOf(session) === 'random')
     void session.command({ kind: 'plan', plan: createRandomPlan(mission, setup.clusterSize) })
 }
 
-/** Selects a mission with its default help level, and optionally one of its start positions with that one's length. */
+/**
+ * Returns the changes that select a stage. The instructor's round length is retained, unless the stage or start position
+ * before or after the change has its own.
+ */
+function presetOf({ lobby }: SessionProps, mission: Mission, stage: Stage): Partial<RoundSetup> {
+  const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)
+  const hadOwnLength = lobby.stage === 'challenge' || lobby.position !== undefined
+  return hadOwnLength || minutes !== ROUND_MINUTES_DEFAULT ? { ...preset, minutes } : preset
+}
+
+/** Selects a mission's guided stage, and optionally one of its start positions with that one's length. */
 export function selectMission(props: SessionProps, missionId: string, position?: string): void {
   const mission = getMissionIfLoaded(missionId)
-  const level = mission?.setup.defaultLevel
-  const minutes = findStartPosition(mission, position)?.minutes
+  const start = findStartPosition(mission, position)
   updateSetup(props, {
     missionId,
     position,
-    ...(minutes === undefined ? {} : { minutes }),
-    ...(level === undefined ? {} : { level }),
+    ...(mission && presetOf(props, mission, 'guided')),
+    ...(start && { position, minutes: start.minutes }),
   })
+}
+
+/** Selects a stage of the current mission. A challenge also selects the mission's own faults. */
+export function selectStage(props: SessionProps, stage: Stage): void {
+  const { session } = props
+  const mission = session.mission()
+  if (mission === null) return
+  updateSetup(props, presetOf(props, mission, stage))
+  if (stage !== 'challenge') return
+  setAutoRunPlan(true)
+  if (session.plan.value !== null) void session.command({ kind: 'plan', plan: null })
+}
+
+/** Returns the mission's fault plan for the running round or, between rounds, for the next one. */
+export function missionStepsOf(mission: Mission, lobby: LobbyView): readonly MissionStep[] {
+  const roundNumber = lobby.phase === 'round' ? lobby.roundNumber : lobby.roundNumber + 1
+  return stepsOfClassRound(mission, lobby, roundNumber, minutesToSimulatedMs(mission, lobby.level, lobby.minutes))
 }
 
 export type FaultSource = 'mission' | 'none' | 'random' | 'file'

@@ -13,13 +13,14 @@ import { texts as sessionTexts } from '#text/session'
 import { createRandomPlan, downloadPlan, loadedPlan, readPlanFile, setAutoRunPlan } from '../faults/plans.ts'
 import { ClusterParameters } from './cluster-parameters.tsx'
 import { chooseActivity } from '../lobby/activity.ts'
-import { faultSourceOf, updateSetup } from './round-setup.ts'
+import { faultSourceOf, missionStepsOf, updateSetup } from './round-setup.ts'
 import type { FaultSource, RoundSetup } from './round-setup.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
+import { StageField } from './stage-field.tsx'
+import { texts as stageTexts } from '#text/stages'
 import './setup.css'
 
 const t = texts.setup
@@ -28,7 +29,7 @@ const levels: readonly Level[] = LEVELS
 /** Selectable round lengths, in real minutes. */
 const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
-/** Form for the next round: start position, help level, cluster size, length and source of faults. */
+/** Form for the next round: stage, start position, help level, cluster size, length and source of faults. */
 export function SetupForm({ session, lobby }: SessionProps) {
   const mission = session.mission()
   const speed = mission?.setup.speed(lobby.level) ?? 1
@@ -41,8 +42,28 @@ export function SetupForm({ session, lobby }: SessionProps) {
   const { min, max } =
     mission === null ? { min: lobby.clusterSize, max: lobby.clusterSize } : clusterSizeRange(mission, lobby.position)
   const sizes = Array.from({ length: max - min + 1 }, (_, index) => min + index)
+  const sizeControl = (
+    <SegmentedControl
+      label={t.nodes}
+      value={lobby.clusterSize}
+      onChange={clusterSize => update({ clusterSize })}
+      options={sizes.map(value => ({ value, label: String(value) }))}
+    />
+  )
+  if (lobby.stage === 'challenge')
+    return (
+      <div class="setup">
+        <StageField session={session} lobby={lobby} />
+        <div class="setup-field">
+          <span>{t.nodes}</span>
+          {sizeControl}
+        </div>
+        <small>{stageTexts.fixed}</small>
+      </div>
+    )
   return (
     <div class="setup">
+      <StageField session={session} lobby={lobby} />
       {mission !== null && (
         <PositionField
           class="setup-field setup-position"
@@ -82,12 +103,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
               </label>
             )}
           </span>
-          <SegmentedControl
-            label={t.nodes}
-            value={lobby.clusterSize}
-            onChange={clusterSize => update({ clusterSize })}
-            options={sizes.map(value => ({ value, label: String(value) }))}
-          />
+          {sizeControl}
         </div>
         <label class="setup-field">
           <span>{directTexts.minutes.label}</span>
@@ -231,7 +247,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
     mission === null
       ? []
       : plan === null
-        ? fitStepsToRound(mission, durationMs, { position: lobby.position })
+        ? missionStepsOf(mission, lobby)
         : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody

@@ -1,7 +1,7 @@
-// The screens after a round, in a class, in solo practice and in homework. The first reviews one of the student's
-// decisions. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if
-// there are any, and then the closing card. There are no keyboard shortcuts, because a student may still be pressing
-// the keys of the round.
+// The screens after a round, in a class, in solo practice and in homework. The first gives the outcome of a challenge,
+// or else reviews one of the student's decisions. The secret roles, the bets, the question of a start position and the
+// mission's illustrations follow, if there are any, and then the closing card. There are no keyboard shortcuts, because
+// a student may still be pressing the keys of the round.
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
@@ -37,6 +37,8 @@ import { IllustrationScreen } from './illustration.tsx'
 import { ResultBand } from './result-band.tsx'
 import { Retry } from './retry.tsx'
 import { RoundDetails } from './round-details.tsx'
+import { ChallengeReview } from './challenge-review.tsx'
+import { texts as stageTexts } from '#text/stages'
 
 /** How long before a decision the replay starts. */
 const REPLAY_LEAD_IN_MS = 3_000
@@ -57,13 +59,15 @@ export interface StudentDebriefProps {
   topBar: ComponentChildren
   /** Stands at the bottom of the last screen. */
   nextSteps: ComponentChildren
+  /** Starts a new round. If set, it is offered as soon as a challenge's goal is missed. */
+  onTryAgain?: (() => void) | undefined
   /** Further links and lists, for the dialog with the details. */
   extras: ComponentChildren
   /** Opens the replay at the URL fragment `hash`. */
   onReplay: (hash: string) => void
 }
 
-type Step = 'review' | 'unmasking' | 'bets' | 'position' | 'illustration' | 'closing'
+type Step = 'challenge' | 'review' | 'unmasking' | 'bets' | 'position' | 'illustration' | 'closing'
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, seat, names } = props
@@ -79,8 +83,10 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
   const size = isOnePanel ? COMPACT_BOARD : WIDE_BOARD
   const illustrations = play.illustrate?.(size, recording.header.settings.position) ?? []
+  const { challenge } = debrief.result
   const steps: Step[] = [
-    'review',
+    ...(challenge === undefined ? [] : (['challenge'] as const)),
+    ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
     ...(play.unmask === undefined ? [] : (['unmasking'] as const)),
     ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     ...(position === undefined ? [] : (['position'] as const)),
@@ -128,6 +134,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   }
   const canRetry = step === 'review' && script !== null
   const suggestsRetry = canRetry && review !== undefined && review.decision.mistake !== null && isRetrySound !== true
+  const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
   const chartOutcome = chartOutcomeOf(mission, debrief)
   const replayHash = `#decision=${debrief.node}.${Math.max(0, (review?.atMs ?? 0) - REPLAY_LEAD_IN_MS)}`
   return (
@@ -167,6 +174,12 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             </section>
           </>
         )}
+        {step === 'challenge' && challenge !== undefined && (
+          <>
+            <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
+            <ChallengeReview mission={mission} outcome={challenge} />
+          </>
+        )}
         {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
         {step === 'position' && position !== undefined && (
           <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
@@ -175,6 +188,11 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         {step === 'closing' && <ClosingCard closing={play.closing} seed={recording.header.seed} />}
         <footer class="debrief-footer">
           <div class="debrief-buttons">
+            {tryAgain !== undefined && (
+              <Button kind="primary" icon="again" onClick={tryAgain}>
+                {stageTexts.tryAgain}
+              </Button>
+            )}
             {canRetry && (
               <Button kind={suggestsRetry ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
                 {texts.retry.start}
@@ -183,13 +201,17 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             {step === 'closing' ? (
               props.nextSteps
             ) : (
-              <Button kind={suggestsRetry ? 'plain' : 'primary'} iconAfter="right" onClick={advance}>
+              <Button
+                kind={suggestsRetry || tryAgain !== undefined ? 'plain' : 'primary'}
+                iconAfter="right"
+                onClick={advance}
+              >
                 {texts.continue}
               </Button>
             )}
           </div>
           <div class="debrief-links">
-            {step !== 'review' && (
+            {stepIndex > 0 && (
               <button type="button" onClick={() => setStepIndex(stepIndex - 1)}>
                 {texts.back}
               </button>

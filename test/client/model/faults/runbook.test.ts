@@ -4,6 +4,7 @@ import {
   runbookEntryStatus,
   scheduleRunbook,
   firstSentence,
+  fitRunbookToPlan,
   filterFaultsWithTheirNotes,
 } from '#client/model/faults/runbook.ts'
 import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.ts'
@@ -12,6 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { fastSample, seedsUpTo } from '../../../sample-sizes.ts'
+import { faultBetween } from '#shared/missions/kit/stages.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
@@ -255,4 +257,22 @@ test('drops entries for uncaused faults together with the notes that follow them
     ({ faultType }) => faultType === 'partition',
   )
   expect(remaining.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
+})
+
+test('fitRunbookToPlan moves each fault and its notes to the plan, and drops those that the plan lacks', () => {
+  const written = [
+    { atMs: 0, cue: 'start' },
+    { atMs: 10_000, cue: 'partition', faultType: 'partition' },
+    { atMs: 20_000, cue: 'after the partition' },
+    { atMs: 30_000, cue: 'pause', faultType: 'pause' },
+    { atMs: 40_000, cue: 'after the pause' },
+    { atMs: 90_000, cue: 'crash', faultType: 'crash' },
+  ]
+  const steps = [faultBetween(5_000, 9_000, 'crash', {}), faultBetween(100_000, 130_000, 'partition', {})]
+  expect(fitRunbookToPlan(written, steps).map(({ atMs, cue }) => `${atMs / 1_000} ${cue}`)).toEqual([
+    '0 start',
+    '5 crash',
+    '100 partition',
+    '110 after the partition',
+  ])
 })

@@ -10,6 +10,7 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/session'
 import { cueName, currentGuidance, describeLateChanges, missionName, planNameAndLength, stepName } from '../names.ts'
 import { pausedVoteOf } from '../paused-vote.ts'
+import { isChallengeCue } from '#shared/lesson/sessions/cues.ts'
 import './lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
@@ -34,8 +35,9 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
     <>
       <h1>{planNameAndLength(plan)}</h1>
       <p>
-        <b>{texts.edit.mission}:</b> {missionName(missionId)}. <b>{texts.edit.level}:</b> {common.levels[level]}.{' '}
-        <b>{texts.edit.faults}:</b> {texts.faults[faults]}.
+        <b>{texts.edit.mission}:</b> {missionName(missionId)}. <b>{texts.edit.level}:</b>{' '}
+        {level === undefined ? texts.edit.levelOfStage : common.levels[level]}. <b>{texts.edit.faults}:</b>{' '}
+        {texts.faults[faults]}.
       </p>
       <p>{mission?.lesson.brief}</p>
       <table>
@@ -55,6 +57,11 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
       {vote !== undefined && (
         <p>
           <b>{texts.notes.pausedVote}:</b> {vote.question} {vote.answer}
+        </p>
+      )}
+      {mission !== null && cues.some(isChallengeCue) && (
+        <p>
+          <b>{texts.steps.challenge}:</b> {mission.stages.challenge.explanation}
         </p>
       )}
       {lateChanges !== '' && (

@@ -169,6 +169,7 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
 
 function MissionFields({ mission, onChange }: { mission: SessionMission; onChange(mission: SessionMission): void }) {
   const change = (patch: Partial<SessionMission>): void => onChange({ ...mission, ...patch })
+  const { level: fixedLevel, ...withoutLevel } = mission
   return (
     <div class="plan-row">
       <SelectField
@@ -180,10 +181,10 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
       />
       <SelectField
         label={t.level}
-        value={mission.level}
-        options={LEVELS}
-        nameOf={level => common.levels[level]}
-        onChange={level => change({ level })}
+        value={fixedLevel ?? 'stage'}
+        options={['stage', ...LEVELS] as const}
+        nameOf={level => (level === 'stage' ? t.levelOfStage : common.levels[level])}
+        onChange={level => onChange(level === 'stage' ? withoutLevel : { ...mission, level })}
       />
       <SelectField
         label={t.faults}

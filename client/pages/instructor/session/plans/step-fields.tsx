@@ -10,7 +10,7 @@ import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/pl
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
-import { hasShortForm } from '#shared/lesson/sessions/cues.ts'
+import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
@@ -20,6 +20,8 @@ import { texts } from '#text/session'
 import { builtInGuidance, conceptCardName, cueName, sheetName } from '../names.ts'
 import { withStartPosition, newCue, replaceItem } from './edits.ts'
 import { TextField, MinutesField, OrderControls, SelectField } from './fields.tsx'
+import { STAGES } from '#shared/sim/model/types.ts'
+import { texts as stageTexts } from '#text/stages'
 
 const t = texts.edit
 
@@ -63,7 +65,7 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">
             <CueFields cue={cue} onChange={next => change({ cues: replaceItem(cues, index, next) })} />
-            {cue.kind === 'round' && (
+            {cue.kind === 'round' && !isChallengeCue(cue) && (
               <PositionField
                 mission={getMissionIfLoaded(plan.mission.missionId) ?? { setup: {} }}
                 value={cue.position}
@@ -133,10 +135,19 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
           onChange={part => onChange({ ...cue, part })}
         />
       )}
-      {'minutes' in cue && (
+      {cue.kind === 'round' && cue.isPractice !== true && (
+        <SelectField
+          label={stageTexts.label}
+          value={stageOfCue(cue)}
+          options={STAGES}
+          nameOf={stage => stageTexts.names[stage]}
+          onChange={stage => onChange({ ...cue, stage })}
+        />
+      )}
+      {'minutes' in cue && !isChallengeCue(cue) && (
         <MinutesField value={cue.minutes} max={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
       )}
-      {cue.kind === 'round' && (
+      {cue.kind === 'round' && !isChallengeCue(cue) && (
         <>
           <CheckField
             label={t.practice}

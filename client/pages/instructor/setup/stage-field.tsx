@@ -1,0 +1,26 @@
+import { STAGES } from '#shared/sim/model/types.ts'
+import { texts } from '#text/stages'
+import { SegmentedControl } from '../../../components/index.ts'
+import { chooseActivity } from '../lobby/activity.ts'
+import type { SessionProps } from '../state/session.ts'
+import { selectStage } from './round-setup.ts'
+
+/** Selects the stage of a single round. A lesson sets the stage of each of its rounds. */
+export function StageField({ session, lobby }: SessionProps) {
+  const { stage = 'guided' } = lobby
+  return (
+    <div class="setup-field">
+      <span>{texts.label}</span>
+      <SegmentedControl
+        label={texts.label}
+        value={stage}
+        options={STAGES.map(value => ({ value, label: texts.names[value] }))}
+        onChange={next => {
+          chooseActivity('single')
+          selectStage({ session, lobby }, next)
+        }}
+      />
+      <small>{stage === 'challenge' ? session.mission()?.stages.challenge.title : texts.notes[stage]}</small>
+    </div>
+  )
+}

@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest'
+import { configureRound, createClassRecord, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { beginSession, goToCue } from '#shared/lesson/sessions/transitions.ts'
+import { missions } from '#shared/missions/index.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import { LAP_MS } from '#shared/sim/model/plan.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+
+const quorumStore = missions['quorum-store']!
+const context = { missions, connected: ['1', '2', '3', '4', '5'], nowMs: 0 }
+const accepted = (change: ClassChange): ClassRecord => (change.ok ? change.record : fail(change.reason.code))
+
+/** Returns the rounds of a lesson after its practice, which are all started with the faults switched off. */
+function playLesson(plan: SessionPlan) {
+  let record = accepted(beginSession(createClassRecord(quorumStore, ''), plan, context))
+  const rounds = cuePositionsOf(plan)
+    .filter(position => roundCueAt(plan, position))
+    .map(position => {
+      const briefed = accepted(goToCue(record, position, context))
+      const clusters = briefed.clusters.map(({ name }) => ({ recordingId: name, seed: 1 }))
+      record = accepted(
+        startDebrief(accepted(startRound(missions, briefed, clusters, false, new Set(context.connected)))),
+      )
+      return record.playing!
+    })
+  return rounds.slice(1)
+}
+
+describe('a lesson', () => {
+  test.each(Object.values(missions))('plays the three stages of $id with their presets', mission =>
+    expect(playLesson(missionLesson(mission.id)).map(({ setup }) => setup)).toEqual(
+      STAGES.map(stage => ({
+        ...setupOfStage(mission, stage, 5),
+        sameSeed: true,
+        ...(stage !== 'challenge' && { minutes: 5 }),
+      })),
+    ),
+  )
+
+  test.each(Object.values(missions).filter(({ setup }) => 'assignRoles' in setup || 'giveHeadStart' in setup))(
+    'passes the turn in $id to the next seat in round 2',
+    ({ id }) =>
+      expect(
+        playLesson(missionLesson(id))
+          .slice(0, 2)
+          .map(({ clusters }) => clusters[0]?.turn),
+      ).toEqual([1, 2]),
+  )
+})
+
+describe('a challenge in a class', () => {
+  test('overrides the level and the length', () => {
+    const preset = setupOfStage(quorumStore, 'challenge', 5)
+    const record = accepted(
+      configureRound(missions, createClassRecord(quorumStore, ''), { ...preset, level: 'L0', minutes: 30 }),
+    )
+    expect(record.setup).toEqual(preset)
+  })
+
+  test('has its own faults in a lesson without any', () => {
+    const { chaos, plan } = playLesson({ ...firstLesson, mission: { ...firstLesson.mission, faults: 'none' } }).at(-1)!
+    expect({ chaos, plan }).toEqual({ chaos: true, plan: undefined })
+  })
+})
+
+describe('stepsOfClassRound', () => {
+  test('gives successive rounds different plans of the stage', () =>
+    expect([1, 2].map(round => stepsOfClassRound(quorumStore, { stage: 'guided' }, round, LAP_MS))).toEqual(
+      quorumStore.stages.guided.plans.slice(0, 2),
+    ))
+
+  test("gives a round without a stage the mission's default plan", () =>
+    expect(stepsOfClassRound(quorumStore, {}, 2, LAP_MS)).toEqual(quorumStore.faults.plan))
+})
