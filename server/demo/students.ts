@@ -15,9 +15,9 @@ import type { Page } from '../round/page.ts'
 
 /**
  * `careful` students follow the protocol. An `impatient` one stops waiting for a quorum, a `slipping` one now and then
- * refuses a request for no reason, and an `idle` one does nothing. The last is a misconception of the mission.
+ * refuses a request for no reason, and an `idle` one does nothing.
  */
-type Behaviour = 'careful' | 'impatient' | 'slipping' | 'idle' | 'no-write-back'
+type Behaviour = 'careful' | 'impatient' | 'slipping' | 'idle'
 
 /** The students who are not careful, by their position in the order of joining, in round 1 and in later rounds. */
 const BEHAVIOURS: { readonly [student: number]: readonly [first: Behaviour, later: Behaviour] } = {
@@ -34,13 +34,13 @@ const BEHAVIOURS: { readonly [student: number]: readonly [first: Behaviour, late
   26: ['idle', 'idle'],
   27: ['careful', 'impatient'],
   36: ['slipping', 'slipping'],
-  38: ['no-write-back', 'careful'],
+  38: ['impatient', 'careful'],
 }
 
 /** The range of the students' mean times for one decision. */
 const PACE_MS = { min: 2_000, max: 6_000 }
-/** Longer than a quorum takes to respond in a healthy network. */
-const PATIENCE_MS = 9_000
+/** Longer than a quorum takes to respond without a partition, despite the adversary. */
+const PATIENCE_MS = 12_000
 const SLIP_PERCENT = 20
 const VOTE_DELAY_MS = { min: 1_000, max: 12_000 }
 /** The share of students who know the answer in the first vote, and after a discussion. The others guess. */
@@ -143,7 +143,7 @@ export class SimulatedStudent {
       level,
       seat,
       sim: () => sim,
-      rules: behaviour === 'idle' ? [] : manualRulesOf(mission, level, behaviour),
+      rules: behaviour === 'idle' ? [] : manualRulesOf(mission, level, 'good'),
       paceMs: this.#draw('pace', 0, PACE_MS) * mission.setup.speed(level),
       random: createRandom(this.#draw('decisions', header.round, { min: 1, max: 1_000_000 })),
       press: action => this.#act(action),

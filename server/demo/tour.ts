@@ -3,7 +3,6 @@
 // draw from one seed, so every cluster but the visitor's takes the same course on every visit.
 
 import { nextTurn } from '#platform'
-import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
@@ -24,6 +23,8 @@ import { TICK_MS } from './clock.ts'
 import { DemoClass } from './demo-class.ts'
 import type { DemoClassOptions } from './demo-class.ts'
 import { Views } from './views.ts'
+import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
+import type { Self as QuorumStoreSelf } from '#shared/missions/quorum-store/state.ts'
 
 /** Chosen so that the tour's sentences are true: see test/server/demo/tour.test.ts. */
 export const TOUR_SEED = 4
@@ -297,13 +298,17 @@ export class Tour {
     await this.demo.command({ kind: 'start', chaos: true })
   }
 
-  /** Starts round 1, and runs it until the visitor has a decision to make. */
+  /** Starts round 1, and runs it until the visitor has a read to answer. */
   async #reachRequest(): Promise<void> {
     while (this.demo.students.length < DEMO_STUDENT_COUNT) await this.demo.addStudent()
     await this.#startRound(FIRST_ROUND)
     const { cluster, seat } = this.#visitorSeat
-    const { mission, sim, header } = cluster
-    await this.#runUntil(() => backlogOf(mission, header.settings.level, sim.self(seat)).rule !== null, true)
+    const { sim, header } = cluster
+    await this.#runUntil(() => {
+      // The cast is safe because the lesson is that mission's.
+      const requests = activeRequests(sim.self(seat) as QuorumStoreSelf)
+      return requests.length === 1 && requests.every(preconditions['reply-value'])
+    })
     this.#status = { ...this.#status, visitor: { cluster: header.cluster, node: header.nodes[seat] ?? '' } }
   }
 

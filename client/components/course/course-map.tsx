@@ -118,6 +118,7 @@ function MapTile({
           )}
         </small>{' '}
         <small class="course-unseen">
+          {status === 'played' && minutesOf === undefined && `${texts.played}.`}
           {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}
         </small>
       </span>

@@ -18,9 +18,19 @@ const scriptIdsOf = (plan: SessionPlan): string =>
 describe('the script of a cue', () => {
   test('depends on the rounds before it', () => {
     expect(scriptIdsOf(firstLesson)).toBe(
-      'code rules practice round chart cause answer card card agree round-again compare card sheet home',
+      'code rules practice round chart cause answer card card agree unguided compare-stages card sheet challenge challenge-outcome home',
     )
-    expect(scriptIdsOf(missionLesson('replicated-log'))).toContain('compare card position position-question answer')
+    const round = { kind: 'round', minutes: 5 } as const
+    const cues = [
+      round,
+      round,
+      { kind: 'result', part: 'chart' },
+      { ...round, position: 'figure-8' },
+      { kind: 'result', part: 'cause' },
+    ] as const
+    expect(scriptIdsOf({ ...missionLesson('replicated-log'), steps: [{ kind: 'play', minutes: 20, cues }] })).toBe(
+      'round round-again compare position position-question',
+    )
   })
 
   test.each([english, spanish])('has one short sentence to say', ({ scripts, missions, cards }) => {

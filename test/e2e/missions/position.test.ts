@@ -12,6 +12,8 @@ import {
   waitForBoard,
 } from '../student/steps.ts'
 import { showAdvanced } from '../instructor/steps.ts'
+import { missions } from '#shared/missions/index.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
 
 describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
   const app = setUpApp('position', () => ({ newSeed: () => 1 }))
@@ -50,13 +52,14 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
 describe.skipIf(isMissing('chromium'))('start positions in solo practice', () => {
   const app = setUpApp('position-offer')
 
-  test('the debrief offers them in turn, each with its briefing', async () => {
-    const page = await app.visit('/solo?mission=byzantine')
+  test('the debrief offers those that no stage uses after the challenge, each with its briefing', async () => {
+    const { setup, stages } = missions['byzantine']!
+    const unused = Object.entries(setup.positions!).filter(([id]) =>
+      STAGES.every(stage => stages[stage].position !== id),
+    )
+    const page = await app.visit('/solo?mission=byzantine&stage=challenge')
     await startSoloRound(page)
-    for (const [id, title] of [
-      ['three-generals', 'Three generals'],
-      ['two-traitors', 'Two traitors'],
-    ] as const) {
+    for (const [id, { title }] of unused.slice(0, 2)) {
       await chooseMenuItem(page, 'End the round')
       const offer = page.getByRole('button', { name: `Now try: ${title}` })
       const next = page.getByRole('button', { name: 'Continue' })

@@ -40,6 +40,7 @@ describe('previousResults', () => {
 
   test.each<[string, Partial<RoundRecord>]>([
     ['mission', { setup: { ...setup, missionId: 'cap' } }],
+    ['stage', { setup: { ...setup, stage: 'challenge' } }],
     ['help level', { setup: { ...setup, level: 'L1' } }],
     ['cluster size', { setup: { ...setup, clusterSize: 3 } }],
     ['parameter', { setup: { ...setup, chosen: { readQuorum: 1 } } }],

@@ -23,8 +23,8 @@ function countClustersWithWrongReplies(strategy: string, faults: SessionFaults):
   }).length
 }
 
-describe('in round 1 of the first lesson, a client sees a violation', () => {
-  const { faults } = firstLesson.mission
+describe('with two partitions and a crash, a client sees a violation', () => {
+  const faults = 'partitions-and-crash'
 
   test('in most clusters with one student who waits for no quorum', () =>
     expect(countClustersWithWrongReplies('agreeing', faults)).toBeGreaterThan(CLUSTERS / 2))

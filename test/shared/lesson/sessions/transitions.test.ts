@@ -27,6 +27,15 @@ import { courseEntries } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = missionLesson('election')
+const logLesson = missionLesson('replicated-log')
+const withFigure8: SessionPlan = {
+  ...logLesson,
+  steps: logLesson.steps.with(8, {
+    kind: 'play',
+    minutes: 7,
+    cues: [{ kind: 'round', minutes: 5, position: 'figure-8', late: 'short' }],
+  }),
+}
 const missionLessons = courseEntries.map(({ id }) => missionLesson(id))
 const atMinute = (minute: number) => ({ missions, connected: ['ada'], nowMs: minute * 60_000 })
 
@@ -56,7 +65,7 @@ function stepsByHand(first: ClassRecord, rounds: number): number[] {
 }
 
 test('the session follows rounds that the instructor starts manually', () => {
-  expect(stepsByHand(begun(election), 4)).toEqual([0, 2, 3, 3, 3, 4, 4, 6, 7, 7, 7, 7])
+  expect(stepsByHand(begun(election), 4)).toEqual([0, 2, 3, 3, 3, 4, 4, 6, 7, 7, 9, 9])
   expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 3, 3, 3, 3])
 })
 
@@ -127,7 +136,7 @@ test('shortening updates the slide at once, and assigns a shortened worksheet as
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
   expect(commit(shortenStep(short, 4, false, atMinute(21))).shown?.slide).toMatchObject({ minutes: 5 })
-  expect(commit(shortenStep(go(begun(missionLesson('replicated-log')), 8), 8, true, atMinute(0))).setup.minutes).toBe(4)
+  expect(commit(shortenStep(go(begun(withFigure8), 8), 8, true, atMinute(0))).setup.minutes).toBe(4)
 })
 
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
@@ -155,7 +164,6 @@ test('every preset runs to its end, has the right length, and can prefill its wo
     }
     expect(sessionOf(record).played).toHaveLength(record.round)
     expect(plannedMinutes(plan)).toBe(plan.ready === 'mission' ? 50 : 60)
-    expect(plan.mission.level).toBe(mission.setup.defaultLevel ?? 'L2')
   }
 })
 
@@ -183,7 +191,7 @@ test('rejects a plan with an unplayable round when the session starts', () => {
   })
 })
 
-test('each preset round but the practice is followed by a result, and no round or result is ever skipped', () => {
+test('each preset round but the practice is followed by a result, and only the challenge is ever skipped', () => {
   for (const { steps } of [lesson, firstLesson, ...missionLessons]) {
     const cues = steps.flatMap(step => step.cues)
     const after = cues.filter((_, index) => {
@@ -191,12 +199,13 @@ test('each preset round but the practice is followed by a result, and no round o
       return before?.kind === 'round' && before.isPractice !== true
     })
     expect(new Set(after.map(({ kind }) => kind))).toEqual(new Set(['result']))
-    expect(cues.filter(({ kind, late }) => ['round', 'result'].includes(kind) && late === 'skip')).toEqual([])
+    const required = steps.flatMap(step => (step.kind === 'challenge' ? [] : step.cues))
+    expect(required.filter(({ kind, late }) => ['round', 'result'].includes(kind) && late === 'skip')).toEqual([])
   }
 })
 
-test('the replicated log class plays Figure 8 last with five nodes; unknown positions are rejected', () => {
-  const plan = missionLesson('replicated-log')
+test('a plan plays Figure 8 with five nodes; unknown positions are rejected', () => {
+  const plan = withFigure8
   const fresh = createClassRecord(firstMission, 'Tuesday')
   const first = go(commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize: 3 } }, plan, atMinute(0))), 2)
   expect([first.setup.position, first.setup.clusterSize]).toEqual([undefined, 3])
@@ -225,7 +234,7 @@ describe('a practice round', () => {
 
   test('ends in the briefing of round 1, in the same seats and without a result', () => {
     const after = finished(briefed)
-    expect(after).toMatchObject({ phase: 'briefing', clusters: briefed.clusters, setup: { minutes: 9 } })
+    expect(after).toMatchObject({ phase: 'briefing', clusters: briefed.clusters, setup: { minutes: 5 } })
     expect([after.results, after.practiceRounds, sessionOf(after).at.step]).toEqual([undefined, [1], 3])
   })
 
@@ -247,7 +256,8 @@ test.each([firstLesson, ...missionLessons])(
 describe('the first lesson', () => {
   function faultsAt(step: number, clusterSize: number) {
     const fresh = createClassRecord(firstMission, '')
-    const record = commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize } }, firstLesson, atMinute(0)))
+    const edited: SessionPlan = { ...firstLesson, mission: { ...firstLesson.mission, faults: 'partitions-and-crash' } }
+    const record = commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize } }, edited, atMinute(0)))
     const { plan } = go(record, step)
     expect(
       plan && validatePlan(missions, plan, { mission: missions['quorum-store'] as Mission, nodes: clusterSize }),
@@ -257,10 +267,10 @@ describe('the first lesson', () => {
 
   test('starts its steps at the planned minutes', () =>
     expect(firstLesson.steps.map((_, end) => plannedMinutes({ steps: firstLesson.steps.slice(0, end) }))).toEqual([
-      0, 3, 4, 7, 17, 27, 36, 45, 52, 58,
+      0, 3, 4, 7, 13, 23, 32, 37, 44, 50, 57,
     ]))
 
-  test.each([3, 4, 5, 6, 7])('repeats its faults on other nodes in round 2, with %i nodes', clusterSize => {
+  test.each([3, 4, 5, 6, 7])('repeats preset faults on other nodes in round 2, with %i nodes', clusterSize => {
     const [first, second] = [faultsAt(3, clusterSize), faultsAt(6, clusterSize)]
     for (const faults of [first, second])
       expect(faults.map(({ type, atMs, durationMs }) => [type, atMs, durationMs])).toEqual([
@@ -278,14 +288,14 @@ describe('the first lesson', () => {
     }
   })
 
-  test('when late, drops the card on silence, then sends the worksheet home, and nothing else', () => {
+  test('when late, drops the card on silence, then sends the worksheet home, then drops the challenge', () => {
     let record = begun(firstLesson)
-    for (const step of [5, 8]) {
+    for (const step of [5, 8, 9]) {
       expect(stepToShorten(sessionOf(record))).toBe(step)
       record = commit(shortenStep(record, step, true, atMinute(0)))
     }
     expect(stepToShorten(sessionOf(record))).toBeNull()
     expect(cuePositionsFrom(sessionOf(record), { step: 4, cue: 2 }, 1)[0]).toEqual({ step: 5, cue: 1 })
-    expect(go(record, 9).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
+    expect(go(record, 10).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
   })
 })
