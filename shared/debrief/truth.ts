@@ -20,7 +20,11 @@ export function groundTruthOf(sim: Simulation): GlobalState {
         from === to
           ? []
           : world.faults.map(fault => linkEffectOf(fault, from, to, { ids, phase: fault.phase })).filter(blocksLink)
-      return blocking.length === 0 ? 'open' : blocking.every(effect => effect?.hold === true) ? 'held' : 'cut'
+      if (blocking.length > 0) return blocking.every(effect => effect?.hold === true) ? 'held' : 'cut'
+      const isHeld = world.heldMessages.some(
+        ({ why, packet }) => why === 'adversary' && ids[packet.from] === from && ids[packet.to] === to,
+      )
+      return isHeld ? 'held' : 'open'
     },
   }
 }

@@ -55,13 +55,15 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
  * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
  */
 export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo {
-  const { nodes, level, chosen: parameters } = round.settings
+  const { nodes, level, chosen: parameters, playedBy } = round.settings
   const ids = nodeIds(nodes)
+  const students = ids.filter((_, seat) => playedBy?.[seat] === 'student')
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
     timings: initialTimings(mission, level, nodes, parameters),
     majority: majorityOf(nodes),
+    ...(students.length === 0 ? {} : { students }),
     ...(roles === undefined ? {} : { roles }),
   }
 }
@@ -150,6 +152,11 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const clockMs = clockAt(clock, 0)
     const rng = createRng(seed, id)
     const initial = mission.protocol.initialState(id, peers, clockMs, timings, false, rng)
+    if (settings.stage !== undefined)
+      mission.stages[settings.stage].prepareNode?.(
+        { ...initial, id, peers, clockMs, timings, inbox: [], requests: [] },
+        rng,
+      )
     if (settings.turn !== undefined) mission.setup.giveHeadStart?.(initial, seat === settings.turn)
     const startState = position?.initialState(id, { ...initial, clockMs, timings }) ?? initial
     const disk = cloneJson(startState.disk)

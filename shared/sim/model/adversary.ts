@@ -6,11 +6,12 @@
 import type { FinishedRequest } from './clients.ts'
 import type { Rng } from './mission.ts'
 import type { MissionTypes, NodeId, PlayedBy, Self, SimMs, Stage } from './types.ts'
+import type { Clock } from './world.ts'
 
 /** The true state of a cluster, at which the adversary and scripted clients aim. It must not be modified. */
 export interface ObservedCluster<S extends MissionTypes = MissionTypes> {
   /** By seat. While a node is down, its `self.memory` is empty. `self.clockMs` is as of the node's last step. */
-  nodes: readonly { self: Self<S>; isUp: boolean; playedBy: PlayedBy }[]
+  nodes: readonly { self: Self<S>; clock: Clock; isUp: boolean; playedBy: PlayedBy }[]
   clients: readonly {
     history: readonly FinishedRequest<S>[]
     pending: { operation: S['operation']; contacted: NodeId; startedMs: SimMs } | null

@@ -6,7 +6,7 @@
 //   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
 
 import type { Metric } from './metric.ts'
-import type { Mission, ScriptedClients, Workload } from './mission.ts'
+import type { Mission, Rng, ScriptedClients, Workload } from './mission.ts'
 import type { MissionStep } from './plan.ts'
 import type { Level, MissionTypes, Self, Settings, Stage } from './types.ts'
 import type { PartialAction } from './view/board.ts'
@@ -28,6 +28,8 @@ export interface StageSetup<S extends MissionTypes = MissionTypes> {
   plans: readonly (readonly MissionStep[])[]
   /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
   clients?: StageClients<S>
+  /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
+  prepareNode?(self: Self<S>, rng: Rng): void
   /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
   minutes?: number
   /** The role of a student who plays alone, in a mission with roles. */

@@ -166,5 +166,5 @@ export type Seed = number
 /** The values that determine a cluster's initial roles and timings. A recording's header satisfies this type. */
 export interface RoundStart {
   seed: Seed
-  settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'chosen' | 'turn'>
+  settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'chosen' | 'turn'> & Partial<Pick<Settings, 'playedBy'>>
 }

@@ -30,7 +30,11 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
   const blocking = effects.filter(blocksLink)
   if (blocking.length > 0) return blocking.every(({ hold }) => hold === true) ? 'held' : 'cut'
   if (effects.some(({ lossPpm, burst, corrupt }) => (lossPpm ?? burst ?? corrupt) !== undefined)) return 'loses'
-  return effects.some(({ latency, rate, reorder }) => (latency ?? rate ?? reorder) !== undefined) ? 'delays' : 'open'
+  return effects.some(
+    ({ latency, rate, reorder, adversary }) => (latency ?? rate ?? reorder ?? adversary) !== undefined,
+  )
+    ? 'delays'
+    : 'open'
 }
 
 /** Builds the timelines of the whole round for one peer. */
