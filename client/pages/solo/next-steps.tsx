@@ -50,7 +50,7 @@ function followingRound(played: SoloChoice): { label: string; choice: SoloChoice
 /** Offers to move on and to play a new round. Moving on is the main button once the round has finished its stage. */
 export function NextSteps({ solo, onPlay }: { solo: SoloGame; onPlay: (choice: SoloChoice) => void }) {
   const { choice } = solo
-  const isFinished = finishesStage(starsOfWholeRound(solo))
+  const isFinished = finishesStage(starsOfWholeRound(solo)) && solo.result().challenge?.isMet !== false
   const following = followingRound(choice)
   const moveOn =
     following === null ? (

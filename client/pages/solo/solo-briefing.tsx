@@ -84,8 +84,8 @@ export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
             {texts.briefing.back}
           </button>
           <p class="solo-briefing-mission">
+            {stage !== undefined && `${stageTexts.names[stage]} · `}
             {isChallenge ? mission.title : title}
-            {stage !== undefined && ` · ${stageTexts.names[stage]}`}
           </p>
           <h1>{isChallenge ? title : mission.play.goal}</h1>
           <p id="solo-briefing-text">{brief}</p>

@@ -69,7 +69,8 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
     draw(packets, { marks }, nowMs, isReducedMotion) {
       let visibleCount = 0
       let imageCount = 0
-      const shownLabels = new Set<string>()
+      // One name at a time, so that names never overlap.
+      let hasLabel = false
       const show = (key: string, sizePx: number, paint: (context: CanvasRenderingContext2D) => void) => {
         textureKeys.add(key)
         const image = showSprite(surface, images[imageCount], { key, sizePx, depth: DEPTH }, paint)
@@ -92,8 +93,8 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
         )
         shape.setAlpha(alpha).setPosition(x, y)
         visibleCount++
-        if (!shownLabels.has(label) && claimLabel(packet)) {
-          shownLabels.add(label)
+        if (!hasLabel && claimLabel(packet)) {
+          hasLabel = true
           const name = show(`packet label ${label}`, labelSpritePx(label), context =>
             paintPacketLabel(context, label, palette),
           )

@@ -13,7 +13,6 @@ import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from '
 import type { Activity } from './activity.ts'
 import { StageField } from '../setup/stage-field.tsx'
 import { texts as stageTexts } from '#text/stages'
-import { texts as sessionTexts } from '#text/session'
 
 const texts = instructorTexts.activities
 
@@ -62,7 +61,6 @@ function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
   const labels = new Map([
     [steps.length - 1, stageTexts.names.challenge],
     [kinds.lastIndexOf('play', kinds.indexOf('compare')), stageTexts.names.unguided],
-    [kinds.indexOf('debrief'), sessionTexts.steps.discuss],
     [isPlay.indexOf(true), stageTexts.names.guided],
   ])
   return (

@@ -129,7 +129,7 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
           />
         )}
         {onFinish !== undefined && (isChallenge || mission.view.chart !== undefined) && (
-          <div class="policy-finish">
+          <div class={isWaiting ? 'policy-finish is-waiting' : 'policy-finish'}>
             {(isChallenge || task.isMet) && (
               <Button
                 kind={isWaiting || task.isMet ? 'primary' : 'plain'}
