@@ -51,11 +51,13 @@ class ClusterResults {
   /** Returns what the chart shows. Added faults count only once the round is over, because they are secret. */
   chartResult(): ClusterResult {
     this.foldTo()
-    const { stars, availability, safety, challenge } = this.result()
+    const { scoredBy, stars, shortfall, availability, safety, challenge } = this.result()
     const { header, ended } = this.#cluster
     return {
       name: header.cluster,
+      ...(scoredBy && { scoredBy }),
       stars,
+      shortfall,
       availability,
       safety,
       ...(challenge && { challenge }),
@@ -204,11 +206,14 @@ export class Scores {
     return phase === 'round' && missions[setup.missionId]?.setup.secretRoles !== undefined
   }
 
-  /** Whether stars and safety are public: in the debrief, or during a round if live scores are enabled. */
+  /**
+   * Whether stars and safety are public: in the debrief, or during a round if live scores are enabled. They are never
+   * live in the second stage, where they would mark each answer.
+   */
   get #arePublic(): boolean {
     const { record } = this.#context
     const areLive = record.scoresLive === true && !isPracticeRound(record, record.round) && !this.#areSecret
-    return record.phase === 'debrief' || (record.phase === 'round' && areLive)
+    return record.phase === 'debrief' || (record.phase === 'round' && areLive && record.setup.stage !== 'unguided')
   }
 
   /** Returns the results of all clusters, to be stored when the round ends. */

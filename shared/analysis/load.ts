@@ -5,7 +5,7 @@
 import type { Fact } from '../sim/model/facts.ts'
 import { INBOX_MAX } from '../sim/model/limits.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { NodeId, RequestId } from '../sim/model/types.ts'
+import type { FactNo, NodeId, RequestId } from '../sim/model/types.ts'
 import { isServed } from './served.ts'
 
 export const ERROR_CAUSES = ['timeout', 'unreachable', 'refused', 'wrong'] as const
@@ -24,8 +24,8 @@ export interface LoadState {
   missedHeartbeats: { [node: NodeId]: number }
   /** Each node's persisted replication progress, in the mission's unit. */
   progress: { [node: NodeId]: number }
-  /** Fact numbers of the latest successful replies. */
-  recentReplies: number[]
+  /** The latest successful replies. `countedBy` is set once a violation or a complaint has counted one as an error. */
+  recentReplies: { n: FactNo; request: RequestId; countedBy?: 'violation' | 'complaint' }[]
 }
 
 /** The parts of a mission that load metrics need. */
@@ -63,7 +63,7 @@ export function foldLoad(
     case 'replied':
       dequeueRequest(state, fact.request)
       if (!isServed(mission, fact)) return 'refused'
-      state.recentReplies.push(fact.n)
+      state.recentReplies.push({ n: fact.n, request: fact.request })
       if (state.recentReplies.length > recentRepliesMax) state.recentReplies.shift()
       return null
     case 'expired':
@@ -73,7 +73,16 @@ export function foldLoad(
       return 'unreachable'
     case 'violated': {
       const cited = new Set([...fact.before, ...fact.because])
-      return state.recentReplies.some(n => cited.has(n)) ? 'wrong' : null
+      const reply = state.recentReplies.findLast(({ n }) => cited.has(n))
+      if (reply === undefined || reply.countedBy === 'complaint') return null
+      reply.countedBy = 'violation'
+      return 'wrong'
+    }
+    case 'complained': {
+      const reply = state.recentReplies.find(({ request }) => request === fact.request)
+      if (!fact.wasServed || reply?.countedBy !== undefined) return null
+      if (reply !== undefined) reply.countedBy = 'complaint'
+      return 'wrong'
     }
     // A crashed node loses its queue.
     case 'crashed':

@@ -9,7 +9,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { ReplyCounts } from '../sim/model/view/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { FactNo, Settings } from '../sim/model/types.ts'
+import type { FactNo, RequestId, Settings } from '../sim/model/types.ts'
 import { replayWithObservers } from './observed-replay.ts'
 
 const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
@@ -20,14 +20,16 @@ function* countServed(
   settings: Settings,
   inputs: readonly Input[],
 ): Generator<void, ReplyCounts, void> {
-  const served = new Set<FactNo>()
-  const wrong = new Set<FactNo>()
+  const served = new Map<FactNo, RequestId>()
+  const wrong = new Set<RequestId>()
   const onFact = (fact: Fact): void => {
-    if (fact.kind === 'replied' && isServed(mission, fact)) served.add(fact.n)
+    if (fact.kind === 'replied' && isServed(mission, fact)) served.set(fact.n, fact.request)
+    if (fact.kind === 'complained' && fact.wasServed) wrong.add(fact.request)
     if (fact.kind !== 'violated' || fact.severity !== 'severe') return
     // Of the replies that a violation cites, the latest is the wrong one.
     const cited = [...fact.before, ...fact.because].filter(n => served.has(n))
-    if (cited.length > 0) wrong.add(Math.max(...cited))
+    const request = served.get(Math.max(...cited))
+    if (request !== undefined) wrong.add(request)
   }
   yield* replayWithObservers(mission, recording, [{ onFact }], { settings, inputs })
   return { right: served.size - wrong.size, wrong: wrong.size }

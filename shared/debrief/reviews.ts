@@ -41,6 +41,8 @@ const RANKS = [
 
 /** The number of mistakes that a debrief offers. */
 const REVIEWS_MAX = 3
+/** A complaint that cannot be traced to a mistake is shown beside it if it reached the node this soon afterwards. */
+const COMPLAINT_WITHIN_MS = 30_000
 
 /** A decision that the debrief shows. */
 export interface Review {
@@ -48,12 +50,15 @@ export interface Review {
   atMs: SimMs
   rank: (typeof RANKS)[number]
   decision: ReviewedDecision
+  /** The complaint that followed the mistake, if one did. */
+  complaint?: FactOf<'complained'> | undefined
 }
 
 /** What the selection needs to know about a round, apart from the evaluated decisions. */
 interface SeatHistory {
   /** The requests that timed out or were refused. */
   readonly lostRequests: ReadonlySet<RequestId>
+  readonly complaints: readonly FactOf<'complained'>[]
   /** Returns whether the seat's last student is to blame, rather than a bot or an earlier student. */
   isOwnCause(this: void, cause: RootCause): boolean
 }
@@ -61,10 +66,13 @@ interface SeatHistory {
 /** Collects a seat's history during a replay. */
 export function watchSeatHistory(mission: Mission, node: NodeId): SeatHistory & { onFact(fact: Fact): void } {
   const lostRequests = new Set<RequestId>()
+  const complaints: FactOf<'complained'>[] = []
   let seatedAtMs = 0
   return {
     lostRequests,
+    complaints,
     onFact(fact) {
+      if (fact.kind === 'complained') complaints.push(fact)
       if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact)))
         lostRequests.add(fact.request)
       if (fact.kind === 'seat-changed' && fact.node === node && fact.reason === 'latecomer') seatedAtMs = fact.atMs
@@ -147,13 +155,6 @@ function requestOf({ action, situation }: Choice): number | undefined {
 const lessonKeyOf = ({ action, situation }: Choice): string =>
   action === 'nothing' ? `nothing ${situation?.options.map(({ id }) => id).join()}` : action.kind
 
-/** Returns whether both choices leave the same card unanswered, and the card has not changed between them. */
-const isSameDelay = (a: Choice, b: Choice): boolean =>
-  a.action === 'nothing' &&
-  b.action === 'nothing' &&
-  a.situation !== null &&
-  (['key', 'sinceMs', 'revision'] as const).every(field => a.situation?.[field] === b.situation?.[field])
-
 const rankOfCause = ({ effect }: RootCause): Review['rank'] =>
   isUnsafe(effect) ? 'safety-violation' : 'liveness-violation'
 
@@ -189,6 +190,25 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     return world.faults.length > 0 && situation.options.length > 1 ? `${kind}-during-fault` : kind
   }
 
+  /** Returns the complaint about a mistake's violation or request, or else the node's next one of the same kind. */
+  function complaintAfter(
+    { atMs, mistake, cause }: Candidate,
+    choice: Choice,
+    { world }: Simulation,
+  ): Review['complaint'] {
+    if (mistake === null) return undefined
+    const ownRequest = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
+    // A wasteful move cannot break a guarantee.
+    const later = history.complaints.filter(
+      fact => fact.atMs >= atMs && (mistake.severity === 'unsafe' || fact.invariant === null),
+    )
+    return (
+      later.find(({ before }) => before.some(n => cause?.effect.because.includes(n))) ??
+      later.find(({ request }) => request === ownRequest) ??
+      later.find(fact => fact.atMs - atMs <= COMPLAINT_WITHIN_MS && fact.nodes.includes(choice.self.id))
+    )
+  }
+
   function consider(candidate: Candidate, choice: Choice, sim: Simulation): void {
     pending.delete(candidate)
     const { mistake, cause } = candidate
@@ -201,16 +221,14 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     const isCostliest = cost !== undefined && cost > highestCost
     if (isCostliest) highestCost = cost
     else if (rival !== undefined && RANKS.indexOf(rival.rank) <= RANKS.indexOf(rank)) return
-    // A violation is traced to the latest delay. A wait hides the card, so the wait is the decision to review.
-    if (cause !== undefined && rival !== undefined && isSameDelay(rival.decision, choice))
-      return void best.set(key, { ...rival, rank, decision: { ...rival.decision, violation: cause.effect } })
     const decision = {
       ...cloneJson(choice),
       mistake,
       violation: cause?.effect ?? null,
       truth: snapshotGroundTruth(sim),
     }
-    best.set(key, { atMs: sim.world.nowMs, rank: isCostliest ? 'costly' : rank, decision })
+    const complaint = complaintAfter(candidate, choice, sim)
+    best.set(key, { atMs: sim.world.nowMs, rank: isCostliest ? 'costly' : rank, decision, complaint })
   }
 
   function considerExcused(candidate: Candidate, violation: FactOf<'violated'>, sim: Simulation): void {
@@ -233,8 +251,8 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
 
   function mayReplace(candidate: Candidate, { rank, atMs }: Review): boolean {
     const lead = RANKS.indexOf(rank) - RANKS.indexOf(bestRankOf(candidate))
-    // Within a rank the earliest wins, but a later decision may cost more, and a cause may lead back to a wait.
-    const mayWinTie = rank === 'costly' || candidate.cause !== undefined || candidate.atMs <= atMs
+    // Within a rank the earliest wins, but a later decision may cost more.
+    const mayWinTie = rank === 'costly' || candidate.atMs <= atMs
     return lead > 0 || (lead === 0 && mayWinTie)
   }
 

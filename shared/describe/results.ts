@@ -17,6 +17,15 @@ export function shortfallKeyOf({
   return key === 'none' ? 'assumption-none' : key
 }
 
+/** Says in a few words whether a cluster was only lucky, and why it lacks a star. Empty if there is nothing to say. */
+export function describeBriefly({
+  safety,
+  shortfall,
+}: Pick<RoundResult, 'safety'> & Partial<Pick<RoundResult, 'shortfall'>>): string {
+  const reasons: { readonly [code: string]: string } = texts.briefShortfall
+  return [safety.isLucky && texts.safety.lucky, reasons[shortfall ?? '']].filter(part => part !== undefined).join(', ')
+}
+
 /** Summarises a round's safety, e.g. `1 cause, 3 violations`. */
 export function formatSafety(safety: RoundResult['safety']): string {
   const { causes, violations, isExercised, brokenAssumption, isLucky } = safety

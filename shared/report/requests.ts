@@ -8,7 +8,7 @@ import type { ReportPartWatcher } from './watch.ts'
 type NodeRequestMetrics = Pick<SeatReport, 'requests' | 'latencyMs'>
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b)
 
-/** Counts client requests and their outcomes, in total and for each node. */
+/** Counts client requests and their outcomes, in total and for each node. One that drew a complaint has failed. */
 export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'workload'>,
@@ -17,22 +17,18 @@ export function watchRequests(
   byNode: { [node: NodeId]: NodeRequestMetrics }
 }> {
   const requestIds = new Set<RequestId>()
-  const tookMs: number[] = []
+  const served = new Map<RequestId, { node: NodeId; tookMs: number }>()
   let abandoned = 0
   let refused = 0
-  const nodeStats = new Map(
-    nodes.map(id => [
-      id,
-      {
-        requests: { received: 0, answered: 0, refused: 0, sentOn: 0, expired: 0, unreachable: 0 },
-        tookMs: [] as number[],
-      },
-    ]),
+  const nodeCounts = new Map(
+    nodes.map(id => [id, { received: 0, answered: 0, refused: 0, sentOn: 0, expired: 0, unreachable: 0 }]),
   )
-  const count = (node: NodeId | null, counter: keyof SeatReport['requests']): void => {
-    const stats = node === null ? undefined : nodeStats.get(node)
-    if (stats !== undefined) stats.requests[counter]++
+  const count = (node: NodeId | null, counter: keyof SeatReport['requests'], by = 1): void => {
+    const counts = node === null ? undefined : nodeCounts.get(node)
+    if (counts !== undefined) counts[counter] += by
   }
+  const latenciesAt = (node?: NodeId): number[] =>
+    ascending([...served.values()].flatMap(reply => (node === undefined || reply.node === node ? reply.tookMs : [])))
   return {
     onFact(fact) {
       switch (fact.kind) {
@@ -49,10 +45,18 @@ export function watchRequests(
             count(fact.node, 'refused')
             return
           }
-          tookMs.push(fact.tookMs)
-          nodeStats.get(fact.node)?.tookMs.push(fact.tookMs)
+          served.set(fact.request, fact)
           count(fact.node, 'answered')
           return
+        case 'complained': {
+          const reply = served.get(fact.request)
+          if (reply === undefined) return
+          served.delete(fact.request)
+          refused++
+          count(reply.node, 'answered', -1)
+          count(reply.node, 'refused')
+          return
+        }
         case 'redirected':
           count(fact.node, 'sentOn')
           return
@@ -70,15 +74,12 @@ export function watchRequests(
       }
     },
     result() {
-      const all = ascending(tookMs)
+      const all = latenciesAt()
       const answered = all.length
       const ended = answered + refused + abandoned
       return {
         byNode: Object.fromEntries(
-          [...nodeStats].map(([node, stats]) => [
-            node,
-            { requests: stats.requests, latencyMs: latenciesOf(ascending(stats.tookMs)) },
-          ]),
+          [...nodeCounts].map(([node, requests]) => [node, { requests, latencyMs: latenciesOf(latenciesAt(node)) }]),
         ),
         cluster: {
           asked: requestIds.size,

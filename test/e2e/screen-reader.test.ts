@@ -36,7 +36,7 @@ describe.skipIf(isMissing('chromium'))('a screen reader', () => {
 
   test('hears about a silent peer once, and again when the timeout has passed', async () => {
     const page = await playSolo('heartbeat')
-    await pressUntil(page, optionSelector('skip'), optionSelector('suspect'))
+    await pressUntil(page, '.skip-ahead', optionSelector('suspect'))
     const heard = await listenWhileTicking(page, '.decision-head h2', 9)
     expect(heard.filter(text => text.includes('has been silent'))).toEqual([
       expect.stringMatching(/for 1\d s/),

@@ -21,7 +21,7 @@ export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
   await decisionOption(page, 'next').waitFor()
   await capture('coach-right-pick', page, true)
   await page.locator('.coach-skip').click()
-  await pressUntil(page, '[data-option="skip"]', '[data-option="reply-fail"]')
+  await pressUntil(page, '.skip-ahead', '[data-option="reply-fail"]')
   await press('Pause')
   await capture('solo-paused', page, true)
   await press('Menu')

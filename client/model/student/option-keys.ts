@@ -4,6 +4,8 @@ import type { DecisionOption } from '#shared/sim/model/view/play.ts'
 
 /** A digit, like the other keys, so that it is the same in every language and keyboard layout. */
 export const WAIT_KEY = '0'
+/** Skipping ahead is not on the card and has no digit, so that one press too many never answers the next card. */
+export const SKIP_KEY = 's'
 const NUMBER_KEYS_MAX = 9
 
 /**

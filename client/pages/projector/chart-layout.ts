@@ -3,6 +3,7 @@
 // Lengths are in the units of the chart's view box.
 
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { describeBriefly } from '#shared/describe/results.ts'
 import type { Point } from './layout.ts'
 
 export const CHART = { width: 1792, height: 790, top: 56, bottom: 690 }
@@ -15,6 +16,8 @@ export const PREVIOUS_RADIUS = 12
 const GAP = 12
 /** A label is a name and three stars. `characterWidth` and `starsWidth` are relative to the font size. */
 const LABEL = { fontSizeMax: 30, characterWidth: 0.56, starsWidth: 2.9 }
+/** The font size of the note below a label, relative to the label's. */
+export const NOTE_SIZE = 0.8
 /** The free space beyond a label, so that it is clearly nearer to its own mark than to any other. */
 const LABEL_CLEARANCE = 70
 /** Heights relative to a lane: of the safe row at least, of a lane with only earlier marks, and of a row's padding. */
@@ -96,7 +99,8 @@ interface LabelPlace {
 /** Returns where a label may stand, the left side first: next to the solid mark, and not on an arrow in its lane. */
 function labelSpans(entry: Entry, radius: number, fontSize: number): LabelPlace[] {
   const characters = entry.result.name.length + Number(entry.hasExtraFaults)
-  const width = fontSize * (LABEL.characterWidth * characters + LABEL.starsWidth)
+  const noteWidth = NOTE_SIZE * LABEL.characterWidth * describeBriefly(entry.result).length
+  const width = fontSize * Math.max(LABEL.characterWidth * characters + LABEL.starsWidth, noteWidth)
   const [from, to] = around(entry.x, radius)
   const places: LabelPlace[] = [
     { side: 'left', span: [from - GAP / 2 - width, from - GAP / 2] },
@@ -213,7 +217,9 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   const entries = current.map(entryOf).toSorted((a, b) => b.x - a.x)
 
   // Smaller marks may need fewer lanes, so shrink them only until they fit.
-  const fontSizeAt = (size: number): number => Math.min(LABEL.fontSizeMax, 1.3 * size)
+  const hasNotes = current.some(result => describeBriefly(result) !== '')
+  const fontSizeAt = (size: number): number =>
+    Math.min(LABEL.fontSizeMax, (hasNotes ? 2 / (1 + NOTE_SIZE) : 1.3) * size)
   let radius = RADIUS_MAX
   while (laneHeightOf(packLanes(entries, radius, fontSizeAt(radius)).rows) < 2 * radius + 2) radius--
   const fontSize = fontSizeAt(radius)
@@ -252,12 +258,13 @@ export const hasBrokenAssumption = ({ safety }: ClusterResult): boolean => safet
 export function chooseChartQuestion(
   current: readonly ClusterResult[],
   isCompared: boolean,
-): 'broken-assumption' | 'none-safe' | 'unsafe-served-most' | 'safe-served-all' | 'safe-served-fewer' {
+): 'broken-assumption' | 'lucky' | 'none-safe' | 'unsafe-served-most' | 'safe-served-all' | 'safe-served-fewer' {
   const best = (results: readonly ClusterResult[]): number =>
     Math.max(...results.map(({ availability }) => percentServed(availability)))
   const safe = current.filter(isSafe)
   if (safe.length === 0) return 'none-safe'
   if (safe.some(hasBrokenAssumption)) return 'broken-assumption'
+  if (safe.some(({ safety }) => safety.isLucky)) return 'lucky'
   if (!isCompared && best(current) > best(safe)) return 'unsafe-served-most'
   return best(safe) === 100 ? 'safe-served-all' : 'safe-served-fewer'
 }

@@ -1,5 +1,6 @@
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
+import { describeBriefly } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
@@ -13,6 +14,7 @@ import {
   hasBrokenAssumption,
   isSafe,
   layOutChart,
+  NOTE_SIZE,
   PREVIOUS_RADIUS,
 } from './chart-layout.ts'
 import type { ChartLayout, ChartMark } from './chart-layout.ts'
@@ -38,7 +40,7 @@ function Arrow({ from, to }: { from: Point; to: Point }) {
   )
 }
 
-function Axes({ rows, ticks, marks }: ChartLayout) {
+function Axes({ rows, ticks, marks, caption }: ChartLayout & { caption: string }) {
   const isBlameless = marks.some(({ result, row }) => row === 0 && hasBrokenAssumption(result))
   const [safeRow] = rows
   return (
@@ -71,7 +73,7 @@ function Axes({ rows, ticks, marks }: ChartLayout) {
         {resultText.safetyLabel}
       </text>
       <text x={(CHART.width + (ticks[0]?.x ?? 0)) / 2} y={CHART.bottom + 72} text-anchor="middle">
-        <tspan class="result-title">{resultText.availabilityLabel}:</tspan> {t.axis}
+        <tspan class="result-title">{resultText.availabilityLabel}:</tspan> {caption}
       </text>
     </g>
   )
@@ -94,7 +96,7 @@ function Legend({ from, to }: { from: number; to: number }) {
   )
 }
 
-/** Draws a cluster's mark with its availability, and its name and stars beside it. */
+/** Draws a cluster's mark with its availability, and beside it its name, its stars and the reason for them. */
 function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout, 'radius' | 'fontSize'>) {
   const { x, y, result, percent, row, label, hasExtraFaults } = mark
   const starSize = STAR.size * fontSize
@@ -102,10 +104,14 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   // The stars stand next to the mark, and the name beyond them.
   const starsX = isLeft ? label.right - 3 * starSize : label.left
   const nameX = isLeft ? starsX - starSize / 3 : starsX + 3 * starSize + starSize / 3
+  const note = describeBriefly(result)
+  const nameY = note === '' ? y : y - (NOTE_SIZE * fontSize) / 2
+  const anchor = isLeft ? 'end' : 'start'
   const summary = [
     result.name,
     row === 0 && hasBrokenAssumption(result) ? t.blamelessRow : t.rows[row],
     texts.percent({ percent }),
+    ...(note === '' ? [] : [note]),
     resultText.stars(result),
   ].join(', ')
   return (
@@ -115,10 +121,21 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
         {percent}
         <tspan font-size={0.5 * radius}>%</tspan>
       </text>
-      <text class="result-name" x={nameX} y={y} font-size={fontSize} text-anchor={isLeft ? 'end' : 'start'}>
+      <text class="result-name" x={nameX} y={nameY} font-size={fontSize} text-anchor={anchor}>
         {hasExtraFaults ? `${result.name}*` : result.name}
       </text>
-      <g transform={`translate(${starsX} ${y - starSize / 2}) scale(${starSize / STAR.pathSize})`}>
+      {note !== '' && (
+        <text
+          class={result.safety.isLucky ? 'result-note is-lucky' : 'result-note'}
+          x={isLeft ? label.right : label.left}
+          y={y + fontSize / 2}
+          font-size={NOTE_SIZE * fontSize}
+          text-anchor={anchor}
+        >
+          {note}
+        </text>
+      )}
+      <g transform={`translate(${starsX} ${nameY - starSize / 2}) scale(${starSize / STAR.pathSize})`}>
         {[0, 1, 2].map(index => (
           <path
             key={index}
@@ -154,7 +171,7 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
   const untestedCount = clusters.filter(result => isSafe(result) && !result.safety.isExercised).length
   const faultsDiffer = previous !== null && countSharedFaults(previous.clusters) !== countSharedFaults(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
-  const remark = faultsDiffer ? t.faultsDiffer : t.starRule
+  const remark = faultsDiffer ? t.faultsDiffer : t.starRules[clusters[0]?.scoredBy ?? 'earlier']
   return [
     previous !== null &&
       t.before({
@@ -189,6 +206,9 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
   const { clusters, round } = current
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { marks, radius, fontSize } = layout
+  const labels = mission?.play.resultLabels
+  const question = chooseChartQuestion(clusters, previous !== null)
+  const isAboutClients = question !== 'broken-assumption' && question !== 'lucky' && question !== 'none-safe'
   const faultNote = describeSharedFaults(current, previous)
   return (
     <Screen
@@ -196,10 +216,10 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
       title={describeSafety(current)}
       subtitle={describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous)}
       aside={<span>{mission && missionName(mission)}</span>}
-      footer={<h2>{t.questions[chooseChartQuestion(clusters, previous !== null)]}</h2>}
+      footer={<h2>{t.questions[labels !== undefined && isAboutClients ? 'without-clients' : question]}</h2>}
     >
       <svg class="result-chart" viewBox={`0 0 ${CHART.width} ${CHART.height}`}>
-        <Axes {...layout} />
+        <Axes {...layout} caption={labels?.served ?? t.axis} />
         {previous !== null && <Legend from={previous.round} to={round} />}
         {faultNote !== null && (
           <text x={NOTE_X} y={CHART.top - 28}>

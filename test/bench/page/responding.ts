@@ -45,7 +45,7 @@ async function timePress(page: Page): Promise<number> {
   const option = page.locator('[data-ready]:not([data-card^=idle], [data-card^=bet]) .decision-option.is-rest').first()
   // A card ignores presses while it still shows the last one.
   await page.waitForTimeout(2 * LINGER_MS)
-  const skip = page.locator('[data-ready] [data-option=skip]')
+  const skip = page.locator('.skip-ahead')
   while (!(await option.isVisible())) await skip.click({ timeout: 500 }).catch(() => undefined)
   const key = (await option.getAttribute('aria-keyshortcuts')) ?? '1'
   const elapsedMs = await timeChange(page, '.decision-options', () => page.keyboard.down(key))

@@ -9,6 +9,9 @@ import {
 } from '#client/pages/projector/chart.tsx'
 import { ServedShare } from '#client/pages/projector/in-play.tsx'
 import { ResultBand } from '#client/pages/play/debrief/result-band.tsx'
+import { markOf } from '#client/pages/play/debrief/move-list.tsx'
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
+import { describeBriefly } from '#shared/describe/results.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { VisibleSeat } from '#shared/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -47,7 +50,7 @@ test.each([
   [null, false],
 ])('a student’s result speaks of luck only above an unsafe move: %j', (reviewed, isLucky) => {
   const debrief = {
-    result: { ...INITIAL_RESULT, shortfall: 'wrong-move' },
+    result: { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } },
     level: 'L2',
     moves: INITIAL_RESULT.moves,
     metrics: { values: {} },
@@ -55,6 +58,34 @@ test.each([
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
   expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
 })
+
+test('says on the chart that a cluster was lucky, and why it lacks a star', () => {
+  expect(describeBriefly({ shortfall: 'under-half', safety: { ...result.safety, isLucky: true } })).toBe(
+    'safe by luck, under 50% right',
+  )
+  expect(describeBriefly(result)).toBe('')
+})
+
+test.each([true, false])('says that some cards are not scored only if one was not: %s', isCounted => {
+  const decisions: Debrief['decisions'] = [{ kind: 'move', isCounted } as NodeDecision]
+  const debrief = {
+    result: { ...INITIAL_RESULT, scoredBy: 'answers' },
+    moves: INITIAL_RESULT.moves,
+    decisions,
+  } as Debrief
+  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
+  expect(JSON.stringify(band).includes('not scored')).toBe(!isCounted)
+})
+
+test.each([
+  ['right', 'move', null, true],
+  ['unsafe', 'move', unsafe('secondVote', {}), true],
+  ['wasteful', 'wait', NEEDLESS, true],
+  ['warned', 'warned', unsafe('secondVote', {}), true],
+  ['uncounted', 'wait', null, false],
+])('marks a move as %s', (mark, kind, mistake, isCounted) =>
+  expect(markOf({ kind, mistake, isCounted } as NodeDecision)).toBe(mark),
+)
 
 test('shows availability but no safety while the result is hidden', () => {
   const cluster = { name: 'Heron', seats: [], recording: null, availability: { served: 1, ended: 4 } }

@@ -91,10 +91,10 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await waitForBoard(page, 'You are a candidate')
     expect(await boardSummary(page).textContent()).toContain('in term 1.')
     const reconnectedHost = await joinAt(app.served.url, code, { role: 'instructor', secret })
-    const timeLeft = async () => (await page.locator('.round-timer').innerText()).split(' ')[0]
-    const before = await timeLeft()
+    const timePlayed = async () => (await page.locator('.round-timer').innerText()).split(' ')[0]
+    const before = await timePlayed()
     await expectOk(reconnectedHost.command({ kind: 'resume' }))
-    await expect.poll(timeLeft).not.toBe(before)
+    await expect.poll(timePlayed).not.toBe(before)
   })
 
   test('can move the seat to a second tab and back', { tags: 'slow' }, async () => {

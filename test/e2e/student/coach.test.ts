@@ -58,7 +58,7 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
     expect(await decisionOption(page, 'reply-value').getAttribute('class')).toContain('is-crossed')
     expect(await findAxeViolations(page)).toEqual([])
 
-    await page.keyboard.press('4')
+    await page.keyboard.press('0')
     await page.getByText('C had a newer value.').waitFor()
     expect(await summary.innerText()).toContain('E has not replied')
     for (const id of ['next', 'write-back', 'next', 'wait', 'next']) await decisionOption(page, id).click()

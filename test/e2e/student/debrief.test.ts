@@ -96,7 +96,10 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     const { recording } = playWithStudents(mission, { seed: 1, seats: [0], mistakePercent: 10, durationMs: 120_000 })
     await resumeSoloRound(page, mission, recording, 120_000)
     const result = await page.locator('.debrief-band').innerText()
-    expect(result).toMatch(/\d+ of \d+\s+scored moves were right\s+Some cards are not scored\./)
+    expect(result).toMatch(/\d+ of \d+\s+scored moves were right\s+Your score: \d+%\./)
+    await press(page, 'All moves')
+    await page.locator('.move-list .is-wrong').first().waitFor()
+    await page.keyboard.press('Escape')
     const verdicts = new Set<string | null>()
     for (let index = 0; verdicts.size < 2; index++) {
       await press(page, 'Try that moment again')

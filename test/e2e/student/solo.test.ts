@@ -15,7 +15,7 @@ import {
   waitForDebrief,
 } from './steps.ts'
 
-async function secondsLeft(page: Page): Promise<number> {
+async function secondsPlayed(page: Page): Promise<number> {
   const [minutes = '', seconds = ''] = (await page.locator('.round-timer').innerText()).split(/[: ]/)
   return 60 * Number(minutes) + Number(seconds)
 }
@@ -105,11 +105,11 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     const press = (name: string) => page.locator('.play-bar').getByRole('button', { name }).click()
     const expectPausedUntil = async (resume: () => Promise<void>): Promise<void> => {
       await page.locator('.round-timer', { hasText: 'paused' }).waitFor()
-      const pausedAtS = await secondsLeft(page)
+      const pausedAtS = await secondsPlayed(page)
       await page.waitForTimeout(1_500)
-      expect(await secondsLeft(page)).toBe(pausedAtS)
+      expect(await secondsPlayed(page)).toBe(pausedAtS)
       await resume()
-      await expect.poll(() => secondsLeft(page)).toBeLessThan(pausedAtS)
+      await expect.poll(() => secondsPlayed(page)).toBeGreaterThan(pausedAtS)
     }
     await press('Rules')
     expect(await findAxeViolations(page)).toEqual([])
@@ -139,10 +139,10 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await startSoloRound(page)
     // While the round is paused, only skipping can move its clock.
     await page.getByRole('button', { name: 'Pause' }).click()
-    const beforeS = await secondsLeft(page)
-    await decisionOption(page, 'skip').click()
+    const beforeS = await secondsPlayed(page)
+    await page.keyboard.press('s')
     await decisionOption(page, 'suspect').waitFor()
-    expect(await secondsLeft(page)).toBeLessThan(beforeS)
+    expect(await secondsPlayed(page)).toBeGreaterThan(beforeS)
     expect(await page.getByRole('button', { name: 'Skip ahead' }).count()).toBe(0)
     expect(await findAxeViolations(page)).toEqual([])
   })

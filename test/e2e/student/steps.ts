@@ -105,7 +105,7 @@ export const advanceToOption = (page: Page, id: string): Promise<void> =>
 
 /** In a solo round of `heartbeat`, skips ahead until a peer is silent, and suspects it. */
 export const suspectSilentPeer = (page: Page): Promise<void> =>
-  pressUntil(page, '[data-option="suspect"], [data-option="skip"]', '.live-board .sr-only', 'You suspect')
+  pressUntil(page, '[data-option="suspect"], .skip-ahead', '.live-board .sr-only', 'You suspect')
 
 /** The button on the board of `election` that starts the next term. */
 export const electionButton = (page: Page): Locator => page.getByRole('button', { name: 'Start an election for term' })

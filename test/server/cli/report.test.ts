@@ -42,7 +42,7 @@ describe('netsplit report', () => {
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
-    expect(out).toContain('\n1 of 3 stars. Clients were served, but an invariant was violated.\n')
+    expect(out).toContain('\n1 of 3 stars. There was a safety violation.\n')
     const chain = out.slice(out.indexOf('Cause 1\n')).split('\n').slice(1, 4)
     expect(chain).toEqual(causes[0]?.chain.map(({ sentence }) => expect.stringContaining(sentence)))
     for (const { sentence } of violations) expect(out).toContain(sentence)

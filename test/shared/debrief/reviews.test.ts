@@ -64,11 +64,11 @@ describe('the reviewed decision', () => {
     },
   )
 
-  test('is the wait that hid a card, although the violation is traced to a later delay on that card', () => {
+  test('is the wait that hid a card, to which the violation is traced', () => {
     const mission = missions['latency-budget']!
     const round = playWithPlantedMistake(mission, 39)!
     const { causes, reviews } = runToCompletion(buildDebriefInSteps(mission, round.recording, round.seat))
-    expect(causes[0]!.atMs).toBeGreaterThan(round.mistake.atMs)
+    expect(causes[0]!.atMs).toBe(round.mistake.atMs)
     expect(reviews).toMatchObject([
       { atMs: round.mistake.atMs, rank: 'liveness-violation', decision: { violation: causes[0]!.effect } },
     ])

@@ -324,6 +324,7 @@ test('the JSON format is stable', () => {
     damage: 'null',
     result: {
       stars: 'number',
+      scoredBy: 'string',
       shortfall: 'string',
       availability: { served: 'number', ended: 'number' },
       safety: { causes: 'number', violations: 'number', isExercised: 'boolean' },

@@ -108,7 +108,9 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {currentResultPart(lobby) === 'chart' && played?.stage !== 'challenge' && (
         <div>
-          <Note title={texts.chart.question} text={texts.chart.answer} />
+          {played?.mission.play.resultLabels === undefined && (
+            <Note title={texts.chart.question} text={texts.chart.answer} />
+          )}
           <Note title={resultText.safetyLabel} text={texts.chart.safety} />
           <Note title={resultText.availabilityLabel} text={texts.chart.availability} />
           <Note title={texts.chart.stars} text={common.starRule} />

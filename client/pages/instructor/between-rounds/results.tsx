@@ -41,8 +41,8 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
     <ClusterList title={texts.resultsOf({ round: lobby.roundNumber })}>
       {isLoaded ? (
         clustersByStars(session).map(({ cluster, name, result }) => {
-          const { causes, brokenAssumption } = result.safety
-          const verdict = brokenAssumption === undefined ? 'safe' : 'brokenAssumption'
+          const { causes, brokenAssumption, isLucky } = result.safety
+          const verdict = isLucky ? 'lucky' : brokenAssumption === undefined ? 'safe' : 'brokenAssumption'
           // A row has no room for both.
           const percent = causes === 0 && verdict !== 'safe' ? null : servedPercent(result)
           return (
@@ -54,7 +54,10 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
               onSelect={() => onSelect(cluster)}
             >
               <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
-                <InvariantStatusIcon state={causes === 0 && verdict === 'safe' ? 'kept' : 'broken'} sizePx={16} />
+                <InvariantStatusIcon
+                  state={isLucky ? 'untried' : causes === 0 && verdict === 'safe' ? 'kept' : 'broken'}
+                  sizePx={16}
+                />
                 {causes > 0 ? viewTexts.safety.violations({ count: causes }) : viewTexts.safety[verdict]}
               </span>
               <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
@@ -68,7 +71,7 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
   )
 }
 
-/** Shows a cluster's first violation with its cause or, if it had none, why it lacks a star. */
+/** Shows a cluster's first violation with its cause, and why it lacks a star. */
 export function ClusterSummary({ session, cluster: index }: { session: InstructorSession; cluster: number }) {
   const classView = session.classView.value
   const cluster = classView?.clusters[index]
@@ -79,14 +82,13 @@ export function ClusterSummary({ session, cluster: index }: { session: Instructo
       <h2 class="frame-label">
         {cause === undefined ? cluster.name : texts.firstViolationIn({ cluster: cluster.name })}
       </h2>
-      {cause === undefined ? (
-        <p>{describeShortfall(cluster.result)}</p>
-      ) : (
+      {cause !== undefined && (
         <>
           <b>{describeBlame(cause.decision)}</b>
           <CauseChain chain={describeChain(cause, classView.mission)} />
         </>
       )}
+      <p>{describeShortfall(cluster.result)}</p>
     </div>
   )
 }

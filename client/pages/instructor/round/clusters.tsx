@@ -76,9 +76,10 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
 
 /** Shows the number of violations or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
-  const { causes, brokenAssumption } = cluster.result.safety
+  const { causes, brokenAssumption, isLucky } = cluster.result.safety
   if (causes > 0) return <b class="is-violated">{all.safety.violations({ count: causes })}</b>
   if (need !== null) return <b class="needs-help">{need}</b>
+  if (isLucky) return <b>{all.safety.lucky}</b>
   return <>{brokenAssumption === undefined ? all.safety.safe : all.safety.brokenAssumption}</>
 }
 

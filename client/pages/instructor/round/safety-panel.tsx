@@ -80,7 +80,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
   )
 }
 
-function Verdict({ safety: { causes, isExercised, brokenAssumption } }: Pick<RoundResult, 'safety'>) {
+function Verdict({ safety: { causes, isExercised, brokenAssumption, isLucky } }: Pick<RoundResult, 'safety'>) {
   if (causes > 0)
     return (
       <p class="safety-verdict is-violated">
@@ -95,8 +95,8 @@ function Verdict({ safety: { causes, isExercised, brokenAssumption } }: Pick<Rou
     )
   return (
     <p class="safety-verdict">
-      <InvariantStatusIcon state={isExercised ? 'kept' : 'untried'} sizePx={24} />{' '}
-      {isExercised ? texts.safe : texts.notTested}
+      <InvariantStatusIcon state={isExercised && !isLucky ? 'kept' : 'untried'} sizePx={24} />{' '}
+      {isLucky ? texts.lucky : isExercised ? texts.safe : texts.notTested}
     </p>
   )
 }

@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { brokenAssumptionOf } from '#shared/sim/model/results.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
-import type { BoardContext, MissionPlay } from '#shared/sim/model/view/play.ts'
+import type { BoardContext } from '#shared/sim/model/view/play.ts'
 import { texts as resultText } from '#text/results'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
@@ -75,8 +75,13 @@ export const RetryVerdict = ({ isSound }: { isSound: boolean }) => (
   </p>
 )
 
+/** Returns what followed a decision. A mission calls an unsafe move harmless if no violation was traced to it. */
+function describeConsequence({ complaint, decision: { mistake, violation } }: Review, consequence: string): string {
+  return complaint !== undefined && violation === null && mistake?.severity === 'unsafe' ? texts.wasUnsafe : consequence
+}
+
 interface DecisionReviewProps {
-  play: MissionPlay
+  mission: Mission
   review: Review
   names: Names
   /** The index of the panel that a narrow screen shows. A wide one shows all. */
@@ -85,7 +90,9 @@ interface DecisionReviewProps {
 }
 
 /** Explains one decision with a headline and three pictures: what the student saw, what was true and what to do. */
-export function DecisionReview({ play, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
+export function DecisionReview({ mission, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
+  const { play, view } = mission
+  const { complaint } = review
   const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
   const decision = uncapitalize(explanation.decision)
   const headingOf = (panel: (typeof PANELS)[number]): string =>
@@ -95,7 +102,7 @@ export function DecisionReview({ play, review, names, panelIndex, onSelectPanel 
       <h2 class="debrief-headline" data-rank={review.rank}>
         <Emphasis text={texts.decisionAt({ time: formatClock(review.atMs, 'm:ss'), decision })} />{' '}
         <em>
-          <Emphasis text={explanation.consequence} />
+          <Emphasis text={describeConsequence(review, explanation.consequence)} />
         </em>
       </h2>
       <div class="debrief-tabs">
@@ -126,6 +133,14 @@ export function DecisionReview({ play, review, names, panelIndex, onSelectPanel 
           </section>
         ))}
       </div>
+      {complaint !== undefined && (
+        <p class="debrief-note">
+          {texts.complaint({
+            time: formatClock(complaint.atMs, 'm:ss'),
+            complaint: view.describeComplaint(complaint.complaint),
+          })}
+        </p>
+      )}
     </>
   )
 }

@@ -1,10 +1,10 @@
 import type { Debrief } from '#shared/debrief/debrief.ts'
-import { formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatSafety } from '#shared/describe/results.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MoveCounts, RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
-import { describeShortfall, STAR_PATH } from '../../../components/stars.tsx'
+import { describeShortfall, STAR_PATH, Stars } from '../../../components/stars.tsx'
 import { texts } from '#text/student-debrief'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 
@@ -16,21 +16,27 @@ function describeMoves({ right, wrong }: MoveCounts): [figure: string, words: st
     : [t.fraction({ count: right, total: right + wrong }), t.moves({ total: right + wrong })]
 }
 
-/** At help level L3 a student makes no moves, so the result is the number of objectives met. */
-function describeOwnResult(mission: Mission, { level, moves, metrics }: Debrief): [figure: string, words: string] {
-  const verdicts = Object.entries(mission.scoring.metrics)
-    .filter(([, { objective }]) => objective !== null)
-    .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null))
-    .filter(isMet => isMet !== null)
-  if (level !== 'L3' || moves.wrong > 0 || verdicts.length === 0) return describeMoves(moves)
+/** A round that is scored by its outcome shows the number of objectives met, in place of the answers. */
+function describeOwnResult(mission: Mission, { result, moves, metrics }: Debrief): [figure: string, words: string] {
+  if (result.scoredBy !== 'outcome') return describeMoves(moves)
+  const verdicts =
+    result.challenge?.objectives.map(({ isMet }) => isMet) ??
+    Object.entries(mission.scoring.metrics)
+      .filter(([id]) => metrics.scoredIds.includes(id))
+      .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === true)
+  if (verdicts.length === 0) return [texts.result.fraction({ count: result.stars, total: 3 }), texts.result.stars]
   return [
     texts.result.fraction({ count: verdicts.filter(Boolean).length, total: verdicts.length }),
     texts.result.objectivesMet,
   ]
 }
 
-/** One mistake can mislead several clients, so the causes are counted too if there are fewer of them. */
-function describeSafety(safety: RoundResult['safety']): string {
+/**
+ * One mistake can mislead several clients, so the causes are counted too if there are fewer of them. The result is the
+ * cluster's, so it must not call a safe reviewed move lucky.
+ */
+function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null): string {
+  if (safety.isLucky && reviewed?.severity !== 'unsafe') return texts.result.luckElsewhere
   if (safety.violations === 0) return formatSafety(safety)
   const violations = texts.result.violations({ count: safety.violations })
   return safety.causes < safety.violations
@@ -38,10 +44,15 @@ function describeSafety(safety: RoundResult['safety']): string {
     : violations
 }
 
-/** Says why a star is missing. The result is the cluster's, so it must not call a safe reviewed move lucky. */
-function describeMissingStar(result: RoundResult, reviewed: Mistake | null): string {
-  const isAboutAnotherMove = shortfallKeyOf(result) === 'wrong-move' && reviewed?.severity !== 'unsafe'
-  return isAboutAnotherMove ? texts.result.luckElsewhere : describeShortfall(result)
+/** Returns the remarks below the count of answers. */
+function listRemarks({ score, decisions, moves }: Debrief): string[] {
+  const t = texts.result
+  const percent = score?.percent ?? null
+  return [
+    percent !== null && t.percent({ percent }),
+    decisions.some(({ kind, isCounted }) => kind !== 'late' && !isCounted) && t.unscored,
+    moves.late > 0 && t.late({ count: moves.late }),
+  ].filter(remark => remark !== false)
 }
 
 interface ResultBandProps {
@@ -53,31 +64,25 @@ interface ResultBandProps {
   previousStars: number | undefined
 }
 
-/** Shows the student's own result, the three stars, and the cluster's availability and safety. */
+/** Shows the student's own result and stars, and the cluster's availability and safety. */
 export function ResultBand({ mission, debrief, reviewed, previousStars }: ResultBandProps) {
-  const { result, level } = debrief
+  const { result, score } = debrief
+  const own = { ...result, ...score }
   const { served, ended } = result.availability
   const [figure, words] = describeOwnResult(mission, debrief)
-  const hasObjectiveStar = level === 'L3' && mission.scoring.objective !== undefined
   const isExcused = result.safety.brokenAssumption !== undefined && result.safety.violations === 0
-  const starNames = [...resultText.starNames]
+  const starNames = [...resultText.starNames[result.scoredBy ?? 'answers']]
   const labels = mission.play.resultLabels
-  if (labels !== undefined) starNames[0] = labels.firstStar
-  if (isExcused) starNames[1] = resultText.excusedStarName
-  if (hasObjectiveStar) starNames[2] = texts.result.objectiveStar
+  if (isExcused && result.scoredBy === 'outcome') starNames[1] = resultText.excusedStarName
   return (
     <section class="debrief-band" aria-label={texts.result.title}>
       <p class="debrief-own">
-        <b>{figure}</b> {words}{' '}
-        <small>
-          {level !== 'L3' && texts.result.unscored}{' '}
-          {debrief.moves.late > 0 && texts.result.late({ count: debrief.moves.late })}
-        </small>
+        <b>{figure}</b> {words} {result.scoredBy === 'answers' && <small>{listRemarks(debrief).join(' ')}</small>}
       </p>
-      <ul class="debrief-stars" aria-label={resultText.stars(result)} data-stars={result.stars}>
+      <ul class="debrief-stars" aria-label={resultText.stars(own)} data-stars={own.stars}>
         {starNames.map((name, index) => (
-          <li key={name} class={index < result.stars ? 'is-earned' : undefined}>
-            <svg viewBox="0 0 20 20" role="img" aria-label={texts.result[index < result.stars ? 'earned' : 'missed']}>
+          <li key={name} class={index < own.stars ? 'is-earned' : undefined}>
+            <svg viewBox="0 0 20 20" role="img" aria-label={texts.result[index < own.stars ? 'earned' : 'missed']}>
               <path d={STAR_PATH} />
             </svg>
             {name}
@@ -90,16 +95,20 @@ export function ResultBand({ mission, debrief, reviewed, previousStars }: Result
           <b>
             {labels
               ? texts.result.fraction({ count: served, total: ended })
-              : resultText.availability(result.availability)}
+              : texts.result.requests(result.availability)}
           </b>
         </p>
         <i class="debrief-meter" style={{ '--share': served / Math.max(1, ended) }} />
         <p>
-          {resultText.safetyLabel} <b>{describeSafety(result.safety)}</b>
+          {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
         </p>
         <small>
-          {(result.shortfall !== null || isExcused) &&
-            (labels?.shortfall[result.shortfall ?? 'none'] ?? describeMissingStar(result, reviewed))}{' '}
+          {(own.shortfall !== null || isExcused) && describeShortfall(own)}{' '}
+          {own.stars !== result.stars && (
+            <>
+              {texts.result.clusterStars} <Stars stars={result.stars} />
+            </>
+          )}
           {previousStars !== undefined && texts.result.before({ stars: resultText.stars({ stars: previousStars }) })}
         </small>
       </div>

@@ -34,6 +34,7 @@ import {
   RetryVerdict,
 } from './decision-review.tsx'
 import { IllustrationScreen } from './illustration.tsx'
+import { MoveList } from './move-list.tsx'
 import { ResultBand } from './result-band.tsx'
 import { Retry } from './retry.tsx'
 import { RoundDetails } from './round-details.tsx'
@@ -75,7 +76,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const [stepIndex, setStepIndex] = useState(0)
   const [reviewIndex, setReviewIndex] = useState(0)
   const [panelIndex, setPanelIndex] = useState(0)
-  const [overlay, setOverlay] = useState<'retry' | 'details' | null>(null)
+  const [overlay, setOverlay] = useState<'retry' | 'moves' | 'details' | null>(null)
   const [isRetrySound, setRetrySound] = useState<boolean | null>(null)
   const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
   const recordings = useMemo(() => [recording], [recording])
@@ -156,7 +157,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                 <MetricsReview mission={mission} debrief={debrief} names={names} />
               ) : (
                 <DecisionReview
-                  play={play}
+                  mission={mission}
                   review={review}
                   names={names}
                   panelIndex={panelIndex}
@@ -221,6 +222,11 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                 {describeReviewLink(review, otherReview)}
               </button>
             )}
+            {step === 'review' && debrief.result.scoredBy === 'answers' && debrief.decisions.length > 0 && (
+              <button type="button" aria-haspopup="dialog" onClick={() => setOverlay('moves')}>
+                {texts.moves.title}
+              </button>
+            )}
             <button type="button" onClick={() => props.onReplay(replayHash)}>
               {texts.replay}
             </button>
@@ -230,6 +236,18 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
           </div>
         </footer>
       </div>
+      {overlay === 'moves' && (
+        <Dialog
+          name="round-details"
+          title={texts.moves.title}
+          closeLabel={common.close}
+          onClose={() => setOverlay(null)}
+        >
+          <div class="debrief-details">
+            <MoveList mission={mission} decisions={debrief.decisions} />
+          </div>
+        </Dialog>
+      )}
       {overlay === 'details' && (
         <Dialog
           name="round-details"

@@ -5,8 +5,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
-import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
+import { SKIP_KEY } from '../../../model/student/option-keys.ts'
 import { texts } from '#text/play'
 import { ClientGlyph, EventGlyph } from './decision-card.tsx'
 
@@ -42,9 +42,12 @@ export function SituationQueue({ mission, queue, onNext, onSkip }: SituationQueu
         </span>
       </button>
       {onSkip !== undefined && (
-        <Button icon="step" onClick={onSkip}>
-          {texts.card.skip}
-        </Button>
+        <button type="button" class="button button-plain skip-ahead" aria-keyshortcuts={SKIP_KEY} onClick={onSkip}>
+          <span class="decision-key" aria-hidden="true">
+            {SKIP_KEY.toUpperCase()}
+          </span>
+          <span>{texts.card.skip}</span>
+        </button>
       )}
     </div>
   )

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { formatDuration } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -13,12 +13,13 @@ import { useTick } from '../../../components/hooks/use-tick.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { LiveBoard } from '../../../components/stage/live-board.tsx'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
-import { remainingMsAt } from '../../../link/room/connection.ts'
+import { elapsedMsAt } from '../../../link/room/lobby-view.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { missionName } from '../../../localized/course.ts'
 import { nodeHasClients } from '../../../model/cluster/has-clients.ts'
-import { digitOf, readKey } from '../../../model/read-key.ts'
+import { digitOf, readKey, shortcutOf } from '../../../model/read-key.ts'
 import type { DecisionCardView } from '../../../model/student/card-controller.ts'
+import { SKIP_KEY, WAIT_KEY } from '../../../model/student/option-keys.ts'
 import { createPressGuard } from '../../../model/student/press-guard.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
@@ -168,7 +169,8 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
     else if (readKey(event) === 'Escape') (drawer.openId === null ? cards.cancel : drawer.close)()
     else if (digit !== null && isQuestionOpen) {
       if (questionGuard.accepts('key', performance.now())) answerQuestionByDigit(digit)
-    } else if (digit !== null && game.isBotPlaying.value) game.resumeControl()
+    } else if ((digit !== null || shortcutOf(event) === WAIT_KEY) && game.isBotPlaying.value) game.resumeControl()
+    else if (shortcutOf(event) === SKIP_KEY && drawer.openId === null) skipAhead?.()
   })
 
   const names = playerNames(game)
@@ -183,14 +185,14 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
       isUnguided: !isGuided(seat.stage),
     })
 
-  // A retry stops time at the decision, so there is no time left to show.
+  // The timer counts up in simulated time, as the debrief and the replay do. A retry stops it at the decision.
   const isTimeStopped = lobby.speed === 0
   const isChallenge = seat.stage === 'challenge'
   const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
-  const canSkip = solo !== undefined && card.isQuiet && !student.isPaused.value
+  const canSkip = solo !== undefined && card.isQuiet && !student.isPaused.value && (level !== 'L3' || isCrashed)
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const drawers = listDrawers(game, seat, solo)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
@@ -215,15 +217,7 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
         />
       )
     return (
-      <SituationCard
-        game={game}
-        seat={seat}
-        card={card}
-        hasKeys={hasKeys}
-        bet={bet}
-        idleNote={solo?.botLogs?.latest}
-        onSkip={skipAhead}
-      />
+      <SituationCard game={game} seat={seat} card={card} hasKeys={hasKeys} bet={bet} idleNote={solo?.botLogs?.latest} />
     )
   }
 
@@ -240,8 +234,12 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
       isCardWide={level === 'L3'}
       centre={
         <span class="round-timer" role="timer">
-          {!isTimeStopped && formatDuration(remainingMsAt(lobby, game.now()))}{' '}
-          <small>{lobby.paused || isTimeStopped ? texts.paused : texts.left}</small>
+          {!isTimeStopped && formatClock(elapsedMsAt(lobby, game.now()), 'm:ss')}{' '}
+          <small>
+            {lobby.paused || isTimeStopped
+              ? texts.paused
+              : texts.ofLength({ time: formatClock(lobby.durationMs, 'm:ss') })}
+          </small>
         </span>
       }
       tools={
@@ -309,14 +307,7 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
           {!isReadOnly && <GlossaryTooltip />}
         </>
       }
-      left={
-        <SituationQueue
-          mission={mission}
-          queue={card.queue}
-          onNext={cards.showNext}
-          onSkip={card.situation === null && !isCrashed ? undefined : skipAhead}
-        />
-      }
+      left={<SituationQueue mission={mission} queue={card.queue} onNext={cards.showNext} onSkip={skipAhead} />}
       card={renderCard()}
       right={
         nodeHasClients(mission, self.peers.length + 1, self.id, self.roles) && (

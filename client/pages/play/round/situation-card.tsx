@@ -8,8 +8,6 @@ import { texts } from '#text/play'
 import type { OpenBet } from './bet.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
 
-const SKIP_OPTION = 'skip'
-
 interface SituationCardProps {
   game: StudentSession
   seat: SeatState
@@ -18,16 +16,13 @@ interface SituationCardProps {
   bet: OpenBet | null
   /** A line to read while there is no decision. It changes too often to be announced. */
   idleNote: string | undefined
-  /** Skips to the next decision. Undefined if that is not possible. */
-  onSkip: (() => void) | undefined
 }
 
-/** Fills the decision card with the current situation or, if there is none, with a bet and a way to skip ahead. */
-export function SituationCard({ game, seat, card, hasKeys, bet, idleNote, onSkip }: SituationCardProps) {
+/** Fills the decision card with the current situation or, if there is none, with a bet or the node's status. */
+export function SituationCard({ game, seat, card, hasKeys, bet, idleNote }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (situation === null && prompt === null) {
-    const skip = onSkip === undefined ? [] : [{ id: SKIP_OPTION, label: texts.card.skip }]
     const status = bet === null ? seat.mission.play.idleStatus?.(seat.self) : undefined
     const note = bet?.note ?? idleNote ?? status?.note
     // Below a bet's question, the choice on the previous card would read as its answer.
@@ -40,9 +35,9 @@ export function SituationCard({ game, seat, card, hasKeys, bet, idleNote, onSkip
         feedback={
           ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note, isSilent: note === idleNote })
         }
-        options={[...(bet?.options ?? []), ...skip]}
+        options={bet?.options ?? []}
         hasKeys={hasKeys}
-        onPress={id => (id === SKIP_OPTION ? onSkip?.() : bet?.place(id))}
+        onPress={id => bet?.place(id)}
       />
     )
   }

@@ -189,14 +189,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   idleStatus?(self: Self<S>): IdleStatus
   /** Labels the counts of requests that were answered and that expired, if "served" and "gave up" do not fit. */
   tallyLabels?: { served(values: { count: number }): string; gaveUp(values: { count: number }): string }
-  /** Replaces the sentences about clients and requests in a student's result, if the mission's story has neither. */
-  resultLabels?: {
-    firstStar: string
-    /** Precedes a bare fraction, in place of "Your cluster served". */
-    served: string
-    /** Why the first or the second star is missing. */
-    shortfall: { readonly [shortfall: string]: string }
-  }
+  /** Names what availability counts, in place of "clients served", if the mission's story has no clients. */
+  resultLabels?: { served: string }
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */
   coach(role: string | undefined): readonly CoachLesson<S>[]
   /** Explains any decision that a student can make, right or wrong. `names` is as in `BoardContext`. */
