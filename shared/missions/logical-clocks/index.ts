@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { LogicalClocksTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -50,11 +52,12 @@ const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 export const createMission = (t: LogicalClocksText, kit: KitText): Mission<LogicalClocksTypes> =>
   defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
-    version: 9,
+    version: 10,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
-    faults: { plan: faultPlan, randomLimits, allowsClockFaults: true },
+    stages,
+    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

@@ -1,10 +1,59 @@
 // The clients of `logical-clocks`.
 
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Workload } from '../../sim/model/mission.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Json } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
+import { dependsOn, earlierFirst, relationByVectors } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'
-import type { ClientSession, LogicalClocksTypes } from './state.ts'
+import type { ClientSession, Entry, LogicalClocksTypes, Reply } from './state.ts'
+
+type History = readonly FinishedRequest<LogicalClocksTypes>[]
+type Finding = Omit<Anomaly, 'harmed' | 'evidence'>
+
+/** Returns a client's receipts: the operations that it placed, each with its timestamp and its dependencies. */
+export const placedEntries = (history: History): Entry[] =>
+  history.flatMap(({ reply }) => (reply?.kind === 'placed' ? reply.entry : []))
+
+/** Returns the id of each node's latest operation on which an entry depends. */
+export const directCauses = ({ dependencies }: Pick<Entry, 'dependencies'>): string[] =>
+  dependencies.flatMap((count, seat) => (count === 0 ? [] : `${NODE_IDS[seat]}${count}`))
+
+/** Checks an answer about two of the client's own operations against their receipts. */
+function findWrongAnswer(history: History, answer: Extract<Reply, { kind: 'relation' }>): Finding | null {
+  const [first, second] = [answer.first, answer.second].map(id => placedEntries(history).find(entry => entry.id === id))
+  if (first === undefined || second === undefined) return null
+  const seen = dependsOn(second, first) ? 'before' : dependsOn(first, second) ? 'after' : 'concurrent'
+  // Receipts whose vectors contradict their dependencies come from an earlier mistake, and prove nothing.
+  if (seen === answer.relation || seen !== relationByVectors([first, second])) return null
+  const [earlier, later] = earlierFirst([first, second], seen === 'concurrent' ? answer.relation : seen)
+  return {
+    code: seen === 'concurrent' ? 'falseOrder' : answer.relation === 'concurrent' ? 'missedOrder' : 'reversedOrder',
+    values: { earlier: earlier.id, later: later.id, origin: later.origin },
+    invariant: 'right-answer',
+  }
+}
+
+/** Finds the latest operation in a log that lacks one of its causes. */
+function findGap({ log }: Extract<Reply, { kind: 'log' }>): Finding | null {
+  const ids = new Set(log.map(({ id }) => id))
+  const gaps = log.flatMap(entry =>
+    directCauses(entry).flatMap(cause => (ids.has(cause) ? [] : { id: entry.id, cause })),
+  )
+  const values = gaps.at(-1)
+  return values === undefined ? null : { code: 'missingCause', values, invariant: 'causal-delivery' }
+}
+
+/** The reply itself is wrong, so the client complains only to the node that gave it. */
+function findAnomaly(history: History): Anomaly<LogicalClocksTypes> | null {
+  const harmed = history.at(-1)
+  if (harmed === undefined) return null
+  const { node, reply } = harmed
+  const found =
+    reply?.kind === 'log' ? findGap(reply) : reply?.kind === 'relation' ? findWrongAnswer(history, reply) : null
+  return found && { ...found, values: { ...found.values, node }, harmed, evidence: [] }
+}
 
 /** Recovers the type of a value from `sessionFrom`, which the engine stores as plain JSON. */
 function parseSession(session: Json): ClientSession | null {
@@ -28,6 +77,8 @@ export const workload: Workload<LogicalClocksTypes> = {
   // The first operations come early, so that there is soon something to compare.
   firstRequestMs: client => (asksComparisons(client) ? null : [1_000, 7_000]),
   deadlineMs: 40_000,
+  detectsCrashes: true,
+  findAnomaly,
   sessionFrom: reply =>
     reply.kind === 'placed' ? { id: reply.entry.id, timestamp: [...reply.entry.timestamp] } : null,
   operation(client, n, rng, session) {
@@ -40,7 +91,6 @@ export const workload: Workload<LogicalClocksTypes> = {
       session: parseSession(session),
     }
   },
-  // A node replies to both kinds of request without waiting for a quorum.
-  // A comparison is the only request that reads the order of operations.
+  // A node replies to every request without waiting for a quorum.
   guarantee: { name: 'causal consistency', invariants: ['causal-delivery', 'right-answer'] },
 }

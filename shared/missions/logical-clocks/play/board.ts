@@ -116,7 +116,7 @@ export function drawClocks(picture: ClockPicture, context: Pick<Context, 'size' 
   return {
     summary: [
       t.board.clockSummary({ clock }),
-      ...(held === undefined ? [] : [t.board.heldSummary({ id: held.entry.id, missing: held.missingCount })]),
+      ...(held === undefined ? [] : [t.board.heldSummary({ id: held.entry.id, missing: held.missingCount ?? null })]),
       `${caption}.`,
       ...vectors.map(({ label, values }) => `${label}: ${values.join(', ')}.`),
     ].join(' '),
@@ -232,13 +232,21 @@ function footnoteOf(self: Self, { answer, picked, events }: ClockPicture, { boar
   return events.length > 1 ? board.hint : null
 }
 
+/** Removes what would answer a card: the signs between the vectors, and the gaps of missing dependencies. */
+const withoutConclusions = ({ gaps: _gaps, held, ...picture }: ClockPicture): ClockPicture => ({
+  ...picture,
+  ...(held && { held: { entry: held.entry } }),
+  annotation: picture.annotation ?? 'none',
+})
+
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const current = currentPicture(self, context.situation, t)
   const [first, second] = ['first', 'second'].map(
     name => current.events.find(({ entry }) => codeOf(entry) === context.explored[name])?.entry,
   )
   const isExploring = first !== undefined && second !== undefined
-  const picture = isExploring ? comparisonPicture(self, [first, second], t) : current
+  const complete = isExploring ? comparisonPicture(self, [first, second], t) : current
+  const picture = context.isUnguided && complete.answer === undefined ? withoutConclusions(complete) : complete
   // The signs would answer the question, so only the first one has them. Later they appear after the answer.
   const hidesSigns = pairOn(self, context.situation) !== null && self.memory.lastAnswer !== undefined
   const { summary, marks } = drawClocks(

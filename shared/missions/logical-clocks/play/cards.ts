@@ -5,10 +5,11 @@ import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { waitOption } from '../../kit/play.ts'
+import { actionOption, waitOption } from '../../kit/play.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
+  dependsOn,
   findEntry,
   hasApplied,
   heldMessage,
@@ -42,9 +43,6 @@ export function evictedOperation(self: Self): string | undefined {
   if (evictedId === undefined || hasApplied(self, evictedId)) return undefined
   return pendingMessages(self).some(({ body }) => body.entry.id === evictedId) ? undefined : evictedId
 }
-
-export const dependsOn = ({ dependencies }: Entry, other: Entry | undefined): boolean =>
-  other !== undefined && other.seq <= (dependencies[seatOf(other.origin)] ?? 0)
 
 /** Says what has changed since an operation arrived, so that a card that returns does not look the same. */
 function deliveryFacts(
@@ -84,7 +82,9 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
     event: { on: 'message', message },
     sinceMs: message.atMs,
     deadlineMs: null,
+    unblocks: blockedCount > 0,
     ...description,
+    subject: level === 'L0' ? description.facts : t.subject.delivering(entry),
     options: [
       { id: 'deliver', label: t.deliver({ id: entry.id }), choice: { kind: 'apply', message: message.n } },
       waitOption(t.wait),
@@ -100,6 +100,10 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
   } as const
+  if (operation.kind === 'read') {
+    const options = [actionOption(t.showLog, { kind: 'show-log', request: n })]
+    return level === 'L0' ? [{ ...common, revision: '', facts: t.reading, rule: t.readRule, options }] : []
+  }
   if (operation.kind === 'place') {
     if (!handlesMessagesManually(level) || isBlocked(self, operation)) return []
     const options = [{ id: 'create', label: t.timestamp, choice: { kind: 'create-operation', request: n } } as const]
@@ -131,6 +135,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
         second: right.id,
         secondClock: lamportClock(right.timestamp),
       }),
+      subject: t.subject.comparing({ first: left.id, second: right.id }),
       rule: t.compareRule,
       options: [
         before('left-first', left, right),
@@ -184,6 +189,7 @@ export const createButtons = (t: ButtonsText): ActionButtons<LogicalClocksTypes>
     },
     isOffered: (self, { operation }) => operation.kind === 'compare' && pairToCompare(self) !== null,
   },
+  'show-log': { label: t.showLog, isOffered: (_self, { operation }) => operation.kind === 'read' },
   'answer-no-pair': {
     label: t.tooFew,
     isOffered: (self, { operation }) => operation.kind === 'compare' && pairToCompare(self) === null,

@@ -79,6 +79,7 @@ function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | 
   const { node, decision, violation } = cause
   const missing = violation.values['lacks']
   const creation = creationOf(cause, id)
+  if (violation.values['node'] !== node) return null
   if (typeof missing !== 'string' || creation === undefined || violation.values['operation'] !== id) return null
   const origin = creation.node
   const { fault, evidence, effect, ...text } = t.earlyDelivery

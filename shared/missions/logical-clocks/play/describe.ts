@@ -48,6 +48,7 @@ const argumentsOf = (message: Message, t: ViewText) =>
 
 function describeRequest(self: Self, operation: Operation, t: ViewText): string {
   if (operation.kind === 'place') return describeCommand(operation, t)
+  if (operation.kind === 'read') return t.read
   const pair = pairToCompare(self)
   return pair === null ? t.compare : t.comparePair({ first: pair[0].id, second: pair[1].id })
 }
@@ -58,6 +59,8 @@ function describeReply(reply: Reply, t: ViewText): string {
       return t.placed({ id: reply.entry.id, timestamp: formatLogicalTimestamp(reply.entry.timestamp) })
     case 'relation':
       return t.relation[reply.relation](reply)
+    case 'log':
+      return t.log({ count: reply.log.length })
     case 'no-pair':
       return t.tooFew
   }
@@ -152,7 +155,8 @@ export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTy
     formatByKind(t.view.message, { ...argumentsOf(body, t.view), peer: from }),
   describeRequest: (self, { operation }) => describeRequest(self, operation, t.view),
   describeReply: reply => describeReply(reply, t.view),
-  describeOperation: operation => (operation.kind === 'place' ? describeCommand(operation, t.view) : t.view.compare),
+  describeOperation: operation =>
+    operation.kind === 'place' ? describeCommand(operation, t.view) : t.view[operation.kind],
   describeFact: fact => describeFact(fact, t),
   badge: ({ disk }) => badge(disk),
   invariants: {

@@ -42,8 +42,8 @@ export interface Diagram {
   deliveries: readonly Delivery[]
   /** The operations that the picture is about. They have a ring, and are shown however old they are. */
   picked: readonly Entry[]
-  /** The operation in the hold-back queue, and how many of its dependencies are not applied. */
-  held?: { entry: Entry; missingCount: number; handle?: Handle }
+  /** The operation in the hold-back queue, and how many of its dependencies are not applied, if that is shown. */
+  held?: { entry: Entry; missingCount?: number; handle?: Handle }
   /** The origins of dependencies of `entry` that have not arrived. */
   gaps?: { entry: Entry; origins: readonly NodeId[]; style: 'gap' | 'missed' }
   /** How the first picked operation is said to relate to the second. `isClaim` marks the student's own answer. */
@@ -299,9 +299,10 @@ function holdBackMarks(scene: Scene, t: PlayText): BoardMark[] {
   const slotCount = size.isCompact ? 2 : 3
   const slotPx = size.isCompact ? 33 : 58
   const halfHeight = eventPx * 0.84
-  const gapCount = Math.min(slotCount - 1, held.missingCount)
+  const { missingCount = 0 } = held
+  const gapCount = Math.min(slotCount - 1, missingCount)
   const gaps = Array.from({ length: gapCount }, (_, slot) => {
-    const count = slot === gapCount - 1 ? held.missingCount - slot : 1
+    const count = slot === gapCount - 1 ? missingCount - slot : 1
     const label = count === 1 ? '?' : `${count}×`
     return mark(`held gap ${slot}`, [heldX - (slot + 1) * slotPx, y], eventShapes(layout, label, 'gap'))
   })

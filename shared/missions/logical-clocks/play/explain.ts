@@ -12,6 +12,7 @@ import { kindOf, messageOfAction, requestOfAction, requestOnCard } from '../../k
 import {
   applyEntry,
   compareEntries,
+  dependsOn,
   earlierFirst,
   hasApplied,
   isDeliverable,
@@ -26,7 +27,7 @@ import { lamportClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, operationOn, ownClockPicture, pairOn } from './board.ts'
 import type { ClockPicture } from './board.ts'
-import { dependsOn, pendingMessages } from './cards.ts'
+import { pendingMessages } from './cards.ts'
 
 type Decision = ReviewedDecision<LogicalClocksTypes, Mistake>
 type Panel = readonly [picture: ClockPicture, caption: string]

@@ -51,7 +51,7 @@ describe('the delivery card', () => {
     const [ready, blocking] = [after(...steps), after(...steps, arrives(D2))].map(self => cardsOf(self)[0]!)
     expect([ready?.facts, blocking?.facts]).toEqual([
       'You now have C1. Deliver D1 now?',
-      'You now have C1. D1 blocks 1 more. Deliver it?',
+      'You now have C1. Deliver D1? Others wait for it.',
     ])
     expect(blocking?.revision).not.toBe(ready?.revision)
   })

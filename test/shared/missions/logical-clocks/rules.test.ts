@@ -118,9 +118,19 @@ describe('rules', () => {
 test('automates routines from L1, steps without a choice from L2, and held operations and answers at L3', () => {
   expect(logicalClocks.protocol.levels).toEqual({
     L0: [],
-    L1: ['ack', 'record-ack', 'retransmit'],
-    L2: ['apply', 'ack', 'record-ack', 'create-operation', 'answer-no-pair', 'retransmit'],
-    L3: ['apply', 'deliver-held', 'ack', 'record-ack', 'create-operation', 'answer', 'answer-no-pair', 'retransmit'],
+    L1: ['ack', 'record-ack', 'show-log', 'retransmit'],
+    L2: ['apply', 'ack', 'record-ack', 'create-operation', 'answer-no-pair', 'show-log', 'retransmit'],
+    L3: [
+      'apply',
+      'deliver-held',
+      'ack',
+      'record-ack',
+      'create-operation',
+      'answer',
+      'answer-no-pair',
+      'show-log',
+      'retransmit',
+    ],
   })
 })
 

@@ -1,0 +1,173 @@
+// The network and the clients that look for mistakes in `logical-clocks`. The network lets effects overtake their
+// causes. Each node has a client that places three operations on an order, at different nodes, and then asks how they
+// are related, which it can check against its own receipts. One more client reads any log that has a gap.
+
+import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
+import type { ScriptContext } from '../../sim/model/mission.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { handlesMessagesManually } from '../kit/defaults.ts'
+import { delayBy, observeNode } from '../kit/stages.ts'
+import { dependsOn, findEntry, hasApplied, heldMessage, missingCount } from './protocol.ts'
+import { PURCHASE_ORDERS, VERBS } from './state.ts'
+import type { Entry, LogicalClocksTypes, Verb } from './state.ts'
+import { directCauses, placedEntries } from './workload.ts'
+
+type Context = ScriptContext<LogicalClocksTypes>
+type Clients = StageClients<LogicalClocksTypes>
+type NextStep = ReturnType<Clients['script']>
+
+// The network
+
+/** On each link, one operation in this many is late. */
+const OPERATIONS_PER_DELAY = 7
+/** Long enough for an effect to arrive first, and for a student to decide on it. */
+const DELAY_MS = [11_000, 15_000] as const
+/** The delay of a cause that an effect has overtaken by chance. */
+const OVERTAKEN_DELAY_MS = 8_000
+
+/** Delays some operations, and their retransmissions, on their way to one node. */
+export function adversary(arrival: AdversaryContext<LogicalClocksTypes>): AdversaryVerdict {
+  const { from, to, body, cluster, rng } = arrival
+  if (body.kind !== 'operation') return 'deliver'
+  const { id, seq, dependencies } = body.entry
+  // The first operations pass, so that there is something to compare at once.
+  const isFirst = dependencies.reduce((sum, count) => sum + count) === seq - 1
+  const isLate = seq % OPERATIONS_PER_DELAY === rng.between('late', `${from} ${to}`, 0, OPERATIONS_PER_DELAY - 1)
+  const { self } = observeNode(cluster, to)
+  if (isFirst || hasApplied(self, id)) return 'deliver'
+  if (isLate) return delayBy(arrival, rng.between('delay', `${id} ${to}`, ...DELAY_MS))
+  const held = heldMessage(self)?.body.entry
+  const isLastCause = held !== undefined && dependsOn(held, body.entry) && missingCount(self, held) === 1
+  return isLastCause ? delayBy(arrival, OVERTAKEN_DELAY_MS) : 'deliver'
+}
+
+// The clients
+
+const POLL_MS = 500
+/** The pause between an answer and the next question. */
+const REST_MS = [4_000, 8_000] as const
+/** A bot answers at once. Its client rests this much longer, or its operations would flood the students. */
+const BOT_REST_MS = 12_000
+/** How long a client waits for its operations to reach a node before it does something else. */
+const PATIENCE_MS = 8_000
+/** Students who deliver every operation by hand get this long to catch up before a client opens another order. */
+const MANUAL_REST_MS = 60_000
+/** No order is opened while this many operations are unacknowledged. Their retransmissions would overflow the inboxes. */
+const UNACKNOWLEDGED_MAX = 18
+/** The share of operations that a client sends without waiting for its previous one to spread. */
+const RACING_PERCENT = 40
+
+const pick = <T>({ rng, n }: Context, purpose: string, items: readonly T[]): T | undefined =>
+  items[rng.between(purpose, String(n), 0, Math.max(0, items.length - 1))]
+
+const pollAgain = ({ nowMs }: Context): NextStep => ({ decideAtMs: nowMs + POLL_MS })
+
+const place = (atMs: number, node: NodeId, verb: Verb, order: number, after?: Entry): NextStep => ({
+  atMs,
+  node,
+  operation: { kind: 'place', verb, order, session: after ? { id: after.id, timestamp: after.timestamp } : null },
+})
+
+/** Places the next operation on an order at another node: either at once, or once that node has the last one. */
+function continueOrder(context: Context, home: NodeId, order: readonly Entry[], last: Entry): NextStep {
+  const { nowMs, previous, cluster, rng, n, reachableFrom } = context
+  const unused = [home, ...reachableFrom(home)].filter(id => order.every(({ origin }) => origin !== id))
+  const isImpatient = nowMs - (previous?.endedMs ?? 0) >= PATIENCE_MS / 2
+  const races = n <= 2 || unused.length === 0 || isImpatient || rng.between('race', String(n), 1, 100) <= RACING_PERCENT
+  const verb = last.verb === 'create' ? 'pay' : races ? 'cancel' : 'ship'
+  if (races) return place(nowMs, pick(context, 'node', unused) ?? home, verb, last.order)
+  const informed = unused.filter(id => hasApplied(observeNode(cluster, id).self, last.id))
+  const node = pick(context, 'node', informed)
+  return node === undefined ? pollAgain(context) : place(nowMs, node, verb, last.order, last)
+}
+
+/** Returns the pairs of operations from different nodes about which the client has not asked. */
+function openQuestions({ history }: Context, entries: readonly Entry[]): [string, string][] {
+  const wasAsked = (pair: readonly string[]): boolean =>
+    history.some(({ operation }) => operation.kind === 'compare' && operation.pair?.every(id => pair.includes(id)))
+  return entries
+    .flatMap((later, index) =>
+      entries
+        .slice(0, index)
+        .filter(({ origin }) => origin !== later.origin)
+        .map(({ id }): [string, string] => [id, later.id]),
+    )
+    .filter(pair => !wasAsked(pair))
+}
+
+/** Opens an order, asks `home` about each pair of its operations, and starts again. */
+function placeAndCompare(context: Context, home: NodeId): NextStep {
+  const { nowMs, previous, history, cluster, level, rng, n, reachableFrom } = context
+  const create = (node: NodeId) => place(nowMs, node, 'create', pick(context, 'order', PURCHASE_ORDERS) ?? 1)
+  const isManual = handlesMessagesManually(level)
+  const startMs = isManual ? Math.floor((MANUAL_REST_MS * context.client) / cluster.nodes.length) : 0
+  if (previous === null) return nowMs < startMs ? { decideAtMs: startMs } : create(home)
+  const { self, isUp, playedBy } = observeNode(cluster, home)
+  if (!isUp) return pollAgain(context)
+  const placed = placedEntries(history)
+  const order = placed.slice(placed.findLastIndex(({ verb }) => verb === 'create'))
+  const last = order.at(-1)
+  const hasJustAsked = previous.operation.kind === 'compare'
+  const idleMs = nowMs - previous.endedMs
+  const isAnswerable = (pair: readonly string[]): boolean => pair.every(id => hasApplied(self, id))
+  const questions = openQuestions(context, order)
+  const restMs =
+    hasJustAsked && questions.length > 0
+      ? rng.between('rest', String(n), ...REST_MS) + (playedBy === 'student' ? 0 : BOT_REST_MS)
+      : 0
+  if (idleMs < restMs) return { decideAtMs: previous.endedMs + restMs }
+  const isCongested = cluster.nodes.reduce((sum, node) => sum + node.self.disk.outbox.length, 0) >= UNACKNOWLEDGED_MAX
+  // If the new order is slow to arrive, the client asks about an older one.
+  const pair =
+    pick(context, 'pair', questions.filter(isAnswerable)) ??
+    ((isCongested || !hasJustAsked) && idleMs >= PATIENCE_MS / 2
+      ? openQuestions(context, placed).findLast(isAnswerable)
+      : undefined)
+  if (pair !== undefined) return { atMs: nowMs, node: home, operation: { kind: 'compare', pair } }
+  if (previous.reply !== null && (last?.verb === 'create' || last?.verb === 'pay'))
+    return continueOrder(context, home, order, last)
+  const pauseMs = hasJustAsked && questions.length === 0 ? POLL_MS : PATIENCE_MS
+  if (isCongested || idleMs < (isManual ? MANUAL_REST_MS : pauseMs)) return pollAgain(context)
+  return create(pick(context, 'node', [home, ...reachableFrom(home)]) ?? home)
+}
+
+/** Reads the log of a node that has just delivered an operation without its cause. */
+function readGaps(context: Context): NextStep {
+  const { cluster, history, previous, nowMs } = context
+  if (previous?.endedMs === nowMs) return pollAgain(context)
+  const hasRead = (at: NodeId, id: string): boolean =>
+    history.some(({ node, reply }) => node === at && reply?.kind === 'log' && reply.log.some(entry => entry.id === id))
+  const target = cluster.nodes.find(({ self }) =>
+    self.memory.deliveries?.some(({ id }) => {
+      const entry = findEntry(self, id)
+      return entry && directCauses(entry).some(cause => !hasApplied(self, cause)) && !hasRead(self.id, id)
+    }),
+  )
+  return target === undefined ? pollAgain(context) : { atMs: nowMs, node: target.self.id, operation: { kind: 'read' } }
+}
+
+export const probingClients: Clients = {
+  clientCount: nodes => nodes + 1,
+  script(context) {
+    const home = context.nodes[context.client]
+    return home === undefined ? readGaps(context) : placeAndCompare(context, home)
+  },
+}
+
+const STEADY_REST_MS = [3_000, 7_000] as const
+
+/** One client that places a steady stream of operations at the students' nodes, whose settings thus decide the lag. */
+export const steadyClient: Clients = {
+  clientCount: () => 1,
+  script(context) {
+    const { cluster, nodes, nowMs, rng, n } = context
+    const students = nodes.filter(id => observeNode(cluster, id).playedBy !== 'bot')
+    return place(
+      nowMs + rng.between('rest', String(n), ...STEADY_REST_MS),
+      pick(context, 'node', students.length > 0 ? students : nodes) ?? 'A',
+      pick(context, 'verb', VERBS) ?? 'create',
+      pick(context, 'order', PURCHASE_ORDERS) ?? 1,
+    )
+  },
+}

@@ -1,0 +1,62 @@
+// The stages of `logical-clocks`. A partition has a stretch of its own, in which the adversary rests.
+
+import { ALL_LINKS } from '../../faults/common.ts'
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients, steadyClient } from './adversary.ts'
+import { pairToCompare, relationByVectors } from './protocol.ts'
+import type { LogicalClocksTypes } from './state.ts'
+
+/** The adversary rests for this long on either side of a partition. An operation that it held would block one side. */
+const CALM_MS = 5_000
+
+const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
+  adversaryBetween(0, fromMs - CALM_MS),
+  partitionBetween(fromMs, toMs, side),
+  adversaryBetween(toMs + CALM_MS, LAP_MS),
+]
+
+const lossBetween = (fromMs: number, toMs: number, share: number): MissionStep =>
+  faultBetween(fromMs, toMs, 'loss', { ...ALL_LINKS, share })
+
+export const stages: StagesDefinition<LogicalClocksTypes> = {
+  guided: {
+    clients,
+    plans: [
+      [...aroundPartition(135_000, 160_000, 'students-majority'), lossBetween(55_000, 75_000, 15)],
+      [...aroundPartition(140_000, 160_000, 'students-minority'), lossBetween(65_000, 85_000, 15)],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    plans: [
+      [...aroundPartition(50_000, 75_000, 'students-minority'), lossBetween(120_000, 150_000, 20)],
+      [
+        ...aroundPartition(125_000, 150_000, 'students-majority'),
+        faultBetween(60_000, 72_000, 'crash', { nodes: ['students-peer'] }),
+      ],
+      [
+        ...aroundPartition(85_000, 110_000, 'students-majority'),
+        faultBetween(140_000, 146_000, 'crash', { nodes: ['student'] }),
+      ],
+    ],
+  },
+  // A lost operation blocks all its effects until it is retransmitted, but an acknowledgement takes about 5 s.
+  challenge: {
+    clients: steadyClient,
+    level: 'L3',
+    minutes: 2,
+    plans: [[lossBetween(0, LAP_MS, 30)], [lossBetween(0, 150_000, 25), lossBetween(150_000, LAP_MS, 35)]],
+    goal: { spreading: { atMost: 11_000 }, messages: { atMost: 14 } },
+    solution: { settings: () => [{ kind: 'set-retransmit-interval', retransmitIntervalMs: 4_000 }] },
+  },
+  // A client asks about two concurrent operations.
+  isCentralDecision(self, situation) {
+    const pair = requestOnCard(situation)?.operation.kind === 'compare' ? pairToCompare(self) : null
+    return pair !== null && relationByVectors(pair) === 'concurrent'
+  },
+}
