@@ -10,18 +10,17 @@ config({ jitless: true })
 
 export interface TermRequest {
   text: string
-  storedFacts?: string
 }
 
 /** Null if the metrics cannot be computed. */
 export type TermResponse = RoundMetrics | null
 
-async function handleRequest({ text, storedFacts }: TermRequest): Promise<TermResponse> {
+async function handleRequest({ text }: TermRequest): Promise<TermResponse> {
   // The import is dynamic so that Zod is configured before the schemas are defined.
   const { computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
   const id = recordedMissionId(text)
   const mission = Object.hasOwn(missionRegistry, id) ? await missionRegistry[id]?.load() : undefined
-  return mission === undefined ? null : computeRoundMetrics(mission, text, storedFacts)
+  return mission === undefined ? null : computeRoundMetrics(mission, text)
 }
 
 export function receive({ data }: MessageEvent<TermRequest>): void {

@@ -36,6 +36,7 @@ export function replayWarnings(replayed: ReplayResult): string[] {
   return [
     ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
     ...(isVerified(replayed) ? [] : versionLines(replayed)),
+    ...(replayed.version === 'same' || replayed.digestOk ? [] : ['Use the version of Netsplit that recorded it.']),
     ...(replayed.divergedAtFact === null
       ? []
       : [

@@ -1,3 +1,4 @@
+import { missions } from '#platform'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
@@ -26,7 +27,7 @@ export function roundsFor(
     // The cast is safe because only this program writes the store. Before version 7, the mission was `scenario`.
     const header = item.header as Pick<RecordingHeader, 'cluster'> &
       Partial<Pick<RecordingHeader, 'settings'>> &
-      ({ missionId: string } | { scenario: string })
+      (Pick<RecordingHeader, 'missionId' | 'missionVersion'> | { scenario: string })
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     rounds.set(item.round, {
@@ -34,6 +35,8 @@ export function roundsFor(
       mission: 'missionId' in header ? header.missionId : header.scenario,
       ...(header.settings?.stage && { stage: header.settings.stage }),
       ...(simVersions === null ? {} : { simVersions }),
+      ...('missionId' in header &&
+        header.missionVersion !== missions[header.missionId]?.version && { isOutdated: true }),
       clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
     })
   }

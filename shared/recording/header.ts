@@ -74,6 +74,22 @@ export function simVersionMismatch(header: unknown): SimVersions | null {
 }
 
 /**
+ * Parses a recording that another version of `mission` made, without asking whether this version would allow its
+ * settings and inputs. Returns null for any other text. Only the checksums are verified, so it must not be simulated.
+ */
+export function parseOutdatedRecording(text: string, mission: Mission): Recording | null {
+  const isOutdated = (header: unknown): boolean =>
+    Reflect.get(Object(header), 'missionId') === mission.id &&
+    (Reflect.get(Object(header), 'missionVersion') !== mission.version || simVersionMismatch(header) !== null)
+  const result = decodeRecording(
+    text,
+    header => (isOutdated(header) ? null : 'not outdated'),
+    () => null,
+  )
+  return result.ok && result.damage === null ? result.recording : null
+}
+
+/**
  * Parses a recording of `mission` that this program wrote, on the server or in the browser. Returns null if it is
  * damaged, or if it is from another mission or version and so would not replay exactly.
  *

@@ -2,6 +2,7 @@
 // for each worksheet.
 
 import type { Exercise } from '../classroom/exercises.ts'
+import type { GradingScale } from '../classroom/grading-scale.ts'
 import { formatOccasion } from './work.ts'
 import type { WorkItem } from './work.ts'
 
@@ -31,6 +32,8 @@ export type HomeworkPass = number
 export interface PublicExercise {
   title: string
   exercise: Exercise
+  /** Absent if the class has the default. */
+  scale?: GradingScale | undefined
 }
 
 /** A student's name on the roster and their pass. */

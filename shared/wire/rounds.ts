@@ -11,6 +11,8 @@ export interface PlayedRound {
   stage?: Stage
   /** Present if another simulation version recorded the round, so that it cannot be replayed. */
   simVersions?: SimVersions
+  /** Set if another version of the mission was played. */
+  isOutdated?: true
   clusters: readonly { id: string; name: string }[]
 }
 
@@ -24,14 +26,10 @@ export interface PlayedRounds {
 
 /**
  * A round with its seating. `seats` has a student id for each seat, or null for an unassigned seat. It is empty if the
- * seating is unknown.
+ * seating is unknown. An outdated round has the `stars` that the class stored, if it is among the latest few.
  */
-export interface SeatedRound {
-  round: number
-  mission: string
-  /** Present if another simulation version recorded the round, so that it cannot be replayed. */
-  simVersions?: SimVersions
-  clusters: readonly { id: string; name: string; seats: readonly (string | null)[] }[]
+export interface SeatedRound extends PlayedRound {
+  clusters: readonly { id: string; name: string; seats: readonly (string | null)[]; stars?: number | undefined }[]
 }
 
 /**

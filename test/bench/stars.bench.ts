@@ -3,8 +3,9 @@
 // a mission misses a threshold.
 
 import { WAIT_KEY } from '#client/model/student/option-keys.ts'
-import { STAR_PERCENTS } from '#shared/analysis/stars.ts'
-import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import { scoreOf } from '#shared/lesson/homework/result.ts'
+import { HOMEWORK_STAGE, studentSeatOf } from '#shared/lesson/homework/round.ts'
+import { DEFAULT_THRESHOLDS, gradeLevelOf } from '#shared/lesson/term/homework-levels.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { scoreDecisionCards } from '../shared/missions/card-students.ts'
@@ -51,9 +52,15 @@ const playClasses = (mission: Mission, behaviour: Behaviour): RoundResult[] =>
   )
 
 const playHomework = (mission: Mission, behaviour: Behaviour) =>
-  seeds.flatMap(seed => {
-    const watcher = scoreDecisionCards(mission, { seed, paceMs: 3_000, ...behaviour, stage: 'unguided', isSolo: true })
-    return watcher.studentScore(soloOptionsOfStage(mission, 'unguided').seat) ?? []
+  seeds.map(seed => {
+    const watcher = scoreDecisionCards(mission, {
+      seed,
+      paceMs: 3_000,
+      ...behaviour,
+      stage: HOMEWORK_STAGE,
+      isSolo: true,
+    })
+    return { ...watcher.result(), ...watcher.studentScore(studentSeatOf(mission)) }
   })
 
 function measure(mission: Mission) {
@@ -68,7 +75,10 @@ function measure(mission: Mission) {
   const careless = Object.entries(CARELESS).map(([name, behaviour]) => ({
     name,
     atMostOneStar: percentOf(playClasses(mission, behaviour), ({ stars }) => stars <= 1),
-    failsHomework: percentOf(playHomework(mission, behaviour), ({ percent }) => (percent ?? 0) < STAR_PERCENTS[1]),
+    failsHomework: percentOf(
+      playHomework(mission, behaviour),
+      result => gradeLevelOf(scoreOf(result), DEFAULT_THRESHOLDS) === 'not-yet',
+    ),
   }))
   const ok =
     Math.min(...faultless) >= THRESHOLDS.faultlessMin &&

@@ -2,7 +2,7 @@
 
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
-import { studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -13,7 +13,7 @@ import type { StudentSetup } from '../shared/debrief/students.ts'
 
 /** Plays a round with the seat and the head start that the solo page gives to its player. */
 export function playSoloRound(mission: Mission, setup: Omit<StudentSetup, 'seats' | 'turn'>) {
-  const seat = studentSeatOf(mission)
+  const seat = soloOptionsOfStage(mission, 'guided').seat
   const turn = mission.setup.giveHeadStart === undefined ? undefined : seat
   return playWithStudents(mission, { ...setup, seats: [seat], turn })
 }
@@ -21,7 +21,7 @@ export function playSoloRound(mission: Mission, setup: Omit<StudentSetup, 'seats
 /** Returns the first situation of the queue, if any, for each second in which the player's node runs. */
 export function situationsBySecond(mission: Mission, recording: Recording) {
   const { level, durationMs } = recording.header.settings
-  const seat = studentSeatOf(mission)
+  const seat = soloOptionsOfStage(mission, 'guided').seat
   const samples: { atMs: SimMs; first: Situation | undefined }[] = []
   // Simulated students act at whole seconds, so the times between them are unambiguous.
   const timesMs = Array.from({ length: durationMs / 1_000 }, (_, second) => second * 1_000 + 500)

@@ -1,15 +1,14 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
-import { formatMoves } from '#shared/describe/results.ts'
-import { capitalize } from '#shared/i18n/format.ts'
-import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { texts as resultText } from '#text/results'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
-import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
+import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Notice } from '../../components/notice.tsx'
 import { texts as common } from '#text/common'
 import { texts } from '#text/homework'
@@ -18,6 +17,7 @@ import { texts as playTexts } from '#text/play'
 import { texts as errorTexts } from '#text/errors'
 import { waitForRefusal } from './enrolment.tsx'
 import type { Attempt, Homework } from './homework.ts'
+import { useAttemptScore } from './use-attempt-score.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
 export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
@@ -25,7 +25,10 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const { name, attempts: storedAttempts } = homework.stored.value
   const seat = homework.seat.value
   const attempts = homework.attempts.value
-  const role = mission.lesson.roles?.[exercise.role ?? '']
+  const round = homeworkRoundOf(mission, exercise)
+  const role = mission.lesson.roles?.[round.role ?? '']
+  const isSubmissionOutdated =
+    Boolean(homework.piece(roundItemOf(exercise))?.handed) && homework.submittedAttempt.value === null
   const [nameError, setNameError] = useState('')
   const [refusedName, setRefusedName] = useState<string | null>(null)
   const isRefused = seat === null && refusedName === name
@@ -52,7 +55,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </dd>
           <dt>{texts.round}</dt>
           <dd>
-            {texts.roundIs({ minutes: exercise.minutes, bots: exercise.nodes - 1 })} {role?.description}
+            {texts.roundIs({ minutes: exercise.minutes, bots: round.nodes - 1 })} {role?.description}
           </dd>
           <dt>{common.levels[exercise.level]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>
@@ -93,7 +96,10 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
             . <span class="quiet">{texts.notYou}</span>
           </p>
         )}
-        {storedAttempts.length > 0 && attempts.length === 0 && <Notice kind="info">{texts.outdated}</Notice>}
+        {isSubmissionOutdated && <Notice kind="info">{texts.outdatedSubmission}</Notice>}
+        {!isSubmissionOutdated && storedAttempts.length > 0 && attempts.length === 0 && (
+          <Notice kind="info">{texts.outdated}</Notice>
+        )}
         {homework.unseatedName.value !== null && (
           <Notice kind="info" action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}>
             {texts.unseatedWork({ name: homework.unseatedName.value })}
@@ -111,19 +117,16 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   )
 }
 
-/** Replays an attempt to show the result that the instructor will see. */
-function AttemptResult({ task, attempt, number }: { task: HomeworkTask; attempt: Attempt; number: number }) {
-  const played = useTimeSliced(
-    () => replayAttemptInSteps(task.mission, task.exercise, attempt.solution.moves),
-    [attempt.code],
-  )
-  const result = played?.ok === true ? played.outcome.result : null
+/** Shows the result that the instructor will see. */
+function AttemptResult({ homework, attempt, number }: { homework: Homework; attempt: Attempt; number: number }) {
+  const score = useAttemptScore(homework.task, attempt)
+  if (!score?.result) return <b>{texts.attempt({ n: number })}</b>
   return (
-    <b>
-      {result === null
-        ? texts.attempt({ n: number })
-        : `${resultText.stars(result)}. ${capitalize(formatMoves(result.moves))}.`}
-    </b>
+    <span>
+      <b>{formatGrade(score, homework.scale)}</b>
+      <br />
+      {resultText.stars(score.result)}. {resultText.shortfall[shortfallKeyOf(score.result)]}
+    </span>
   )
 }
 
@@ -139,7 +142,7 @@ function AttemptPicker({ homework }: { homework: Homework }) {
             checked={attempt.code === homework.selectedAttempt.value?.code}
             onChange={() => homework.choose(attempt.code)}
           />
-          <AttemptResult task={homework.task} attempt={attempt} number={index + 1} />
+          <AttemptResult homework={homework} attempt={attempt} number={index + 1} />
           {attempt.code === homework.submittedAttempt.value?.code && <span>({texts.open.done})</span>}
         </label>
       ))}

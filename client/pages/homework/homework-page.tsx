@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -18,7 +19,7 @@ const AUTOSAVE_INTERVAL_MS = 5_000
 /** `/homework`: switches between the workspace and the round that is started from it. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
-  const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
+  const choice: SoloChoice = { ...homeworkRoundOf(mission, exercise), mission, chaos: true, hidden: false }
   const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
   const [isBriefing, setBriefing] = useState(false)
   const [hasPlayed, setPlayed] = useState(false)

@@ -1,6 +1,8 @@
 // Loads everything the homework page needs before it renders, so that the page then works offline.
 
 import { parseClassCode } from '#shared/classroom/class-code.ts'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { gameVersionOf, parseSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
@@ -41,6 +43,7 @@ export interface LoadedExercise {
   /** False if the exercise came in its link. Then `code` is empty, and the student hands in a homework code. */
   hasServer: boolean
   task: HomeworkTask
+  scale: GradingScale
   seat: OwnSeat | null
   pieces: readonly OwnPiece[]
   /** Why the browser's seat is no longer valid, if a personal link would restore it. */
@@ -72,7 +75,7 @@ export async function loadExercise(search: string): Promise<LoadResult> {
   const exerciseResult = await fetchExercise({ code, key: token }, id)
   if (!exerciseResult.ok && exerciseResult.isErased === true) deleteClassWork(code)
   if (!exerciseResult.ok) return exerciseResult
-  const { title, exercise } = exerciseResult.value
+  const { title, exercise, scale = DEFAULT_SCALE } = exerciseResult.value
   const seatResult = token === '' ? null : await fetchOwnSeat({ code, key: token }, exercise)
   // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student
   // twice.
@@ -84,6 +87,7 @@ export async function loadExercise(search: string): Promise<LoadResult> {
   return loadFiles(exercise, {
     code,
     title,
+    scale,
     hasServer: true,
     seat,
     pieces: pieces?.value ?? [],
@@ -98,6 +102,7 @@ async function loadFromSiteLink(search: string): Promise<LoadResult> {
   const loaded = await loadFiles(link.exercise, {
     code: '',
     title: link.title,
+    scale: link.scale ?? DEFAULT_SCALE,
     hasServer: false,
     seat: null,
     pieces: [],

@@ -1,14 +1,13 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
-import { formatMoves } from '#shared/describe/results.ts'
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
-import { texts as resultText } from '#text/results'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
+import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
@@ -16,6 +15,7 @@ import { texts } from '#text/homework'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
 import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
+import { useAttemptScore } from './use-attempt-score.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */
@@ -37,13 +37,14 @@ interface SubmissionCode {
  * from `useSheets`.
  */
 export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: HomeworkSheet[] | null }) {
-  const { task, hasServer } = homework
+  const { task, scale, hasServer } = homework
   const selectedAttempt = homework.selectedAttempt.value
   const works = sheets?.map(({ work }) => work) ?? []
   const answers = works.map(serializeAnswers)
   const hasChanges = isRoundChanged(homework) || works.some(work => isSheetChanged(homework, work))
   const conflictIndex = sheets?.findIndex(({ relation }) => relation === 'conflict') ?? -1
-  const submitted = homework.piece(roundItemOf(task.exercise))?.handed ?? null
+  const { handed: submitted = null, mark } = homework.piece(roundItemOf(task.exercise)) ?? {}
+  const unsentScore = useAttemptScore(task, isRoundChanged(homework) ? selectedAttempt : null)
   const [isSending, setSending] = useState(false)
   const [wasOutdated, setOutdated] = useState(false)
   /** Why handing in failed, if there is no attempt from which to make a code. */
@@ -83,10 +84,9 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
       : submitted === null || result === null
         ? texts.notSubmitted
         : texts.submitted({ when: formatDateTime(submitted.atMs) }),
-    result?.result
-      ? texts.submittedResult({ stars: resultText.stars(result.result), moves: formatMoves(result.result.moves) })
-      : false,
+    result !== null && texts.submittedResult({ grade: formatGrade(result, scale, mark) }),
     result !== null && 'byMs' in result.lateness && texts.wasLate,
+    unsentScore !== null && texts.selectedResult({ grade: formatGrade(unsentScore, scale) }),
     wasOutdated && texts.otherPage,
     errorText ?? false,
     conflictText ?? (submitted !== null && hasChanges && texts.changedSince),

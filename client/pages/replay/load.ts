@@ -2,6 +2,7 @@ import { config } from 'zod'
 import { RECORDING_CHARS_MAX, recordedMissionId } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
+import { parseOutdatedRecording } from '#shared/recording/header.ts'
 import { isVerified, parseRecording, replayIncrementally, compareVersion } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -177,20 +178,23 @@ async function openRecording(
   })
   signal.throwIfAborted()
   const result = parseRecording(missions, text, missionIds)
+  const isOutdated = (): boolean => Object.values(missions).some(one => parseOutdatedRecording(text, one) !== null)
   if (!result.ok) {
     const { simVersions, error } = result
-    throw new LoadError(
-      simVersions === undefined ? `${texts.failed.broken} ${error}` : common.otherSimVersion(simVersions),
-    )
+    if (simVersions !== undefined) throw new LoadError(common.otherSimVersion(simVersions))
+    throw new LoadError(isOutdated() ? texts.failed.otherVersion : `${texts.failed.broken} ${error}`)
   }
   const replayed = await replayOrUseStoredFacts(result, id, onState, signal)
-  const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined)
+  const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined).catch((error: unknown) => {
+    // A mission need not understand the facts of its earlier versions.
+    throw replayed.fromCache ? new LoadError(texts.failed.otherVersion) : error
+  })
   onState({ state: 'ready', round, id, text, name, loadCount: ++loadCount })
 }
 
 /**
  * Replays a recording. If its mission has changed since and the replay cannot be verified, uses the server's stored
- * facts where they exist.
+ * facts where they exist. It never shows a round that is known to differ from the one that was played.
  */
 async function replayOrUseStoredFacts(
   { mission, recording, damage }: { mission: Mission; recording: Recording; damage: string | null },
@@ -209,6 +213,6 @@ async function replayOrUseStoredFacts(
   if (simulated !== null && (isSameVersion || isVerified(simulated))) return simulated
   const facts = id === null ? null : parseCachedFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
   if (facts !== null) return replayFromCache(mission, recording, damage, facts)
-  if (simulated === null) throw new LoadError(texts.failed.broken)
+  if (simulated?.digestOk !== true) throw new LoadError(texts.failed.otherVersion)
   return simulated
 }

@@ -51,14 +51,14 @@ async function replayRecording(source: { id: string } | { text: string }): Promi
 
 /**
  * Creates an unanswered worksheet with data from the student's latest suitable round, or from the built-in example if
- * there is none. `rounds` is sorted newest first. Returns null if a round cannot be fetched or replayed.
+ * there is none. `rounds` is sorted newest first. Returns null if a round of this version cannot be loaded.
  */
 async function createSheetFromClassRound(
   sheet: SheetId,
   { code, key }: ClassAccess,
   rounds: readonly PlayedRound[],
 ): Promise<SheetWork | null> {
-  for (const { clusters } of rounds
+  for (const { clusters, isOutdated, simVersions } of rounds
     .filter(({ mission }) => canPrefillFrom(sheet, mission))
     .slice(0, CANDIDATE_ROUNDS_MAX)) {
     for (const { id } of clusters) {
@@ -71,6 +71,7 @@ async function createSheetFromClassRound(
       const node = about.value.seats.find(seat => seat.isOwn)?.node
       if (node === undefined) continue
       const replayed = await replayRecording({ id })
+      if (replayed === null && (isOutdated || simVersions !== undefined)) continue
       if (replayed === null) return null
       const work = createSheetWork(sheet, { ...replayed, node }, id)
       if (work.from !== null) return work

@@ -41,6 +41,7 @@ export function homeworkRoutes(
     `${HOMEWORK_PATH}/:exercise`,
     requireRole('anyone', ({ context: { record }, exercise }): PublicExercise => ({
       title: record.title,
+      scale: record.scale,
       exercise: requireExercise(record, exercise),
     })),
   )

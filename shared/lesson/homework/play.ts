@@ -24,6 +24,7 @@ import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { FACTS_MAX, isMoveTooFast } from './limits.ts'
 import type { GradedResult } from './result.ts'
+import { homeworkRoundOf, studentSeatOf } from './round.ts'
 
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface HomeworkMove {
@@ -57,8 +58,6 @@ export interface TooFastMove {
 
 export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove | TooFastMove }
 
-export const studentSeatOf = (mission: Mission): number => mission.setup.practiceSeat ?? 0
-
 /** A homework round in progress. */
 interface Attempt {
   sim: Simulation
@@ -73,7 +72,7 @@ interface Attempt {
 export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Attempt {
   const seat = studentSeatOf(mission)
   const { seed } = exercise
-  const { settings, steps } = setUpSoloRound(mission, exercise, seat)
+  const { settings, steps } = setUpSoloRound(mission, homeworkRoundOf(mission, exercise), seat)
   const endMs = settings.durationMs
   const leaders = watchLeaders(mission)
   const watcher = watchResult(mission, { seed, settings }, () => sim)
@@ -114,7 +113,7 @@ export function* finishAttemptInSteps(mission: Mission, attempt: Attempt): Gener
   const { recording, watcher } = yield* attempt.end()
   const score = watcher.studentScore(studentSeatOf(mission))
   assert(score !== null, 'a student plays the homework seat')
-  const result = { ...watcher.result(), ...score, moves: { ...score.moves, missed: 0 } }
+  const result = { ...watcher.result(), ...score }
   return { recording, digest: attempt.sim.digest(), result }
 }
 

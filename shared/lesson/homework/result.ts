@@ -1,18 +1,24 @@
-// The result of a homework round, for instructors. This module does not import the simulation.
+// The result of a homework round. This module does not import the simulation.
 
 import type { MoveCounts, RoundResult } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
-/** The version of the rules that count decisions. Increment it when they change, so that cached counts are redone. */
-export const COUNTING_VERSION = 4
+/** The version of the rules that count decisions. It is stored with each result. Increment it when they change. */
+export const COUNTING_VERSION = 5
 /** Earlier versions rewarded unprompted actions, so their results are recounted. Later results keep their grade. */
 const TRUSTED_COUNTING_MIN = 2
 
 /** A student's moves. Only version 1.0 counted decisions as `missed`, if the student never answered them. */
-export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
+export type GradedMoves = Record<keyof MoveCounts, number> & { missed?: number }
 
-/** The result of a homework round. `percent` is the `StudentScore`'s, and absent in results of version 1.0. */
+/** `percent` is the `StudentScore`'s, and absent in what version 1.0 stored. */
+export interface CountedAnswers {
+  moves: GradedMoves | null
+  percent?: number | null
+}
+
+/** The result of a homework round. `percent` is as in `CountedAnswers`. */
 export type GradedResult = Omit<RoundResult, 'moves' | 'challenge'> & { moves: GradedMoves; percent?: number | null }
 
 /**
@@ -40,11 +46,15 @@ type EarlierResult = {
  */
 export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late' | 'changed-late'; byMs: number }
 
-export interface HomeworkResult {
+/** What a homework round is graded by. */
+export interface HomeworkScore {
   /** Null if the round was accepted by a version that had no stars. */
   result: GradedResult | null
   /** The decision quality that the round is graded by, in percent. Null if the round called for no decisions. */
   quality: number | null
+}
+
+export interface HomeworkResult extends HomeworkScore {
   madeAtMs: number
   lateness: Lateness
 }
@@ -60,22 +70,23 @@ export function latenessAt(dueAtMs: number, { by, atMs, firstAtMs }: SubmissionT
 }
 
 /**
- * Returns decision quality in whole percent: the share of right moves, where a decision that was never answered counts
- * as wrong. A late answer does not count, so a slow student loses nothing and one who leaves gains nothing. Returns
- * null if there were no decisions.
+ * Returns decision quality in whole percent, or null if there were no decisions. What version 1.0 stored keeps that
+ * version's formula: the share of right moves, where a missing answer counts as wrong and a late one does not count.
  */
-export function qualityPercentOf(moves: GradedMoves | null): number | null {
-  if (moves === null || moves.right + moves.wrong + moves.late + moves.missed === 0) return null
-  return Math.round((100 * moves.right) / Math.max(1, moves.right + moves.wrong + moves.missed))
+export function qualityPercentOf({ moves, percent }: CountedAnswers): number | null {
+  if (percent !== undefined || moves === null) return percent ?? null
+  const { right, wrong, late, missed = 0 } = moves
+  return right + wrong + late + missed === 0 ? null : Math.round((100 * right) / Math.max(1, right + wrong + missed))
 }
+
+export const scoreOf = (result: GradedResult): HomeworkScore => ({ result, quality: qualityPercentOf(result) })
 
 /** Reads the result that the server stored with a submitted round, in the current or an earlier format. */
 export function storedResultOf({ found }: Pick<Submission, 'found'>): Omit<HomeworkResult, 'lateness'> {
   // The server stores one of these in `found` for every submitted round, so the cast is safe.
   const stored = found as VerifiedResult | EarlierResult
   const { madeAtMs } = stored
-  if ('result' in stored)
-    return { result: stored.result, quality: stored.result.percent ?? qualityPercentOf(stored.result.moves), madeAtMs }
+  if ('result' in stored) return { ...scoreOf(stored.result), madeAtMs }
   return {
     result: null,
     quality: stored.offered === 0 ? null : Math.round((100 * stored.agreed) / stored.offered),

@@ -6,7 +6,7 @@ import { isSheetId } from '../sheets/ids.ts'
 import { createSheetWork, isBlank, parseSheetWork } from '../sheets/sheet-work.ts'
 import type { SheetWork } from '../sheets/sheet-work.ts'
 import type { HomeworkTask } from './code/solution.ts'
-import { studentSeatOf } from './play.ts'
+import { studentSeatOf } from './round.ts'
 import type { AttemptOutcome } from './play.ts'
 import { upgradeSheetWork } from '../../sim/model/stored-names.ts'
 

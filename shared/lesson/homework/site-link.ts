@@ -3,11 +3,13 @@
 
 import { z } from 'zod'
 import { EXERCISE_MINUTES } from '../../classroom/exercises.ts'
-import type { Exercise } from '../../classroom/exercises.ts'
+import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { checksumHex } from '../../sim/engine/hash.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { LEVELS } from '../../sim/model/types.ts'
 import { SIM_VERSION } from '../../sim/simulation.ts'
+import type { PublicExercise } from '../../wire/homework.ts'
+import { GRADE_LEVELS } from '../../wire/work.ts'
 import type { HomeworkTask } from './code/solution.ts'
 
 const SITE_URL_LENGTH_MAX = 200
@@ -30,6 +32,22 @@ export function parseSiteUrl(text: string): string | null {
 /** Returns the versions that the site and the server must share for a homework code to be accepted. */
 export const gameVersionOf = (mission: Mission): string => `${SIM_VERSION}.${mission.version}`
 
+/** Writes a scale as its four point values, followed by its three thresholds if it has any. */
+const formatScale = ({ points, thresholds }: GradingScale): string =>
+  [
+    ...GRADE_LEVELS.map(level => points[level]),
+    ...(thresholds === null ? [] : [thresholds.minimum, thresholds.target, thresholds.excellent]),
+  ].join('_')
+
+function parseScale(text: string): GradingScale {
+  const [notYet = 0, ...numbers] = text.split('_').map(Number)
+  const byLevel = ([minimum = 0, target = 0, excellent = 0]: number[]) => ({ minimum, target, excellent })
+  return {
+    points: { 'not-yet': notYet, ...byLevel(numbers) },
+    thresholds: numbers.length > 3 ? byLevel(numbers.slice(3)) : null,
+  }
+}
+
 const integer = z
   .string()
   .regex(/^\d{1,13}$/)
@@ -46,14 +64,20 @@ const linkSchema = z.object({
   due: integer,
   version: z.string(),
   title: z.string(),
+  scale: z.string().transform(parseScale).optional(),
 })
 
 /** Detects a truncated link before a student works on it. Ignores parameters that a mail program has added. */
 const checksumOf = (params: URLSearchParams): string =>
-  checksumHex(JSON.stringify(linkSchema.keyof().options.map(name => params.get(name))))
+  checksumHex(JSON.stringify(linkSchema.keyof().options.flatMap(name => params.get(name) ?? [])))
 
-/** Returns the URL of an exercise on `site`. `title` is the class's title. The class code is not in the URL. */
-export function formatSiteLink(site: string, { exercise, mission }: HomeworkTask, title: string): string {
+/** Returns the URL of an exercise on `site`. It has the class's `title` and own `scale`, but not its code. */
+export function formatSiteLink(
+  site: string,
+  { exercise, mission }: HomeworkTask,
+  title: string,
+  scale?: GradingScale,
+): string {
   const params = new URLSearchParams({
     id: exercise.id,
     mission: exercise.mission,
@@ -66,6 +90,7 @@ export function formatSiteLink(site: string, { exercise, mission }: HomeworkTask
     due: String(exercise.dueAtMs),
     version: gameVersionOf(mission),
     title,
+    ...(scale && { scale: formatScale(scale) }),
   })
   const query = `?${params.toString()}&check=${checksumOf(params)}`
   // The copy in the fragment survives a redirect that drops the query: see `client/boot/query-copy.ts`.
@@ -73,11 +98,11 @@ export function formatSiteLink(site: string, { exercise, mission }: HomeworkTask
 }
 
 /** Parses the query string of a link from `formatSiteLink`. Returns null if it is incomplete or was altered. */
-export function parseSiteLink(search: string): { title: string; exercise: Exercise; version: string } | null {
+export function parseSiteLink(search: string): (PublicExercise & { version: string }) | null {
   const params = new URLSearchParams(search)
   const parsed = linkSchema.safeParse(Object.fromEntries(params))
   if (!parsed.success || params.get('check') !== checksumOf(params)) return null
-  const { title, version, due, role, sheets, ...settings } = parsed.data
+  const { title, scale, version, due, role, sheets, ...settings } = parsed.data
   const exercise = { ...settings, dueAtMs: due, sheets: sheets === '' ? [] : sheets.split('.') }
-  return { title, version, exercise: role === '' ? exercise : { ...exercise, role } }
+  return { title, scale, version, exercise: role === '' ? exercise : { ...exercise, role } }
 }

@@ -11,7 +11,6 @@ import type { CsvCell, CsvDialect } from '../../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
-import { qualityPercentOf } from '../homework/result.ts'
 import type { GradedResult } from '../homework/result.ts'
 import { missionHeading } from '../mission-heading.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
@@ -71,7 +70,7 @@ function studentRows(
         escapeSpreadsheetText(row.name),
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
-        ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.moves) : null)),
+        ...row.participations.map(part => (part.status === 'played' ? part.quality : null)),
         ...identityCells(row),
       ]
     }),
@@ -90,7 +89,6 @@ const moveColumns = <T>(movesOf: (item: T) => GradedMoves | null | undefined): C
 
 function resultColumns<T>(resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined): Columns<T> {
   const columns: Columns<Omit<GradedResult, 'moves'>> = [
-    [t.head.stars, ({ stars }) => stars],
     [t.head.shortfall, result => resultText.shortfall[shortfallKeyOf(result)]],
     [t.head.served, ({ availability }) => availability.served],
     [t.head.ended, ({ availability }) => availability.ended],
@@ -113,7 +111,8 @@ function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
     [t.head.level, ({ level }) => level],
     [inPercent(t.head.played), ({ played }) => played],
     ...moveColumns<PlayedParticipation>(({ moves }) => moves),
-    [inPercent(t.summary.quality), ({ moves }) => qualityPercentOf(moves)],
+    [inPercent(t.summary.quality), ({ quality }) => quality],
+    [t.head.stars, ({ stars }) => stars],
     ...resultColumns<PlayedParticipation>(({ result }) => result),
   ]
   return [
@@ -146,6 +145,7 @@ function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[]
     [t.head.lateness, lateness],
     ...moveColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result?.moves),
     [inPercent(t.summary.quality), piece => homeworkResult(piece, exercises)?.quality],
+    [t.head.stars, piece => homeworkResult(piece, exercises)?.result?.stars],
     ...resultColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result),
   ]
   return [

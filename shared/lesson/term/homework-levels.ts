@@ -2,15 +2,27 @@
 
 import { GRADE_LEVELS } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, GradeLevel } from '../../wire/work.ts'
+import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { storedResultOf } from '../homework/result.ts'
+import type { HomeworkScore } from '../homework/result.ts'
+import { DEFAULT_POINTS } from './points.ts'
 
 /** The minimum decision quality for each level, in percent. */
 export type GradeThresholds = { readonly [L in Exclude<GradeLevel, 'not-yet'>]: number }
 
+/** A class without a scale of its own gets these for all its work, so changing them would change past grades. */
 export const DEFAULT_THRESHOLDS: GradeThresholds = { minimum: 50, target: 75, excellent: 90 }
+export const DEFAULT_SCALE: GradingScale = { points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS }
 
-/** Grades a round by its decision quality (`qualityPercentOf`). Returns null if the round called for no decisions. */
-export function gradeLevelOf(quality: number | null, thresholds: GradeThresholds): GradeLevel | null {
+/** One fixed key can be right on three cards in four, which earns one star. */
+const PASSING_STARS = 2
+
+/**
+ * Grades a round by its decision quality. It passes only with two stars, unless version 1.0 scored it. Returns null
+ * for a round without cards.
+ */
+export function gradeLevelOf({ quality, result }: HomeworkScore, thresholds: GradeThresholds): GradeLevel | null {
+  if (result?.scoredBy === 'answers' && result.stars < PASSING_STARS) return 'not-yet'
   if (quality === null) return null
   return GRADE_LEVELS.findLast(level => level === 'not-yet' || quality >= thresholds[level]) ?? null
 }
@@ -20,8 +32,7 @@ export function withAutomaticGrades(work: ClassWork, thresholds: GradeThresholds
   if (thresholds === null) return work
   const withGrade = (piece: SubmittedPiece): SubmittedPiece => {
     const { item, submission, grade } = piece
-    const level =
-      item.kind === 'round' && grade === null ? gradeLevelOf(storedResultOf(submission).quality, thresholds) : null
+    const level = item.kind === 'round' && grade === null ? gradeLevelOf(storedResultOf(submission), thresholds) : null
     return level === null ? piece : { ...piece, grade: { level, line: '', of: submission.n, atMs: submission.atMs } }
   }
   return { ...work, pieces: work.pieces.map(withGrade) }

@@ -1,7 +1,7 @@
 // The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
 // never shown as zero.
 
-import type { GradedMoves } from '../homework/result.ts'
+import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
@@ -15,16 +15,18 @@ import type { PointScale } from './points.ts'
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
 export type ComputedRounds = ReadonlyMap<string, RoundMetrics | null>
 
-/** `played` is the percentage of the round that the student played. `result` is the whole cluster's. */
-export interface PlayedParticipation {
+/** `played` is the percentage of the round that the student played. `result` and `stars` are the whole cluster's. */
+export interface PlayedParticipation extends CountedAnswers {
   status: 'played'
   recording: string
   cluster: string
   node: NodeId
   level: Level
   played: number
-  moves: GradedMoves | null
+  /** The student's decision quality, in percent. */
+  quality: number | null
   result: RoundResult | null
+  stars: number | null
 }
 
 /**
@@ -92,8 +94,8 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
  */
 function participationOf(student: string, { clusters }: SeatedRound, metrics: ComputedRounds): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
-  const seatsPlayed: PlayedParticipation[] = []
-  for (const { id, name, seats } of clusters)
+  const seatsPlayed: Omit<PlayedParticipation, 'quality'>[] = []
+  for (const { id, name, seats, stars: storedStars = null } of clusters)
     for (const [seat, occupant] of seats.entries()) {
       if (occupant !== student) continue
       const round = metrics.get(id)
@@ -101,25 +103,38 @@ function participationOf(student: string, { clusters }: SeatedRound, metrics: Co
       if (round === undefined) return { status: 'pending' }
       if (round === null || own === undefined) return { status: 'unknown' }
       const { level, result } = round
-      if (own.played > 0) seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result })
+      const stars = result?.stars ?? storedStars
+      if (own.played > 0)
+        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result, stars })
     }
   const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }
+  const answers = sumAnswers(seatsPlayed)
   return {
     ...longest,
     played: Math.min(100, sum(seatsPlayed.map(({ played }) => played))),
-    moves: sumGradedMoves(seatsPlayed),
+    ...answers,
+    quality: qualityPercentOf(answers),
   }
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
 
-function sumGradedMoves(participations: readonly PlayedParticipation[]): GradedMoves | null {
-  const all = participations.flatMap(({ moves }) => moves ?? [])
-  const total = (kind: keyof GradedMoves): number => sum(all.map(moves => moves[kind]))
-  return all.length === 0
-    ? null
-    : { right: total('right'), wrong: total('wrong'), late: total('late'), missed: total('missed') }
+/** Adds up the moves of several seats or rounds, and weights their percentages by their numbers of answers. */
+function sumAnswers(parts: readonly CountedAnswers[]): CountedAnswers {
+  const all = parts.flatMap(({ moves }) => moves ?? [])
+  if (all.length === 0) return { moves: null }
+  const total = (kind: keyof GradedMoves): number => sum(all.map(moves => moves[kind] ?? 0))
+  const moves = { right: total('right'), wrong: total('wrong'), late: total('late') }
+  if (parts.every(({ percent }) => percent === undefined)) return { moves: { ...moves, missed: total('missed') } }
+  const rated = parts.flatMap(part => {
+    const { right = 0, wrong = 0, missed = 0 } = part.moves ?? {}
+    const percent = qualityPercentOf(part)
+    return percent === null ? [] : { percent, weight: Math.max(1, right + wrong + missed) }
+  })
+  const weights = sum(rated.map(({ weight }) => weight))
+  const weighted = sum(rated.map(({ percent, weight }) => percent * weight))
+  return { moves, percent: weights === 0 ? null : Math.floor(weighted / weights) }
 }
 
 export interface StudentSummary {
@@ -142,7 +157,7 @@ export function summarizeStudent({ participations, pieces }: StudentRow, points:
     gradePoints.length === 0 ? null : Math.round((100 * sum(gradePoints)) / count) / 100
   return {
     rounds: isPending ? null : played.length,
-    quality: isPending ? null : qualityPercentOf(sumGradedMoves(played)),
+    quality: isPending ? null : qualityPercentOf(sumAnswers(played)),
     handedIn: pieces.filter(piece => piece !== null).length,
     marked: gradePoints.length,
     pointsSum: sumDividedBy(1),

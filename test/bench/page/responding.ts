@@ -2,7 +2,7 @@
 
 import type { Browser, Page } from 'playwright-core'
 import { LINGER_MS } from '#client/model/student/card-controller.ts'
-import { studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
@@ -57,7 +57,7 @@ async function timePress(page: Page): Promise<number> {
 export async function measureSoloResponses(browser: Browser, url: string, mission: Mission) {
   const session = await openPage(browser, null)
   const { page, context } = session
-  const seats = [studentSeatOf(mission)]
+  const seats = [soloOptionsOfStage(mission, 'guided').seat]
   await page.goto(`${url}/solo`)
   const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats, durationMs: ROUND_MS })
   await resumeSoloRound(page, mission, recording, RESUME_AT_MS)

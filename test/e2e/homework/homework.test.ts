@@ -51,6 +51,8 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await beginAndSuspect(ana, 'Ana')
     await endAndWrite(ana, 'Silence is not death.')
+    const grade = '0 %: Not yet, 0 of 100 points'
+    await ana.getByText(`The chosen attempt gets ${grade}`).waitFor()
     await press(ana, 'Hand in')
     await ana.getByText('It is not handed in yet.').waitFor()
     const code = await ana.getByLabel('Your code').inputValue()
@@ -69,6 +71,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Watch: Ana' }).waitFor()
+    await instructor.getByText(grade).waitFor()
     expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
   })
 })

@@ -110,9 +110,9 @@ describe('a recording of simulation version 6', () => {
     expect([status, err.trimEnd()]).toEqual([2, expect.stringMatching(sentence)])
   })
 
-  test('has no metrics for the term table, even with cached facts', () => {
+  test('has no metrics for the term table', () => {
     const mission = missionOf({ missionId: 'election' })
-    expect([computeRoundMetrics(mission, text), computeRoundMetrics(mission, text, '[]')]).toEqual([null, null])
+    expect(computeRoundMetrics(mission, text)).toBeNull()
   })
 })
 

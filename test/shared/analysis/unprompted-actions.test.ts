@@ -4,7 +4,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
-import { finishAttemptInSteps, startAttempt, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { finishAttemptInSteps, startAttempt } from '#shared/lesson/homework/play.ts'
+import { studentSeatOf } from '#shared/lesson/homework/round.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'

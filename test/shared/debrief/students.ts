@@ -35,6 +35,8 @@ export interface StudentSetup {
   position?: string
   /** The seat with the special role or the head start. By default the seed chooses it. */
   turn?: number | undefined
+  /** Replaces the settings that the other options give. */
+  settings?: Settings
   /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
   reactionS?: readonly [min: number, max: number]
   onFact?(fact: Fact, sim: Simulation): void
@@ -93,12 +95,13 @@ export function playWithStudents(
     beliefs,
     position,
     turn,
+    settings: givenSettings,
     reactionS: [minS, maxS] = [2, 5],
     onFact,
   }: StudentSetup,
 ): { recording: Recording; events: ScreenEvent[][] } {
   const nodes = findStartPosition(mission, position)?.nodes ?? nodeCountOf(mission, 5)
-  const settings = {
+  const settings = givenSettings ?? {
     ...createSettings(
       mission,
       seed,
@@ -112,7 +115,7 @@ export function playWithStudents(
     ...(turn === undefined ? {} : { turn }),
   }
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, { position }))
+  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, settings))
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,

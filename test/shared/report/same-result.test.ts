@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { extractMoves, replayAttemptInSteps, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -15,7 +16,8 @@ import { buildReport } from '#shared/report/index.ts'
 import { reportJson } from '#shared/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { missionOf } from '#shared/missions/index.ts'
-import { playPacedClass } from '../analysis/paced-class.ts'
+import type { DecisionCardRoundOptions } from '../missions/card-students.ts'
+import { playDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { netsplit } from '../../server/cli/run.ts'
 import { replay } from '../../recordings.ts'
@@ -24,9 +26,14 @@ const mission = missionOf({ missionId: 'quorum-store' })
 
 test('a round has the same result live, in its report, on the command line, in the term table and as homework', async () => {
   const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
-  const strategyOf = (seat: number) => (seat === studentSeatOf(mission) ? 'agreeing' : null)
-  const { watcher, recording } = playPacedClass(mission, { ...exercise, paceMs: 6_000, strategyOf })
-  const live = watcher.result()
+  const options: DecisionCardRoundOptions = {
+    ...exercise,
+    stage: HOMEWORK_STAGE,
+    isSolo: true,
+    blindStrategy: keys => keys,
+  }
+  const recording = playDecisionCards(mission, options)
+  const live = scoreDecisionCards(mission, options).result()
   expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
 
   const named = { report: buildReport(replay(recording), mission), recordingInfo: null }

@@ -1,6 +1,8 @@
 import { useState } from 'preact/hooks'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
@@ -24,13 +26,16 @@ import { formatLocalDate } from '../../../link/storage/document-name.ts'
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
 
-type Choice = Pick<ExerciseSpec, 'level' | 'sheets' | 'role'> & { mission: Mission }
+type Choice = Pick<ExerciseSpec, 'level' | 'nodes' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
 function defaultChoice(mission: Mission, submittedSheets: ReadonlySet<string>): Choice {
+  const { level, nodes, role } = soloOptionsOfStage(mission, HOMEWORK_STAGE)
   return {
     mission,
-    level: mission.setup.defaultLevel ?? 'L2',
+    level,
+    nodes,
+    role,
     sheets: sheetsForMission(mission.id)
       .filter(sheet => !submittedSheets.has(sheet))
       .slice(0, 1),
@@ -74,7 +79,7 @@ export function AssignForm({
     const response = await createExercise(access, {
       mission: mission.id,
       level,
-      nodes: mission.setup.nodes.defaultCount,
+      nodes: choice.nodes,
       minutes,
       seed,
       role: selectedRole(choice),

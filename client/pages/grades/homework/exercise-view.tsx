@@ -28,7 +28,9 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
   const { exercise, mission } = task
   const { site } = exercise
   const url =
-    site === undefined ? getPublicUrl() + exercisePath(access.code, exercise) : formatSiteLink(site, task, work.title)
+    site === undefined
+      ? getPublicUrl() + exercisePath(access.code, exercise)
+      : formatSiteLink(site, task, work.title, work.scale)
   const [day, setDay] = useState(formatLocalDate(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)

@@ -6,11 +6,14 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
-import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
+import type { Grade, Submission, SubmittedPiece } from '#shared/wire/work.ts'
 import { texts as resultText } from '#text/results'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { formatGrade } from '../../../components/homework/grade-text.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
@@ -73,6 +76,7 @@ const HOUR_MS = 3_600_000
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
 export function ExerciseResults({ access, work, task }: GradesTabProps & { task: HomeworkTask }) {
   const { exercise } = task
+  const { scale = DEFAULT_SCALE } = work
   const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
   const replayed = useReplayResults(access, task, rounds)
@@ -80,7 +84,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
   const rows = students.flatMap(student => {
     const piece = rounds.find(candidate => candidate.student === student.id)
-    return piece === undefined ? [] : [{ student, submission: piece.submission, checked: replayed(piece) }]
+    return piece === undefined ? [] : [{ ...piece, student, checked: replayed(piece) }]
   })
   const missing = students.filter(student => !rows.some(row => row.student === student))
   const attempts = rows.flatMap(({ student, checked }) =>
@@ -107,7 +111,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ student, submission, checked }) => {
+            {rows.map(({ student, submission, grade, checked }) => {
               const result = homeworkResultOf(exercise, submission)
               const duplicateNames = students
                 .filter(({ id }) => duplicates.get(student.id)?.includes(id))
@@ -124,7 +128,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                     <StudentName student={student} among={students} />
                     {duplicateNames.length > 0 && <Flag text={texts.sameAs({ names: duplicateNames.join(', ') })} />}
                   </th>
-                  <ResultCells result={result} />
+                  <ResultCells score={result} scale={scale} grade={grade} />
                   <SubmittedAtCell result={result} submission={submission}>
                     {submission.n > 1 && (
                       <EarlierVersionsButton
@@ -135,6 +139,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                           <EarlierRound
                             code={code}
                             submission={earlier}
+                            scale={scale}
                             task={task}
                             name={student.name}
                             onWatch={accepted => void watch(accepted)}
@@ -171,13 +176,15 @@ const Flag = ({ text }: { text: string }) => (
   </small>
 )
 
-function ResultCells({ result: { quality, result } }: { result: HomeworkResult }) {
+function ResultCells({ score, scale, grade }: { score: HomeworkResult; scale: GradingScale; grade: Grade | null }) {
+  const { quality, result } = score
+  const missedCount = result?.moves.missed ?? 0
   return (
     <>
       <td>
-        {quality === null ? texts.noDecision : <b>{quality} %</b>}
+        <b>{formatGrade(score, scale, grade)}</b>
         {quality !== null && result !== null && <small>{formatMoves(result.moves)}</small>}
-        {result !== null && result.moves.missed > 0 && <small>{texts.missed({ count: result.moves.missed })}</small>}
+        {missedCount > 0 && <small>{texts.missed({ count: missedCount })}</small>}
       </td>
       {result === null ? (
         <td>
@@ -232,10 +239,11 @@ interface EarlierRoundProps extends Omit<ReplayCellProps, 'checked'> {
   code: string
   submission: Submission
   task: HomeworkTask
+  scale: GradingScale
 }
 
 /** Shows the result of a round that a later submission replaced, and a link to its replay. */
-function EarlierRound({ code, submission, task, name, onWatch }: EarlierRoundProps) {
+function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierRoundProps) {
   const checked = useTimeSliced(() => verifyCodeInSteps(code, [task]), [code])
   return (
     <table class="homework-table">
@@ -248,7 +256,7 @@ function EarlierRound({ code, submission, task, name, onWatch }: EarlierRoundPro
       </thead>
       <tbody>
         <tr>
-          <ResultCells result={homeworkResultOf(task.exercise, submission)} />
+          <ResultCells scale={scale} grade={null} score={homeworkResultOf(task.exercise, submission)} />
           <ReplayCell name={name} checked={checked ?? undefined} onWatch={onWatch} />
         </tr>
       </tbody>

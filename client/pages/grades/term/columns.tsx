@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
-import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
@@ -123,8 +122,8 @@ export const workColumns = ({ items, rows }: TermTableData, exercises: readonly 
   })
 
 const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipation) => number | null } = {
-  quality: ({ moves }) => qualityPercentOf(moves),
-  stars: ({ result }) => result?.stars ?? null,
+  quality: ({ quality }) => quality,
+  stars: ({ stars }) => stars,
   played: ({ played }) => played,
 }
 

@@ -22,6 +22,9 @@ export interface StoredTerm extends GradingScale {
 // The Content-Security-Policy forbids zod from compiling validators at run time.
 config({ jitless: true })
 
+/** Metrics of version 1.0 or later are never dropped: once their mission has changed, they cannot be computed again. */
+const RETAINED_COUNTING_MIN = 4
+
 const movesSchema = z.object({ right: z.int(), wrong: z.int(), late: z.int() })
 const resultSchema = z.object({
   scoredBy: z.enum(['answers', 'outcome']).exactOptional(),
@@ -32,6 +35,7 @@ const resultSchema = z.object({
     causes: z.int(),
     violations: z.int(),
     isExercised: z.boolean(),
+    brokenAssumption: z.string().exactOptional(),
     isLucky: z.literal(true).exactOptional(),
   }),
   moves: movesSchema,
@@ -39,7 +43,8 @@ const resultSchema = z.object({
 const seatSchema = z.object({
   node: z.string(),
   played: z.int(),
-  moves: movesSchema.extend({ missed: z.int() }).nullable(),
+  moves: movesSchema.extend({ missed: z.int().exactOptional() }).nullable(),
+  percent: z.int().nullable().exactOptional(),
 })
 /**
  * Each field falls back independently, so that outdated metrics are recomputed while the instructor's scale survives.
@@ -64,7 +69,7 @@ export const loadStoredTerm = (code: string): StoredTerm =>
     const { counting, ...stored } = storedTermSchema.parse(
       JSON.parse(localStorage.getItem(termStorageKey(code)) ?? '{}'),
     )
-    return counting === COUNTING_VERSION ? stored : { ...stored, metrics: {} }
+    return counting >= RETAINED_COUNTING_MIN ? stored : { ...stored, metrics: {} }
   }, storedTermSchema.parse({}))
 
 /** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */

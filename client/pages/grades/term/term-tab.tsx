@@ -120,17 +120,12 @@ function computeTermResults(
 
 /** Computes the metrics of one recording in a worker. Resolves to null if the server lacks the data for that. */
 async function runJob(id: string, worker: Worker, signal: AbortSignal): Promise<TermResponse> {
-  const postRequest = (request: TermRequest): Promise<TermResponse> =>
-    new Promise(resolve => {
-      worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
-      worker.postMessage(request)
-    })
   const text = await fetchRecordingText(id, signal)
   if (text === null) return null
-  const response = await postRequest({ text })
-  if (response !== null) return response
-  const storedFacts = await fetchRecordingText(id, signal, '/facts')
-  return storedFacts === null ? null : postRequest({ text, storedFacts })
+  return new Promise(resolve => {
+    worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
+    worker.postMessage({ text } satisfies TermRequest)
+  })
 }
 
 const POLL_INTERVAL_MS = 10_000
@@ -267,6 +262,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
           </div>
         </div>
         {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
+        {ids.some(id => results.get(id)?.result === null) && <Notice kind="info">{texts.outdated}</Notice>}
         {unreadableCount > 0 && <Notice kind="info">{texts.unreadable({ count: unreadableCount })}</Notice>}
         <div class="term-scroll">
           <TermGrid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />

@@ -1,7 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
-import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { saveGradingScale } from '../../../link/api/homework.ts'
 import { retryWithBackoff } from '../../../link/api/work.ts'
 import type { GradesTabProps } from '../tab.ts'
@@ -44,8 +43,7 @@ export function useGradingScale({ access, work, refresh }: GradesTabProps): {
     latest.request = latest.request.then(() => send(scale))
   }
   useEffect(() => {
-    const defaults: GradingScale = { points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS }
-    if (work.scale === undefined && JSON.stringify(local) !== JSON.stringify(defaults)) setScale(local)
+    if (work.scale === undefined && JSON.stringify(local) !== JSON.stringify(DEFAULT_SCALE)) setScale(local)
   }, [])
   return { scale: pending ?? work.scale ?? local, errorText, setScale }
 }

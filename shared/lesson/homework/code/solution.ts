@@ -9,6 +9,7 @@ import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
 import type { HomeworkPass } from '../../../wire/homework.ts'
 import type { HomeworkMove } from '../play.ts'
+import { homeworkRoundOf } from '../round.ts'
 import { BitReader, BitWriter, DecodeError } from './bits.ts'
 import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
 import type { CodeDamage } from './base32.ts'
@@ -75,7 +76,7 @@ export function encodeSolution(
   if (pass !== null) writer.fixed(pass, PASS_BITS)
   writer.fixed(Math.min(2 ** MINUTE_BITS - 1, Math.max(0, Math.floor(createdAtMs / MINUTE_MS))), MINUTE_BITS)
   writer.fixed(fingerprint, FINGERPRINT_BITS)
-  writeMoves(writer, moves, mission, nodeIds(exercise.nodes))
+  writeMoves(writer, moves, mission, nodeIds(homeworkRoundOf(mission, exercise).nodes))
   for (const index of exercise.sheets.keys()) writer.text(sheets[index] ?? '')
   return wrapCode(writer.bits)
 }
@@ -105,7 +106,7 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
     pass,
     createdAtMs,
     fingerprint: reader.fixed(FINGERPRINT_BITS),
-    moves: readMoves(reader, mission, nodeIds(exercise.nodes)),
+    moves: readMoves(reader, mission, nodeIds(homeworkRoundOf(mission, exercise).nodes)),
     sheets: exercise.sheets.map(() => reader.text(CODE_CHARS_MAX)),
   }
   if (reader.remaining > 4 || reader.fixed(reader.remaining) !== 0)

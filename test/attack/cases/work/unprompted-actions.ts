@@ -34,9 +34,9 @@ export const unpromptedActions: Attack = {
       await request(eve.token, 'PUT', `/own/${itemKey(roundItemOf(exercise))}`, firstWrite(code))
       const piece = (await request<ClassWork>(secret, 'GET', '')).body.pieces.find(({ item }) => item.name === id)
       if (piece === undefined) throw new Error(`the round of ${id} was not accepted`)
-      const { quality } = homeworkResultOf(exercise, piece.submission)
-      const summary = `${quality}% in ${id}`
-      assertBlocked(gradeLevelOf(quality, DEFAULT_THRESHOLDS) === 'not-yet', `she got ${summary}`)
+      const result = homeworkResultOf(exercise, piece.submission)
+      const summary = `${result.quality}% in ${id}`
+      assertBlocked(gradeLevelOf(result, DEFAULT_THRESHOLDS) === 'not-yet', `she got ${summary}`)
       results.push(summary)
     }
     return `her decision quality was ${results.join(' and ')}`

@@ -132,11 +132,10 @@ describe('homework code verification', () => {
   })
 
   test("rejects a round played without the exercise's faults", () => {
-    const faultFree = solve({
-      ...task,
-      mission: { ...task.mission, faults: { ...task.mission.faults, plan: [] } },
-    }).solution
-    expect(rejectionOf(encodeSolution(task, faultFree))).toMatchObject({
+    const whole = taskOf('quorum-store')
+    const { stages } = whole.mission
+    const mission = { ...whole.mission, stages: { ...stages, unguided: { ...stages.unguided, plans: [[]] } } }
+    expect(rejectionOf(encodeSolution(whole, solve({ ...whole, mission }).solution), whole)).toMatchObject({
       code: expect.stringMatching(/impossible|does-not-follow/),
     })
   })
@@ -146,7 +145,7 @@ describe('homework code verification', () => {
     const short = runToCompletion(replayAttemptInSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
     expect(recordingEndMs(short.outcome.recording)).toBe(recordingEndMs(whole.outcome.recording))
-    expect(short.outcome.result.moves.missed).toBeGreaterThan(0)
+    expect(short.outcome.result.shortfall).toBe('away')
   })
 
   test('rejects malicious bits with a valid checksum', () => {
@@ -156,7 +155,8 @@ describe('homework code verification', () => {
     endless.natural(2 ** 38)
     for (let n = 0; n < 300; n++) {
       const prefix = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
-      const noise = Array.from({ length: 400 }, (_, index): Bit =>
+      // Longer than the worksheets, whose text it could otherwise complete.
+      const noise = Array.from({ length: 1_000 }, (_, index): Bit =>
         drawBetween(1, 'noise', n, index, 0, n % 9) === 0 ? 1 : 0,
       )
       expect(decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(

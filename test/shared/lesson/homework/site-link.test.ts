@@ -31,3 +31,10 @@ describe('a link to homework on a static site', () => {
     expect(parseSiteLink(search.replace('seed=', 'seed=1'))).toBeNull()
   })
 })
+
+test("a link carries the class's own grading scale", () => {
+  const scale = { points: { 'not-yet': 0, minimum: 1, target: 1.5, excellent: 2 }, thresholds: null }
+  const { search } = new URL(formatSiteLink('https://example.org', taskOf('heartbeat'), '', scale))
+  expect(parseSiteLink(search)?.scale).toEqual(scale)
+  expect(parseSiteLink(search.replace('_1.5_', '_9_'))).toBeNull()
+})

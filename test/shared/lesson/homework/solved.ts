@@ -4,7 +4,9 @@ import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import { fingerprintOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { extractMoves, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { extractMoves } from '#shared/lesson/homework/play.ts'
+import { setUpSoloRound } from '#shared/recording/solo-round.ts'
+import { homeworkRoundOf, studentSeatOf } from '#shared/lesson/homework/round.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
@@ -45,6 +47,7 @@ export function solve(
   const { recording } = playWithStudents(mission, {
     ...exercise,
     seats: [studentSeatOf(mission)],
+    settings: setUpSoloRound(mission, homeworkRoundOf(mission, exercise), studentSeatOf(mission)).settings,
     durationMs,
     mistakePercent,
   })

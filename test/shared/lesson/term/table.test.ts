@@ -16,7 +16,6 @@ import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { homework, exercises, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
-import { packFacts } from '../../recording/pack-facts.ts'
 import { replay } from '../../../recordings.ts'
 
 describe('computeRoundMetrics', () => {
@@ -46,22 +45,22 @@ describe('computeRoundMetrics', () => {
     expect(computeRoundMetrics(mission, encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
-  test('falls back to cached facts without stars or moves, and returns null for damaged input', () => {
+  test('gives only the time played for another version, and returns null for damaged input', () => {
     const { header } = recording
     const other = encodeRecording({
       ...recording,
-      header: { ...header, missionVersion: header.missionVersion + 1, seed: 5 },
+      header: { ...header, missionVersion: header.missionVersion + 1 },
     })
-    const facts = JSON.stringify(packFacts(replayed.facts))
-    expect([
-      computeRoundMetrics(mission, other),
-      computeRoundMetrics(mission, 'nonsense'),
-      computeRoundMetrics(mission, other, '[]'),
-    ]).toEqual([null, null, null])
-    expect(computeRoundMetrics(mission, other, facts)).toEqual({
+    const diverging = encodeRecording({ ...recording, header: { ...header, seed: 5 } })
+    expect([diverging, 'nonsense', other.slice(0, -9)].map(text => computeRoundMetrics(mission, text))).toEqual([
+      null,
+      null,
+      null,
+    ])
+    expect(computeRoundMetrics(mission, other)).toEqual({
       ...metrics,
       result: null,
-      seats: metrics?.seats.map(seat => ({ ...seat, moves: null })),
+      seats: metrics?.seats.map(seat => ({ node: seat.node, played: seat.played, moves: null })),
     })
   })
 })
@@ -103,8 +102,10 @@ describe('the term table', () => {
   })
 
   test('grades a homework round by decision quality, unless an instructor graded it', () => {
-    expect([49, 50, 75, 90].map(quality => gradeLevelOf(quality, DEFAULT_THRESHOLDS))).toEqual(GRADE_LEVELS)
-    expect(gradeLevelOf(null, DEFAULT_THRESHOLDS)).toBeNull()
+    expect([49, 50, 75, 90].map(quality => gradeLevelOf({ quality, result: null }, DEFAULT_THRESHOLDS))).toEqual(
+      GRADE_LEVELS,
+    )
+    expect(gradeLevelOf({ quality: null, result: null }, DEFAULT_THRESHOLDS)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
     const levels = (thresholds: typeof DEFAULT_THRESHOLDS | null) =>
       withAutomaticGrades({ ...work, pieces }, thresholds).pieces.map(({ grade }) => grade?.level)
@@ -112,9 +113,9 @@ describe('the term table', () => {
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 
-  test('ignores a late answer in decision quality, and counts a missing answer as wrong', () => {
+  test('in moves of version 1.0, ignores a late answer and counts a missing answer as wrong', () => {
     const quality = (right: number, wrong: number, late: number, missed: number) =>
-      qualityPercentOf({ right, wrong, late, missed })
+      qualityPercentOf({ moves: { right, wrong, late, missed } })
     expect([
       quality(6, 0, 2, 0),
       quality(6, 0, 2, 2),

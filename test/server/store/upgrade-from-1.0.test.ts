@@ -1,0 +1,101 @@
+// `version-1.0/database.sql` is the dump of a database that Netsplit 1.0 wrote: one finished round, one in progress,
+// three homework rounds and a graded worksheet. `class.json` has the class's keys, what the instructor's browser had
+// cached, and the rows that 1.0 exported. Neither file may be regenerated with a later version.
+
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { fetchSeatings } from '#client/link/api/rounds.ts'
+import { createPieceWriter, fetchClassWork } from '#client/link/api/work.ts'
+import { loadStoredTerm } from '#client/pages/grades/term/term-storage.ts'
+import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.ts'
+import type { LoadState } from '#client/pages/replay/load.ts'
+import { DatabaseSync } from '#server/store/sqlite-driver.ts'
+import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
+import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
+import { DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import { buildTermTable } from '#shared/lesson/term/table.ts'
+import type { ComputedRounds } from '#shared/lesson/term/table.ts'
+import { missionOf } from '#shared/missions/index.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
+import { texts as replayTexts } from '#text/replay'
+import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { httpRequest } from '../harness/played-class.ts'
+import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import stored from './version-1.0/class.json' with { type: 'json' }
+
+const { instructor } = stored
+const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
+
+let server: TestServer
+beforeAll(async () => {
+  // Otherwise the class would expire one day.
+  vi.useFakeTimers({ now: stored.stoppedAtMs, toFake: ['Date'], shouldAdvanceTime: true })
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-upgrade-'))
+  const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
+  db.exec(readFileSync(new URL('version-1.0/database.sql', import.meta.url), 'utf8'))
+  db.close()
+  server = await startTestServer({ folder })
+})
+afterAll(async () => {
+  await server.stop()
+  vi.useRealTimers()
+  rmSync(server.folder, { recursive: true, force: true })
+})
+beforeEach(() => routeFetchTo(() => server.url))
+
+const fetchRecording = async (): Promise<string> =>
+  (await httpRequest(server.url, `/api/recordings/${recordingId}`)).text
+
+/** Builds the term's table up to the finished round. */
+async function buildTerm(metrics: ComputedRounds) {
+  const work = await unwrap(fetchClassWork(instructor))
+  const { rounds } = await unwrap(fetchSeatings(instructor))
+  return { ...work, term: buildTermTable(withAutomaticGrades(work, DEFAULT_THRESHOLDS), rounds.slice(0, 1), metrics) }
+}
+
+describe('a class of version 1.0', () => {
+  test.each(TERM_TABLES)('exports the same rows of the table of %s', async table => {
+    vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
+    const { term, exercises } = await buildTerm(new Map(Object.entries(loadStoredTerm(instructor.code).metrics)))
+    const csv = [...termCsv(table, term, DEFAULT_POINTS, exercises, { separator: ',', decimalMark: '.' })].join('')
+    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table])
+  })
+
+  test('has its attendance and stored stars in a browser that cached nothing', async () => {
+    const metrics = computeRoundMetrics(missionOf({ missionId: 'quorum-store' }), await fetchRecording())
+    const { term } = await buildTerm(new Map([[recordingId, metrics]]))
+    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', played: 100, stars: 3, result: null }])
+  })
+
+  test('shows its round from the stored facts, and says what to do with a mere file', async () => {
+    const states: LoadState[] = []
+    const { signal } = new AbortController()
+    await loadRecordingById(recordingId, state => states.push(state), signal)
+    expect(states.at(-1)).toMatchObject({ round: { result: null, replayed: { fromCache: true, digestOk: true } } })
+    await loadRecordingText(await fetchRecording(), '', state => states.push(state), signal)
+    expect(states.at(-1)).toMatchObject({ state: 'failed', statusText: replayTexts.failed.otherVersion })
+  })
+
+  test('refuses an old homework code without touching the work, and can verify a new one', async () => {
+    const before = await unwrap(fetchClassWork(instructor))
+    const task = taskOf('quorum-store', before.exercises[0])
+    const writer = createPieceWriter({ ...instructor, key: stored.studentKey }, roundItemOf(task.exercise), 1)
+    expect(await writer.submit(stored.homeworkCode)).toMatchObject({ reason: textOf({ code: 'round-outdated' }) })
+    expect((await unwrap(fetchClassWork(instructor))).pieces).toEqual(before.pieces)
+    expect(check(encodeAttempt(task, solve(task).solution), task).ok).toBe(true)
+  })
+
+  test('closes its round in progress, and can play the next', async () => {
+    const page = await joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key })
+    await until('the round to be closed', () => page.lobby.loadState === 'unreadable')
+    await expectOk(page.command({ kind: 'brief' }))
+    await expectOk(page.command({ kind: 'start', chaos: true }))
+    await until('the next round', () => page.lobby.phase === 'round' && page.lobby.round === 3)
+  })
+})
