@@ -48,7 +48,11 @@ export function* buildReportInSteps(
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  const watcher = fromCache ? null : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
+  // A round of another version may replay exactly, and yet have been played under another rule for stars.
+  const watcher =
+    fromCache || replayed.version === 'other'
+      ? null
+      : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
   const quality = watcher?.quality.result() ?? []
   const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission))
   const requestMetrics = requests.result(endMs)

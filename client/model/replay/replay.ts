@@ -53,7 +53,7 @@ export interface ReplayRound {
   violations: readonly ViolationWalkthrough[]
   /** In the order of `compareCauses`. */
   causes: readonly ReplayCause[]
-  /** Null for a round that is shown from stored facts. */
+  /** Null for a round of another version, which may have been played under another rule for stars. */
   result: RoundResult | null
   /** The source of `result` and `causes`, from which a report can be built without another replay. */
   evaluation: ResultWatcher | null
@@ -93,7 +93,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
   return {
     replayed,
     causes: causes ?? groupByInvariant(replayed.violations),
-    result: results?.result() ?? null,
+    result: replayed.version === 'same' ? (results?.result() ?? null) : null,
     evaluation: results,
     mission,
     observer,

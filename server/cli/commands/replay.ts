@@ -102,6 +102,9 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
+      ...(replayed.version === 'same'
+        ? []
+        : ['Scored by the rules of this version, which may differ from those of the round:']),
       ...formatResult(result),
       '',
       ...formatCauses(causes, violations),

@@ -20,6 +20,10 @@ import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import { missionOf } from '#shared/missions/index.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { parseOutdatedRecording } from '#shared/recording/header.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { texts as replayTexts } from '#text/replay'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
@@ -30,6 +34,7 @@ import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import stored from './version-1.0/class.json' with { type: 'json' }
 
 const { instructor } = stored
+const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
 let server: TestServer
@@ -68,17 +73,25 @@ describe('a class of version 1.0', () => {
   })
 
   test('has its attendance and stored stars in a browser that cached nothing', async () => {
-    const metrics = computeRoundMetrics(missionOf({ missionId: 'quorum-store' }), await fetchRecording())
+    const metrics = computeRoundMetrics(mission, await fetchRecording())
     const { term } = await buildTerm(new Map([[recordingId, metrics]]))
     expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', played: 100, stars: 3, result: null }])
   })
 
-  test('shows its round from the stored facts, and says what to do with a mere file', async () => {
+  test('shows its round as it was played, and does not score it again', async () => {
     const states: LoadState[] = []
-    const { signal } = new AbortController()
-    await loadRecordingById(recordingId, state => states.push(state), signal)
-    expect(states.at(-1)).toMatchObject({ round: { result: null, replayed: { fromCache: true, digestOk: true } } })
-    await loadRecordingText(await fetchRecording(), '', state => states.push(state), signal)
+    await loadRecordingById(recordingId, state => states.push(state), new AbortController().signal)
+    const loaded = states.at(-1)
+    assert(loaded?.state === 'ready', 'the replay opens')
+    expect(loaded.round).toMatchObject({ result: null, replayed: { digestOk: true } })
+    expect(buildReport(loaded.round.replayed, mission).result).toBeNull()
+  })
+
+  test('says what to do with a file that would replay to another round', async () => {
+    const states: LoadState[] = []
+    const { header, entries } = parseOutdatedRecording(await fetchRecording(), mission)!
+    const text = encodeRecording({ header: { ...header, seed: 1 }, entries })
+    await loadRecordingText(text, '', state => states.push(state), new AbortController().signal)
     expect(states.at(-1)).toMatchObject({ state: 'failed', statusText: replayTexts.failed.otherVersion })
   })
 
