@@ -15,6 +15,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -24,6 +25,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -112,12 +114,13 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: HeartbeatText, kit: KitText): Mission<HeartbeatTypes> =>
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
-    version: 9,
+    version: 10,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
+    stages,
     // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
-    faults: { plan: faultPlan, randomLimits, allowsClockFaults: false },
+    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: false },
     scoring: {
       invariants,
       metrics,

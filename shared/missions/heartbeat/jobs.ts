@@ -59,11 +59,12 @@ export function dispatchAll(self: Self, out: Sender): void {
   for (const request of self.requests) if (needsWorker(self, request)) dispatch(self, request, out)
 }
 
-/** Records a result. That of a cancelled attempt is ignored, or suspecting every peer would cost nothing. */
+/** Records a result. That of a cancelled attempt is not used, or suspecting every peer would cost nothing. */
 export function recordResult(self: Self, from: NodeId, result: JobMessage): void {
-  const request = requestAnsweredBy(self, from, result)
-  const assignment = request === undefined ? undefined : assignmentOf(self, request)
-  if (assignment !== undefined) assignment.state = 'done'
+  const assignment = self.memory.assignments.find(({ job }) => job === result.job)
+  if (assignment === undefined) return
+  if (requestAnsweredBy(self, from, result) !== undefined) assignment.state = 'done'
+  else if (result.attempt < assignment.attempt) assignment.alsoRanAt = from
 }
 
 // The worker

@@ -5,7 +5,8 @@
 import type { FactOf } from '../../sim/model/facts.ts'
 import { INBOX_MAX } from '../../sim/model/limits.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import type { HeartbeatTypes } from './state.ts'
+import { isNewerHeartbeat } from './state.ts'
+import type { HeartbeatId, HeartbeatTypes } from './state.ts'
 
 /** A fact and its time. */
 export interface TimedFact {
@@ -21,7 +22,7 @@ export interface DetectorStates {
   /** The latest delivery of any heartbeat. */
   lastHeartbeat: ByObserverAndPeer<TimedFact>
   /** The latest delivery of a fresh heartbeat, as `trackDelivery` defines it. */
-  lastFreshHeartbeat: ByObserverAndPeer<TimedFact & { seq: number }>
+  lastFreshHeartbeat: ByObserverAndPeer<TimedFact & { id: HeartbeatId }>
   /** The heartbeat interval of each node that has changed it. */
   intervalMs: { [node: NodeId]: SimMs }
   /** The crash of each node that is down. */
@@ -66,8 +67,8 @@ export function trackAction(detectors: DetectorStates, fact: FactOf<'acted', Hea
 }
 
 /**
- * Records a message, and returns whether it is a fresh heartbeat: one with the highest sequence number received since
- * its sender last started. A duplicate or an overtaken one carries no new information (Chen, Toueg and Aguilera, 2002).
+ * Records a message, and returns whether it is a fresh heartbeat: one that was sent after all others received
+ * from its sender. A duplicate or an overtaken one carries no new information (Chen, Toueg and Aguilera, 2002).
  */
 export function trackDelivery(detectors: DetectorStates, fact: FactOf<'delivered', HeartbeatTypes>): boolean {
   const senders = (detectors.senders[fact.node] ??= {})
@@ -75,10 +76,9 @@ export function trackDelivery(detectors: DetectorStates, fact: FactOf<'delivered
   delete senders[fact.inboxNumber - INBOX_MAX]
   if (fact.body.kind !== 'heartbeat') return false
   const delivery = { atMs: fact.atMs, fact: fact.n }
-  const seq = fact.body.seq
   const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
-  const isFresh = seq > (lastFresh[fact.from]?.seq ?? 0)
-  if (isFresh) lastFresh[fact.from] = { atMs: fact.atMs, fact: fact.n, seq }
+  const isFresh = isNewerHeartbeat(fact.body, lastFresh[fact.from]?.id)
+  if (isFresh) lastFresh[fact.from] = { ...delivery, id: fact.body }
   ;(detectors.lastHeartbeat[fact.node] ??= {})[fact.from] = delivery
   return isFresh
 }
@@ -92,11 +92,7 @@ export function trackCrash(detectors: DetectorStates, { node, atMs, n }: FactOf<
   delete detectors.senders[node]
 }
 
-/** Records a restart, after which the node numbers its heartbeats from 1 again. */
+/** Records a restart. */
 export function trackRestart(detectors: DetectorStates, { node }: FactOf<'restarted'>): void {
   delete detectors.crashes[node]
-  for (const byPeer of Object.values(detectors.lastFreshHeartbeat)) {
-    const heartbeat = byPeer[node]
-    if (heartbeat !== undefined) heartbeat.seq = 0
-  }
 }

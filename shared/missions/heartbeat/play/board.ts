@@ -6,10 +6,10 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, grip, mark, polyline, text } from '../../../sim/model/view/shapes.ts'
-import { MANUAL_TIMEOUT_MS_MAX, MANUAL_TIMEOUT_MS_MIN, refutationsFrom, timeoutMsFor } from '../protocol.ts'
+import { longestWaitMs, MANUAL_TIMEOUT_MS_MAX, timeoutMsFor } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
-import { isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
-import { axisYOf, chartXOf, drawCosts, longestTimeoutMs } from './costs.ts'
+import { heartbeatOnCard, isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
+import { drawCosts, longestTimeoutMs } from './costs.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
 import { drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
@@ -34,31 +34,32 @@ function withDraggedTimeouts(self: Self, explored: Context['explored']): Self {
   return { ...self, disk: { ...self.disk, manualTimeoutsMs } }
 }
 
-const timeoutSlider = (name: string, timeoutMs: number, action: PartialAction, { pxPerMs }: Layout) =>
-  ({
+/** Returns a slider over the timeouts that the invariants allow, so that the cards follow whichever it sets. */
+function timeoutSlider(self: Self, name: string, timeoutMs: number, action: PartialAction, { pxPerMs }: Layout) {
+  const min = self.timings.normalGapMs
+  const max = Math.min(MANUAL_TIMEOUT_MS_MAX, longestWaitMs(self))
+  return {
     kind: 'slide',
     name,
-    value: Math.min(MANUAL_TIMEOUT_MS_MAX, STEP_MS * wholeSeconds(timeoutMs)),
-    min: MANUAL_TIMEOUT_MS_MIN,
-    max: MANUAL_TIMEOUT_MS_MAX,
+    value: Math.max(min, Math.min(max, STEP_MS * wholeSeconds(timeoutMs))),
+    min,
+    max,
     step: STEP_MS,
     pxPerStep: -pxPerMs * STEP_MS,
     sets: { action, field: 'timeoutMs' },
-  }) as const
+  } as const
+}
 
 /** Draws the timeout line with its sliders: one for all peers and, in the wide size, one on each strip. */
 function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): BoardMark[] {
   const { gripY } = geometryOf(size)
-  const chartX = chartXOf(self, layout)
-  const { top, bottom, xOf, yOf, labelPx } = layout
+  const { top, xOf, yOf, labelPx } = layout
   const timeoutMs = longestTimeoutMs(self)
   const x = xOf(timeoutMs)
   const line: Point[] = [
     [x, gripY],
     [x, top],
     ...timeoutLineOf(self, layout),
-    [chartX, bottom],
-    [chartX, axisYOf(layout, size) + 4],
   ]
   // After a false suspicion, the slider takes the colour of the gap that it was too short for.
   const isTooShort = self.peers.some(peer => sufficientTimeoutS(self, peer) !== null)
@@ -69,7 +70,7 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
       [xOf(timeoutMsFor(self, peer)), yOf(peer)],
       [centredRect(11, 28, { fill: 'accent', stroke: 'accent-ink' }, 5)],
       {
-        ...timeoutSlider(peer, timeoutMsFor(self, peer), { kind: 'set-timeout', peer }, layout),
+        ...timeoutSlider(self, peer, timeoutMsFor(self, peer), { kind: 'set-timeout', peer }, layout),
         label: t.board.timeoutFor({ peer }),
         valueText: t.board.timeout({ seconds: String(wholeSeconds(timeoutMsFor(self, peer))) }),
         size: [28, layout.stripHeight],
@@ -78,7 +79,7 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
   return [
     mark('timeout line', [0, 0], [polyline(line, { stroke: 'accent-ink', strokeWidth: size.isCompact ? 3 : 4 })]),
     mark('timeout', [Math.max(x, width / 2 + 2), gripY], shapes, {
-      ...timeoutSlider(ALL_PEERS, timeoutMs, { kind: 'set-all-timeouts' }, layout),
+      ...timeoutSlider(self, ALL_PEERS, timeoutMs, { kind: 'set-all-timeouts' }, layout),
       label: t.board.allTimeouts,
       valueText: timeoutLabelOf(self, t),
       size: [width, 44],
@@ -92,7 +93,7 @@ function handleOf(self: Self, node: NodeId, t: PlayText): Handle | undefined {
   const act = (label: string, action: PartialAction): Handle => ({ kind: 'act', label, action, size: [44, 44] })
   if (node === self.id) return act(t.board.setInterval, { kind: 'set-interval' })
   if (isOverdue(self, node)) return act(t.cards.suspect({ peer: node }), { kind: 'suspect', peer: node })
-  const heartbeat = refutationsFrom(self, node).at(-1)
+  const heartbeat = heartbeatOnCard(self, node)
   return heartbeat && act(t.cards.trust({ peer: node }), { kind: 'trust', message: heartbeat.n })
 }
 
@@ -114,7 +115,7 @@ export function drawBoard(actual: Self, { size, names, situation, explored }: Co
   const self = withDraggedTimeouts(actual, explored)
   const layout = layoutOf(self, { size, names }, geometryOf(size).stripsBottom)
   const costs = drawCosts(self, layout, size, t)
-  const timeoutMarks = [...costs.below, ...drawTimeout(self, layout, size, t), ...costs.above]
+  const timeoutMarks = [...costs.marks, ...drawTimeout(self, layout, size, t)]
   const focus = situation === null ? null : peerOf(situation)
   const strips = drawStrips(self, layout, { size, names, focus }, timeoutMarks, t)
   const withHandle = (one: BoardMark): BoardMark => {

@@ -4,11 +4,13 @@ import type { HeartbeatText, PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { hasFinishedJob, hasResult, needsWorker, runningAt } from '../jobs.ts'
 import {
   estimateTimeoutMs,
   hasManualTimeout,
+  isHeartbeatFromSuspect,
   longestWaitMs,
   peerOfTimer,
   peerState,
@@ -20,7 +22,6 @@ import {
   suspects,
   timeoutMsFor,
   timeoutTimer,
-  waitUntilMs,
 } from '../protocol.ts'
 import type { Action, HeartbeatTypes, Self } from '../state.ts'
 
@@ -28,9 +29,9 @@ type Card = Situation<HeartbeatTypes>
 
 export const wholeSeconds = (ms: number): number => Math.floor(ms / 1_000)
 
-/** Returns the silence after which a peer's heartbeat counts as overdue. */
+/** Returns the silence after which a peer's heartbeat counts as overdue. It is well before any timeout. */
 const overdueAfterMs = (self: Self, peer: NodeId): number =>
-  Math.min(self.timings.normalGapMs, timeoutMsFor(self, peer))
+  Math.min(self.timings.normalGapMs, (timeoutMsFor(self, peer) * 3) / 4)
 
 export const isOverdue = (self: Self, peer: NodeId): boolean =>
   !suspects(self, peer) && silenceMs(self, peer) >= overdueAfterMs(self, peer)
@@ -52,8 +53,8 @@ function suspicionRule(self: Self, peer: NodeId, t: PlayText['cards']): string {
 function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
   const startMs = silentSinceMs(self, peer)
   const limitMs = silenceLimitMs(self, peer)
-  // A student who waits is asked again at the timeout, and once more when it is about to be too late.
-  const passed = [limitMs, waitUntilMs(self, peer)].filter(thresholdMs => silenceMs(self, peer) >= thresholdMs)
+  // A student who waits is asked again at the timeout, and once more a heartbeat later.
+  const passed = [limitMs, limitMs + self.timings.heartbeatIntervalMs].filter(thresholdMs => silenceMs(self, peer) >= thresholdMs)
   return {
     key: `silence ${peer} ${startMs}`,
     revision: String(passed.length),
@@ -61,6 +62,7 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
     sinceMs: startMs + overdueAfterMs(self, peer),
     deadlineMs: startMs + self.timings.detectWithinMs,
     facts: t.silent({ peer, seconds: wholeSeconds(silenceMs(self, peer)), clientCount: runningAt(self, peer).length }),
+    subject: t.silentSubject({ peer }),
     rule: suspicionRule(self, peer, t),
     options: [
       { id: 'suspect', label: t.suspect({ peer }), note: t.restartJobs, choice: { kind: 'suspect', peer } },
@@ -79,24 +81,42 @@ export function sufficientTimeoutS(self: Self, peer: NodeId): number | null {
   return Math.ceil(gap.gapMs / 1_000)
 }
 
+/** Returns the heartbeat from a suspect that a card asks about: the latest new one, or else a recent old one. */
+export function heartbeatOnCard(self: Self, peer: NodeId) {
+  const message =
+    refutationsFrom(self, peer).at(-1) ??
+    self.inbox.findLast(
+      other => other.from === peer && isHeartbeatFromSuspect(self, other) && self.clockMs - other.atMs < self.timings.normalGapMs,
+    )
+  return isMessage(message, 'heartbeat') ? message : undefined
+}
+
+/** Returns the heartbeat numbers that decide whether to trust a suspect, or null if no card asks that. */
+export function heartbeatNumbersOf(self: Self, peer: NodeId) {
+  const message = heartbeatOnCard(self, peer)
+  const { whenSuspected } = peerState(self, peer)
+  if (message === undefined || whenSuspected === null) return null
+  const { seq, generation = 0 } = message.body
+  const { seq: knownSeq = 0, generation: knownGeneration = 0 } = whenSuspected.newest ?? {}
+  const restart = generation === knownGeneration ? 'none' : generation > knownGeneration ? 'after' : 'before'
+  return { peer, seq, knownSeq, restart, message, knownAtMs: whenSuspected.silentSinceMs } as const
+}
+
 function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
-  const heartbeats = refutationsFrom(self, peer)
-  const [first] = heartbeats
-  const latest = heartbeats.at(-1)
-  if (first === undefined || latest === undefined) return []
-  const suspectedAtMs = peerState(self, peer).suspectedAtMs ?? first.atMs
+  const numbers = heartbeatNumbersOf(self, peer)
+  if (numbers === null) return []
+  const { message: latest } = numbers
+  const [first = latest] = refutationsFrom(self, peer)
   const timeoutS = sufficientTimeoutS(self, peer)
   return [
     {
-      key: `suspicion ${peer} ${suspectedAtMs}`,
+      key: `suspicion ${peer} ${peerState(self, peer).suspectedAtMs}`,
       revision: String(latest.n),
       event: { on: 'message', message: latest },
       sinceMs: first.atMs,
       deadlineMs: first.atMs + self.timings.trustWithinMs,
-      facts:
-        timeoutS === null
-          ? t.heardAgain({ peer, seconds: wholeSeconds(first.atMs - suspectedAtMs) })
-          : t.falseSuspicion({ peer, seconds: timeoutS }),
+      facts: timeoutS === null ? t.heardAgain(numbers) : t.falseSuspicion({ peer, seconds: timeoutS }),
+      subject: t.heardSubject({ peer }),
       rule: t.trustRule,
       options: [
         { id: 'trust', label: t.trust({ peer }), note: t.sendJobs, choice: { kind: 'trust', message: latest.n } },

@@ -15,7 +15,6 @@ import {
   refutationsFrom,
   silenceLimitMs,
   silenceMs,
-  suspectAfterMs,
   suspectPeer,
   suspects,
   timeoutMsFor,
@@ -24,7 +23,7 @@ import {
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { silenceCause } from './bets.ts'
-import { peerOf, wholeSeconds } from './cards.ts'
+import { heartbeatOnCard, peerOf, wholeSeconds } from './cards.ts'
 import type { Cause, StripOptions } from './layout.ts'
 import { drawStill } from './strips.ts'
 
@@ -75,7 +74,7 @@ function subjectOf({ self, action, situation, mistake, violation }: Decision): N
 function adviceAbout(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 'advice' | 'advised' | 'waitS'> {
   if (isRefuted(self, peer)) return { advice: advice.trust({ peer }), advised: after(self, trustPeer, peer) }
   if (suspects(self, peer)) return { advice: advice.keepSuspecting({ peer }), advised: self }
-  if (silenceMs(self, peer) >= suspectAfterMs(self, peer))
+  if (silenceMs(self, peer) >= silenceLimitMs(self, peer))
     return { advice: advice.suspect({ peer }), advised: after(self, suspectPeer, peer) }
   const limitS = wholeSeconds(silenceLimitMs(self, peer))
   return {
@@ -116,7 +115,7 @@ function adviceAfterFalseSuspicion(self: Self, peer: NodeId, { advice }: Text): 
 
 function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string | undefined {
   const { self, mistake, violation } = decision
-  if (mistake?.severity === 'wasteful') return undefined
+  if (mistake?.severity === 'wasteful' && mistake.code !== 'hastySuspicion') return undefined
   const isSound = mistake === null
   if (isSound && cause === 'crashed') return t.detectedCrash({ peer })
   const jobCount = runningAt(self, peer).length
@@ -206,6 +205,7 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
 
 function describeKnowledge(self: Self, peer: NodeId, { saw }: Text): string {
   if (isRefuted(self, peer)) return saw.heartbeat({ peer })
+  if (heartbeatOnCard(self, peer) !== undefined) return saw.oldHeartbeat({ peer })
   return saw.silence({ peer, seconds: wholeSeconds(silenceMs(self, peer)), count: runningAt(self, peer).length })
 }
 

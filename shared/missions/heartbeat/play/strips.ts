@@ -20,7 +20,7 @@ import {
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { peerState, silenceMs, suspects, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
-import { wholeSeconds } from './cards.ts'
+import { heartbeatNumbersOf, wholeSeconds } from './cards.ts'
 import { drawClients } from './clients.ts'
 import { layoutOf } from './layout.ts'
 import type { Cause, Layout, StripOptions } from './layout.ts'
@@ -81,7 +81,7 @@ function drawHeartbeats(
       'ask-line',
       'ask-line',
     )
-    const hasRoom = length >= 4 * labelPx && causes?.[peer] === undefined
+    const hasRoom = length >= 4 * labelPx && causes?.[peer] === undefined && heartbeatNumbersOf(self, peer) === null
     return hasRoom ? [line, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [line]
   })
   const shapes = size.isCompact
@@ -110,6 +110,22 @@ function drawBackground(self: Self, peer: NodeId, layout: Layout, cause: Cause |
   ]
 }
 
+/** Numbers the heartbeats before and after the suspicion of a peer. */
+function drawHeartbeatNumbers(self: Self, peer: NodeId, { labelPx, left, now, xOf, yOf }: Layout, t: PlayText) {
+  const numbers = heartbeatNumbersOf(self, peer)
+  if (numbers === null) return []
+  const known = t.board.heartbeatNumber({ seq: numbers.knownSeq, restart: 'none' })
+  const arrived = t.board.heartbeatNumber(numbers)
+  const halfOf = (label: string): number => (estimateTextWidth(label, labelPx) + labelPx) / 2
+  const apart = halfOf(known) + halfOf(arrived) + 2
+  const minX = left + halfOf(known)
+  const arrivedX = Math.max(minX + apart, Math.min(xOf(self.clockMs - numbers.message.atMs), now - halfOf(arrived)))
+  const knownX = Math.max(minX, Math.min(xOf(self.clockMs - numbers.knownAtMs), arrivedX - apart))
+  const draw = (key: string, x: number, label: string): BoardMark =>
+    mark(`${key} ${peer}`, [x, yOf(peer)], pill(label, labelPx, 'beat', 'on-packet', 'ground'))
+  return [...(numbers.knownSeq > 0 ? [draw('known number', knownX, known)] : []), draw('arrived number', arrivedX, arrived)]
+}
+
 /** Labels a silence with its cause if that is given, and otherwise with its length once that is no longer normal. */
 function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: StripOptions, t: PlayText): BoardMark[] {
   const { labelPx, now } = layout
@@ -128,7 +144,9 @@ function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: Str
   const isFocus = peer === options.focus
   if (isFocus && options.focusLabel !== undefined)
     return place(options.focusLabel, pill(options.focusLabel, labelPx, 'accent', 'on-accent'))
-  if (silenceMs(self, peer) < self.timings.normalGapMs) return []
+  const numbers = drawHeartbeatNumbers(self, peer, layout, t)
+  if (numbers.length > 0 || (!isFocus && silenceMs(self, peer) < self.timings.normalGapMs)) return numbers
+  if (silenceMs(self, peer) <= self.timings.heartbeatIntervalMs) return []
   const seconds = wholeSeconds(silenceMs(self, peer))
   const content = isFocus && !options.size.isCompact ? t.board.silentFor({ seconds }) : t.board.duration({ seconds })
   const isQuiet = suspects(self, peer) && !isFocus
@@ -191,7 +209,7 @@ export function drawStrips(
     [0, bottom - top],
   ]
   return {
-    summary: self.peers.map(describe).join(' '),
+    summary: [...self.peers.map(describe), ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain)].join(' '),
     marks: [
       ...self.peers.flatMap(peer => drawBackground(self, peer, layout, causes?.[peer])),
       mark(

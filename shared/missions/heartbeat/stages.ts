@@ -1,0 +1,90 @@
+// The stages of `heartbeat`. The adversary supplies the silences that a node should wait out, and the plans those
+// after which it should suspect a peer. In every stage, a timeout moves only when the student moves it.
+
+import type { Rng } from '../../sim/model/mission.ts'
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import type { NodeId, Stage } from '../../sim/model/types.ts'
+import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { busyClients as clients, usualStallMs } from './adversary.ts'
+import { peerOfTimer, peerState, silenceLimitMs, silenceMs } from './protocol.ts'
+import type { HeartbeatTypes, Self } from './state.ts'
+
+const STOP_MS = 30_000
+const TIMEOUT_MARGIN_MS = 2_000
+const FIRST_CARD_MS = 2_000
+const PAST_HEARTBEATS = 6
+
+/** Stops a peer of a student at each of the given seconds. */
+const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =>
+  seconds.map(second => ({
+    ...faultBetween(1_000 * second, 1_000 * second + STOP_MS, type, { nodes: ['students-peer'] }),
+    jitterMs: 3_000,
+  }))
+
+/** Returns a timeout in whole seconds that outlasts a peer's usual stall. */
+const fittingTimeoutMs = (self: Self, peer: NodeId, stage: Stage): number =>
+  1_000 * Math.floor((usualStallMs(self, peer, stage) + TIMEOUT_MARGIN_MS) / 1_000)
+
+/** Gives a node fitting timeouts and a past of regular heartbeats, after which one peer has fallen silent. */
+const openOnSilence =
+  (stage: Stage) =>
+  (self: Self, rng: Rng): void => {
+    const { peers, clockMs, timings } = self
+    const silent = peers[rng.between('silent peer', '', 0, peers.length - 1)]
+    for (const peer of peers) {
+      const state = peerState(self, peer)
+      const silentMs = peer === silent ? timings.normalGapMs - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
+      state.lastHeardAtMs = clockMs - silentMs
+      state.gapsMs = Array.from({ length: PAST_HEARTBEATS }, () => timings.heartbeatIntervalMs)
+      self.disk.manualTimeoutsMs[peer] = fittingTimeoutMs(self, peer, stage)
+    }
+  }
+
+export const stages: StagesDefinition<HeartbeatTypes> = {
+  guided: {
+    clients,
+    prepareNode: openOnSilence('guided'),
+    plans: [
+      [...adversaryAround(partitionBetween(135_000, 165_000, 'students-majority')), ...stopsAt('crash', 8, 51, 190, 240), ...stopsAt('pause', 101)],
+      [...adversaryAround(partitionBetween(138_000, 168_000, 'students-peer')), ...stopsAt('crash', 18, 60, 200, 250), ...stopsAt('pause', 103)],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    prepareNode: openOnSilence('unguided'),
+    plans: [
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 14, 55, 95, 140, 195, 245)],
+      [...adversaryAround(partitionBetween(140_000, 172_000, 'student')), ...stopsAt('crash', 20, 60, 100, 205, 250)],
+      [
+        adversaryBetween(0, LAP_MS),
+        faultBetween(5_000, 38_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
+        ...stopsAt('crash', 52, 96, 138, 190, 240),
+      ],
+    ],
+  },
+  // One timeout for all peers either suspects the far peer in every stall, or is slow to detect the others' crashes.
+  challenge: {
+    clients,
+    level: 'L3',
+    minutes: 2,
+    prepareNode({ disk, peers, timings }) {
+      for (const peer of peers) disk.manualTimeoutsMs[peer] = timings.initialTimeoutMs
+    },
+    plans: [
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 15, 55, 95, 135, 175, 215, 255)],
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 25, 62, 105, 142, 185, 222, 262)],
+    ],
+    goal: { 'false-share': { atMost: 30 }, 'crash-wait': { atMost: 20_000 } },
+    solution: {
+      settings: self => self.peers.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: fittingTimeoutMs(self, peer, 'challenge') })),
+    },
+  },
+  // A timeout has expired, and the node must act without knowing why.
+  isCentralDecision(self, { event }) {
+    const peer = event.on === 'timer' ? peerOfTimer(event.name) : null
+    return peer !== null && silenceMs(self, peer) >= silenceLimitMs(self, peer)
+  },
+}
