@@ -24,7 +24,7 @@ const STALL_PERCENT = {
 /** One stall begins at each node in each period. */
 const PERIOD_PERCENT = 75
 /** In the stages with cards, one stall in this many outlasts the timeout, so that a correct detector errs too. */
-const STALLS_PER_OUTAGE = 6
+const STALLS_PER_OUTAGE = 4
 const OUTAGE_PERCENT = 160
 
 const percentOfTimeout = ({ timings }: Self, percent: number): number => (timings.initialTimeoutMs * percent) / 100
@@ -64,7 +64,11 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
   if (lastHeardAtMs === null) return 'deliver'
   const silentMs = clockAt(clock, nowMs) - lastHeardAtMs
   const plannedMs = plannedSilenceMs(arrival, receiver, silentMs)
-  if (body.kind === 'result') return silentMs < plannedMs ? 'hold' : 'deliver'
+  if (body.kind === 'result') {
+    // A result waits for the next heartbeat, or until just before the timeout, so that waiting pays to the end.
+    if (silentMs < usualStallMs(receiver, from, stage)) return silentMs < heldMs ? 'deliver' : 'hold'
+    return heldMs === 0 && silentMs < plannedMs && suspects(receiver, from) ? 'drop' : 'deliver'
+  }
   if (!isNewerHeartbeat(body, newest)) {
     if (stage === 'challenge' || heldMs >= OVERTAKEN_HOLD_MS) return 'drop'
     return suspects(receiver, from) && silentMs >= receiver.timings.initialTimeoutMs ? 'deliver' : 'hold'
@@ -77,11 +81,11 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
 
 // The clients
 
-const REST_MS = [500, 3_000] as const
+const REST_MS = [500, 6_000] as const
 
 /** Each node has more clients than peers, and they hardly rest. At L0, students handle every job, and get fewer. */
 export const busyClients: StageClients<HeartbeatTypes> = {
-  clientCount: (nodes, level) => (level === 'L0' ? 2 : nodes + 1) * nodes,
+  clientCount: (nodes, level) => (level === 'L0' ? 2 : nodes + 2) * nodes,
   script({ client, n, nowMs, previous, nodes, cluster, rng }) {
     const node = nodes[client % nodes.length] ?? 'A'
     const isResting = nowMs === (previous?.endedMs ?? 0) || !observeNode(cluster, node).isUp

@@ -1,6 +1,7 @@
 // The stages of `heartbeat`. The adversary supplies the silences that a node should wait out, and the plans those
 // after which it should suspect a peer. In every stage, a timeout moves only when the student moves it.
 
+import { ALL_LINKS } from '../../faults/common.ts'
 import type { Rng } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
@@ -15,6 +16,12 @@ const STOP_MS = 30_000
 const TIMEOUT_MARGIN_MS = 2_000
 const FIRST_CARD_MS = 2_000
 const PAST_HEARTBEATS = 6
+
+/** Jobs are short, so that the client of a restarted one comes back while the student remembers the suspicion. */
+const timings = { jobMs: 8_000 }
+
+/** Gives the adversary more old heartbeats with which to tempt a node. */
+const duplicates = faultBetween(0, LAP_MS, 'duplicate', { ...ALL_LINKS, share: 15 })
 
 /** Stops a peer of a student at each of the given seconds. */
 const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =>
@@ -31,13 +38,14 @@ const fittingTimeoutMs = (self: Self, peer: NodeId, stage: Stage): number =>
 const openOnSilence =
   (stage: Stage) =>
   (self: Self, rng: Rng): void => {
-    const { peers, clockMs, timings } = self
+    const { peers, clockMs } = self
+    const { normalGapMs, heartbeatIntervalMs } = self.timings
     const silent = peers[rng.between('silent peer', '', 0, peers.length - 1)]
     for (const peer of peers) {
       const state = peerState(self, peer)
-      const silentMs = peer === silent ? timings.normalGapMs - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
+      const silentMs = peer === silent ? normalGapMs - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
       state.lastHeardAtMs = clockMs - silentMs
-      state.gapsMs = Array.from({ length: PAST_HEARTBEATS }, () => timings.heartbeatIntervalMs)
+      state.gapsMs = Array.from({ length: PAST_HEARTBEATS }, () => heartbeatIntervalMs)
       self.disk.manualTimeoutsMs[peer] = fittingTimeoutMs(self, peer, stage)
     }
   }
@@ -45,33 +53,44 @@ const openOnSilence =
 export const stages: StagesDefinition<HeartbeatTypes> = {
   guided: {
     clients,
+    timings,
     prepareNode: openOnSilence('guided'),
     plans: [
-      [...adversaryAround(partitionBetween(135_000, 165_000, 'students-majority')), ...stopsAt('crash', 8, 51, 190, 240), ...stopsAt('pause', 101)],
-      [...adversaryAround(partitionBetween(138_000, 168_000, 'students-peer')), ...stopsAt('crash', 18, 60, 200, 250), ...stopsAt('pause', 103)],
+      [
+        ...adversaryAround(partitionBetween(135_000, 165_000, 'students-majority')),
+        ...stopsAt('crash', 24),
+        ...stopsAt('pause', 101),
+      ],
+      [
+        ...adversaryAround(partitionBetween(138_000, 168_000, 'students-peer')),
+        ...stopsAt('crash', 51),
+        ...stopsAt('pause', 103),
+      ],
     ],
   },
   unguided: {
     clients,
+    timings,
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 14, 55, 95, 140, 195, 245)],
-      [...adversaryAround(partitionBetween(140_000, 172_000, 'student')), ...stopsAt('crash', 20, 60, 100, 205, 250)],
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 14, 75, 135)],
+      [...adversaryAround(partitionBetween(140_000, 172_000, 'student')), ...stopsAt('crash', 25, 85)],
       [
         adversaryBetween(0, LAP_MS),
         faultBetween(5_000, 38_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
-        ...stopsAt('crash', 52, 96, 138, 190, 240),
+        ...stopsAt('crash', 70, 130),
       ],
-    ],
+    ].map(plan => [duplicates, ...plan]),
   },
   // One timeout for all peers either suspects the far peer in every stall, or is slow to detect the others' crashes.
   challenge: {
     clients,
+    timings,
     level: 'L3',
     minutes: 2,
-    prepareNode({ disk, peers, timings }) {
-      for (const peer of peers) disk.manualTimeoutsMs[peer] = timings.initialTimeoutMs
+    prepareNode(self) {
+      for (const peer of self.peers) self.disk.manualTimeoutsMs[peer] = self.timings.initialTimeoutMs
     },
     plans: [
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 15, 55, 95, 135, 175, 215, 255)],
@@ -79,7 +98,8 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     ],
     goal: { 'false-share': { atMost: 30 }, 'crash-wait': { atMost: 20_000 } },
     solution: {
-      settings: self => self.peers.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: fittingTimeoutMs(self, peer, 'challenge') })),
+      settings: self =>
+        self.peers.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: fittingTimeoutMs(self, peer, 'challenge') })),
     },
   },
   // A timeout has expired, and the node must act without knowing why.

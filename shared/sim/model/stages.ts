@@ -8,7 +8,7 @@
 import type { Metric } from './metric.ts'
 import type { Mission, Rng, ScriptedClients, Workload } from './mission.ts'
 import type { MissionStep } from './plan.ts'
-import type { Level, MissionTypes, Self, Settings, Stage } from './types.ts'
+import type { Level, MissionTypes, Self, Settings, Stage, Timings } from './types.ts'
 import type { PartialAction } from './view/board.ts'
 import type { Situation } from './view/play.ts'
 
@@ -38,6 +38,8 @@ export interface StageSetup<S extends MissionTypes = MissionTypes> {
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
   favoursPeer?: true
+  /** Timings that differ from the mission's. The rule card does not know them. */
+  timings?: Timings
   /** Cluster-wide parameters that differ from their defaults. */
   parameters?: Settings['chosen']
 }

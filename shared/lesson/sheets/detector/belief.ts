@@ -31,7 +31,7 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
   if (blocking.length > 0) return blocking.every(({ hold }) => hold === true) ? 'held' : 'cut'
   if (effects.some(({ lossPpm, burst, corrupt }) => (lossPpm ?? burst ?? corrupt) !== undefined)) return 'loses'
   return effects.some(
-    ({ latency, rate, reorder, adversary }) => (latency ?? rate ?? reorder ?? adversary) !== undefined,
+    ({ latency, rate, reorder, adversarial }) => (latency ?? rate ?? reorder ?? adversarial) !== undefined,
   )
     ? 'delays'
     : 'open'

@@ -165,7 +165,7 @@ describe('accuracy-returns for a crashed peer', () => {
     history.restart(60_000, 'B')
     history.advanceTo(64_000)
     expect(history.verdicts).toEqual([])
-    history.deliver(64_000, 'A', 'B', heartbeat(1))
+    history.deliver(64_000, 'A', 'B', Object.assign(heartbeat(1), { generation: 70_000 }))
     history.advanceTo(83_999)
     expect(history.verdicts).toEqual([])
     history.advanceTo(84_000)

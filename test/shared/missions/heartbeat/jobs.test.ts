@@ -61,6 +61,15 @@ describe('jobs', () => {
     for (const { atMs } of lateReplies) expect(atMs).toBeGreaterThan(60_000)
   })
 
+  test('bring a complaint only if a cancelled attempt finished too', () => {
+    const { sim, facts, act, jobsSent } = startRound()
+    act(40_000, { kind: 'suspect', peer: 'B' })
+    sim.runUntil(120_000)
+    const complaints = facts.filter(fact => fact.kind === 'complained').map(({ complaint }) => complaint)
+    const restarted = jobsSent().filter(({ attempt }) => attempt === 2)
+    expect(complaints).toMatchObject(restarted.map(() => ({ code: 'ranTwice', values: { worker: 'B' } })))
+  })
+
   test('wait while no peer is trusted, and are sent as soon as one is', () => {
     const { sim, facts, act, jobsSent } = startRound()
     act(1, { kind: 'suspect', peer: 'B' })

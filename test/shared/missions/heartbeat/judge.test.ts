@@ -19,7 +19,9 @@ describe('judge', () => {
   })
 
   test.each([
-    ['earlySuspicion', 'unsafe', [{ afterMs: 19_750 }], suspect, { silenceS: 19, limitMs: 20_000 }],
+    ['earlySuspicion', 'unsafe', [{ afterMs: 11_750 }], suspect, { silenceS: 11 }],
+    ['staleTrust', 'wasteful', [heartbeat, ...suspicion, heartbeat], { kind: 'trust', message: 2 }, { peer: 'B' }],
+    ['hastySuspicion', 'wasteful', [{ afterMs: 19_750 }], suspect, { silenceS: 19, limitMs: 20_000 }],
     ['shortTimeout', 'unsafe', [], { kind: 'set-all-timeouts', timeoutMs: 11_000 }, { normalGapMs: 12_000 }],
     ['earlyReply', 'unsafe', [request], { kind: 'reply', request: 1 }, { job: 7 }],
     ['repeatedSuspicion', 'wasteful', suspicion, suspect, { peer: 'B' }],
@@ -29,9 +31,9 @@ describe('judge', () => {
     expect(judgeUnprompted(mission, after(...steps), action).mistake).toMatchObject({ code, severity, values })
   })
 
-  test('finds a missed suspicion in waiting beyond the longest adaptive timeout', () => {
+  test('finds a missed suspicion in waiting beyond the timeout', () => {
     const event = { on: 'timer', name: timeoutTimer('B'), dueMs: 0 } as const
-    const mistake = mission.protocol.judge(after(request, { afterMs: 24_000 }), event, 'nothing')
+    const mistake = mission.protocol.judge(after(request, { afterMs: 20_000 }), event, 'nothing')
     expect(mistake).toEqual({ code: 'missedSuspicion', severity: 'wasteful', values: { peer: 'B', jobCount: 1 } })
   })
 

@@ -25,9 +25,9 @@ const { cards: cardText, debrief: debriefText } = texts.play
 const PEERS = ['B', 'C', 'D', 'E']
 
 const after = (...steps: ScriptStep[]): Self => runScript(mission, createScriptedNode(mission), steps).self as Self
-const from = (peer: string, seq: number): ScriptStep<HeartbeatTypes> => ({
+const from = (peer: string, seq: number, generation?: number): ScriptStep<HeartbeatTypes> => ({
   from: peer,
-  message: { kind: 'heartbeat', seq },
+  message: { kind: 'heartbeat', seq, generation },
 })
 const suspect = (peer: string): ScriptStep => ({ act: { kind: 'suspect', peer } })
 const setTimeouts = (seconds: number): ScriptStep => ({ act: { kind: 'set-all-timeouts', timeoutMs: seconds * 1_000 } })
@@ -53,18 +53,18 @@ describe('the cards', () => {
   test.each([
     [20, 11, []],
     [20, 19, [['wait']]],
-    [20, 20, [['suspect', 'wait']]],
-    [20, 24, [['suspect']]],
-    [14, 14, [['suspect', 'wait']]],
+    [20, 20, [['suspect']]],
+    [14, 13, [['wait']]],
+    [14, 14, [['suspect']]],
     [10, 11, [['wait']]],
-    [40, 31, [['suspect', 'wait']]],
+    [40, 31, [['wait']]],
     [40, 32, [['suspect']]],
   ])('with a timeout of %i s, a silence of %i s allows %j', (timeoutS, silenceS, allowed) => {
     expect(allowedOptions(after(setTimeouts(timeoutS), ...silenceOfB(silenceS)))).toEqual(allowed)
   })
 
   test('ask again at the timeout, and once more before it is too late', () => {
-    const cards = [13, 19, 20, 24].map(seconds => play.situations(after(...silenceOfB(seconds)), 'L2')[0]!)
+    const cards = [13, 19, 20, 26].map(seconds => play.situations(after(...silenceOfB(seconds)), 'L2')[0]!)
     expect(new Set(cards.map(({ key }) => key)).size).toBe(1)
     expect(cards.map(({ revision }) => revision)).toEqual(['0', '0', '1', '2'])
   })
@@ -80,6 +80,14 @@ describe('the cards', () => {
     expect(allowedOptions(after(...suspicion, from('B', 6), from('B', 7)))).toEqual([['trust']])
   })
 
+  test.each([
+    ['an overtaken heartbeat', from('B', 4), 'wait'],
+    ['a duplicate', from('B', 5), 'wait'],
+    ['the first heartbeat after a restart', from('B', 1, 50_000), 'trust'],
+  ])('judge %s from a suspect by its generation and number', (_title, step, option) => {
+    expect(allowedOptions(after(...silenceOfB(20), suspect('B'), step))).toEqual([[option]])
+  })
+
   test('warn about an early suspicion, but do not refuse it', () => {
     const { refusal } = mission.protocol.actions['suspect']!
     const action = { kind: 'suspect', peer: 'B' }
@@ -92,30 +100,32 @@ describe('the cards', () => {
 })
 
 describe('the board', () => {
-  const falseSuspicions = (self: Self, timeoutS: number): string | undefined =>
-    textsOf({ summary: '', marks: [markOf(self, 'late heartbeats', { all: timeoutS * 1_000 })] })[0]
+  const longestGap = (self: Self) => textsOf({ summary: '', marks: [markOf(self, 'longest gap B')] })[0]
 
-  test('counts the gaps that exceed the timeout while the student drags it', () => {
+  test('marks a gap that exceeds the timeout while the student drags it', () => {
     const self = after(...silenceOfB(17), from('B', 6))
-    expect([16, 17].map(timeoutS => falseSuspicions(self, timeoutS))).toEqual(['1', '0'])
+    expect(markOf(self, 'longest gap B', { all: 16_000 }).shapes[0]).toHaveProperty('isBold', true)
+    expect(markOf(self, 'longest gap B', { all: 17_000 }).shapes[0]).not.toHaveProperty('isBold')
   })
 
   test('does not count a gap that ended with a restart, but counts the next one', () => {
-    const restart = [...silenceOfB(30), from('B', 1)]
-    expect(falseSuspicions(after(...restart), 10)).toBe('0')
-    expect(falseSuspicions(after(...restart, { afterMs: 15_000 }, from('B', 2)), 10)).toBe('1')
+    const restart = [...silenceOfB(30), from('B', 1, 50_000)]
+    expect(longestGap(after(...restart))).toBe('B 6 s')
+    expect(longestGap(after(...restart, { afterMs: 15_000 }, from('B', 2, 50_000)))).toBe('B 15 s')
   })
 
   test('counts a false suspicion once, and names the timeout that would have avoided it', () => {
     const suspicion = [setTimeouts(13), ...requests(1), ...silenceOfB(14), suspect('B'), { afterMs: 3_000 }]
     const slow = after(...suspicion, from('B', 6), { afterMs: 1_000 }, from('B', 7))
-    const restarted = after(...suspicion, from('B', 1))
-    expect([slow, restarted].map(({ memory }) => [memory.falseSuspicionCount, memory.stalledMs])).toEqual([
-      [1, 14_000],
-      [0, 14_000],
+    const restarted = after(...suspicion, from('B', 1, 50_000))
+    expect(
+      [slow, restarted].map(({ memory }) => [memory.falseSuspicionCount, memory.redoneMs, memory.stalledMs]),
+    ).toEqual([
+      [1, 14_000, 14_000],
+      [0, 0, 14_000],
     ])
     expect(play.situations(slow, 'L2')[0]?.facts).toBe(cardText.falseSuspicion({ peer: 'B', seconds: 17 }))
-    expect(play.situations(restarted, 'L2')[0]?.facts).toBe(cardText.heardAgain({ peer: 'B', seconds: 3 }))
+    expect(play.situations(restarted, 'L2')[0]?.facts).toBe('B has restarted, and sent heartbeat #1.')
   })
 
   test('moves the client of a suspected peer to its new worker', () => {
