@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { ShardingTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -37,7 +39,7 @@ const faultPlan: readonly MissionStep[] = [
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
-    version: 5,
+    version: 6,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -46,7 +48,9 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     },
     protocol,
     workload,
+    stages,
     faults: {
+      adversary,
       plan: faultPlan,
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.

@@ -1,6 +1,9 @@
+// The clients of `sharding` in a run without a stage, and what all its clients complain about.
+
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Workload, HistorySpec } from '../../sim/model/mission.ts'
 import { registerCall } from '../kit/checks.ts'
-import { SHARD_IDS } from './state.ts'
+import { SHARD_IDS, shardIdOf } from './state.ts'
 import type { ShardingTypes } from './state.ts'
 
 /** The share of requests that go to the hot shard, in addition to its share of the uniformly distributed rest. */
@@ -21,6 +24,56 @@ export const historySpec: HistorySpec<ShardingTypes> = {
   response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
 }
 
+/** Every write in a round has a unique value. */
+export const valueOfWrite = (client: number, n: number): number => 100 * n + client + 1
+
+type Finished = FinishedRequest<ShardingTypes>
+
+/** Returns the value that a request showed its key to have, or null if it failed. */
+export function valueSeen({ operation, reply }: Finished): number | null {
+  if (reply?.kind === 'value') return reply.value
+  return reply !== null && operation.kind === 'write' ? operation.value : null
+}
+
+/** Returns an acknowledged write that had replaced the value which `read` returned afterwards, if there is one. */
+function findLostWrite(earlier: readonly Finished[], read: Finished): Finished | undefined {
+  const value = valueSeen(read)
+  const ofKey = earlier.filter(({ operation }) => operation.key === read.operation.key)
+  const write = ofKey.at(-1)
+  if (write?.reply?.kind !== 'stored') return undefined
+  return value === 0 || ofKey.slice(0, -1).some(other => valueSeen(other) === value) ? write : undefined
+}
+
+/**
+ * A client notices a lost write, an answer from an earlier epoch, and a write that nobody takes. It cannot tell a
+ * lost shard from a slow move or a crash, so the last proves no violation.
+ */
+function findAnomaly(history: readonly Finished[]): Anomaly<ShardingTypes> | null {
+  const harmed = history.at(-1)
+  if (harmed === undefined) return null
+  const { operation, reply, node } = harmed
+  const shard = shardIdOf(operation)
+  const earlier = history.slice(0, -1).filter(other => shardIdOf(other.operation) === shard)
+  const last = earlier.at(-1)
+  if (last?.reply === null || (reply === null && operation.kind === 'read')) return null
+  if (reply === null)
+    return { code: 'unserved', values: { shard }, invariant: null, harmed, evidence: earlier.slice(-1) }
+  const write = findLostWrite(earlier, harmed)
+  if (write !== undefined) {
+    const values = {
+      key: operation.key,
+      first: write.node,
+      newer: valueSeen(write),
+      second: node,
+      older: valueSeen(harmed),
+    }
+    return { code: 'writeLost', values, invariant: 'linearizable', harmed, evidence: [write] }
+  }
+  if (last === undefined || reply.epoch >= last.reply.epoch) return null
+  const values = { shard, first: last.node, newer: last.reply.epoch, second: node, older: reply.epoch }
+  return { code: 'oldOwner', values, invariant: 'no-old-owner', harmed, evidence: [last] }
+}
+
 /** The load exceeds the capacity of the node that starts with the most shards, but not that of the whole cluster. */
 export const workload: Workload<ShardingTypes> = {
   // L0 has about half the clients, to match its doubled service time. With less load, no queue would call for a move.
@@ -37,11 +90,11 @@ export const workload: Workload<ShardingTypes> = {
         ? sharedRng.between('hot range', String(phase), firstHotId, lastHotId)
         : rng.between('range', drawKey, 0, lastShardId)
     const key = `${shardId}${KEY_SUFFIXES[rng.between('key', drawKey, 0, KEY_SUFFIXES.length - 1)]}`
-    // Every write in a round has a unique value.
     return rng.between('write', drawKey, 0, 2) === 0
-      ? { kind: 'write', key, value: 100 * n + client + 1 }
+      ? { kind: 'write', key, value: valueOfWrite(client, n) }
       : { kind: 'read', key }
   },
+  findAnomaly,
   redirectsAreRoutine: true,
   history: historySpec,
   guarantee: 'linearizable',

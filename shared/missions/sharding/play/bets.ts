@@ -25,8 +25,8 @@ const staleMapEntries = (self: Self, global: GlobalState<ShardingTypes>): { shar
 export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ShardingTypes> } => ({
   arrived: {
     dependsOn: 'peer',
-    values: ({ disk: { outgoingMove } }) =>
-      outgoingMove === null
+    values: ({ disk: { outgoingMove }, memory }) =>
+      outgoingMove === null || memory.moveAckedAtMs !== null
         ? null
         : [NODE_IDS.indexOf(outgoingMove.to), outgoingMove.shard.shardId, outgoingMove.shard.epoch],
     isAboutPeer: true,

@@ -19,6 +19,7 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { messageOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { LOAD_WINDOW_MS } from '../protocol.ts'
 import { OVERLOAD_THRESHOLD_MAX, SHARD_IDS } from '../state.ts'
@@ -127,6 +128,8 @@ const shiftedLeft = (shape: Shape, px: number): Shape =>
     : { ...shape, x: shape.x - px }
 
 const BOX_OUTLINES: { readonly [Status in NonNullable<PeerPicture['status']>]: Paint } = {
+  acked: { stroke: 'ink', strokeWidth: 3 },
+  unacked: { stroke: 'ink', dash: 'dashed', strokeWidth: 3 },
   idle: { stroke: 'answer', strokeWidth: 3 },
   offered: { stroke: 'accent-ink', dash: 'dashed', strokeWidth: 3 },
   unanswered: { stroke: 'ink-3', dash: 'dashed' },
@@ -135,6 +138,8 @@ const BOX_OUTLINES: { readonly [Status in NonNullable<PeerPicture['status']>]: P
   paused: { stroke: 'fault' },
 }
 const NODE_STATES = {
+  acked: 'known',
+  unacked: 'known',
   idle: 'known',
   offered: 'known',
   unanswered: 'known',
@@ -424,13 +429,17 @@ function withUniqueKeys(marks: readonly BoardMark[]): BoardMark[] {
   })
 }
 
-function summaryOf({ slots, peers, queue, harm, highlight }: ShardPicture, { summary: t, status }: BoardText): string {
+function summaryOf(
+  { slots, peers, queue, overloadThreshold, harm, highlight }: ShardPicture,
+  { summary: t, status }: BoardText,
+): string {
   const shards = slots.filter(({ content }) => content === 'owned').map(t.ownShard)
   return [
     t.own({ count: shards.length, shards }),
     t.queue({ count: queue.length }),
-    ...slots.flatMap(({ shardId, transfer }) =>
-      transfer ? [t[transfer.direction]({ shard: shardId, epoch: transfer.epoch })] : [],
+    t.limit({ limit: overloadThreshold }),
+    ...slots.flatMap(({ shardId, transfer, epoch }) =>
+      transfer ? [t[transfer.direction]({ shard: shardId, epoch: transfer.epoch, ownedEpoch: epoch })] : [],
     ),
     ...peers.map(peer =>
       t.peer({
@@ -467,7 +476,11 @@ export const drawPicture = (picture: ShardPicture, context: Scene['context'], t:
 })
 
 export function drawBoard(self: Self, context: BoardContext<ShardingTypes>, t: BoardText): Board {
-  const known = knownPicture(self)
-  const picture = { ...known, overloadThreshold: context.explored['overloadThreshold'] ?? known.overloadThreshold }
+  const known = knownPicture(self, messageOnCard(context.situation)?.n)
+  const picture = {
+    ...known,
+    hotShardId: context.isUnguided ? null : known.hotShardId,
+    overloadThreshold: context.explored['overloadThreshold'] ?? known.overloadThreshold,
+  }
   return { summary: summaryOf(picture, t), marks: drawMarks(picture, context, t) }
 }

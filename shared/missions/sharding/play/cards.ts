@@ -1,4 +1,4 @@
-// The decision cards of `sharding`: an incoming shard, an outgoing one, whether to move a shard, and whom to help.
+// The decision cards of `sharding`: an incoming shard, an outgoing one, and whether to move a shard.
 
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -6,16 +6,12 @@ import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
-  acknowledgesMove,
-  canSpareShard,
   hasOpenOffer,
   hasSingleShard,
   highestEpochOwned,
-  hotShardId,
   isOverloaded,
   isSuspected,
   newerMapEntries,
-  ownsFarMostShards,
   pendingRequestCount,
   queueOf,
   redirectTarget,
@@ -23,7 +19,7 @@ import {
   shardsHottestFirst,
   shardsOnMap,
   shouldMoveShard,
-  shouldOfferHelp,
+  unackedShardId,
 } from '../protocol.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'
 import { pendingMoves } from './picture.ts'
@@ -36,8 +32,6 @@ type CardText = PlayText['cards']
 const REVIEW_INTERVAL_MS = 35_000
 /** A student who waits for an acknowledgement is asked again after this many transmissions of the shard. */
 const SENDS_PER_REVIEW = 3
-/** How many peers fit on a card beside Wait. The others can be reached on the board. */
-const PEER_OPTIONS_MAX = 3
 
 const incomingCards = (self: Self, t: CardText): Card[] =>
   pendingMoves(self).map(message => {
@@ -49,6 +43,7 @@ const incomingCards = (self: Self, t: CardText): Card[] =>
       sinceMs: message.atMs,
       deadlineMs: null,
       facts: t.incoming({ peer: message.from, shard: shardId, epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
+      subject: t.incomingSubject({ peer: message.from, shard: shardId }),
       rule: t.incomingRule,
       options: [
         { id: 'install-shard', label: t.takeOver, choice: { kind: 'install-shard', message: message.n } },
@@ -58,23 +53,31 @@ const incomingCards = (self: Self, t: CardText): Card[] =>
   })
 
 function outgoingCards(self: Self, t: CardText): Card[] {
-  const { disk, memory, timings, inbox } = self
-  const isAcknowledged = inbox.some(({ body }) => body.kind === 'move-ack' && acknowledgesMove(self, body))
-  if (disk.outgoingMove === null || isAcknowledged) return []
+  const { disk, memory, timings } = self
+  if (disk.outgoingMove === null) return []
   const { shard, to, isServed } = disk.outgoingMove
+  const move = { peer: to, shard: shard.shardId }
+  const { moveAckedAtMs, moveSentAtMs, moveSendCount } = memory
   const keepServing: Option = { id: 'keep-serving', label: t.keepServing, choice: { kind: 'keep-serving' } }
+  const progress: Pick<Card, 'revision' | 'event' | 'facts'> =
+    moveAckedAtMs === null
+      ? {
+          revision: String(Math.ceil(moveSendCount / SENDS_PER_REVIEW)),
+          event: { on: 'timer', name: 'resend-move', dueMs: moveSentAtMs + timings.moveRetryMs },
+          facts: t.outgoing({ ...move, waiting: pendingRequestCount(self, shard.shardId) }),
+        }
+      : { revision: 'acked', event: { on: 'timer', name: 'move-acked', dueMs: moveAckedAtMs }, facts: t.acked(move) }
   return [
     {
       key: `outgoing ${shard.shardId} ${shard.epoch}`,
-      revision: String(Math.ceil(memory.moveSendCount / SENDS_PER_REVIEW)),
-      event: { on: 'timer', name: 'resend-move', dueMs: memory.moveSentAtMs + timings.moveRetryMs },
-      sinceMs: memory.moveSentAtMs,
+      ...progress,
+      sinceMs: moveAckedAtMs ?? moveSentAtMs,
       deadlineMs: null,
-      facts: t.outgoing({ peer: to, shard: shard.shardId, waiting: pendingRequestCount(self, shard.shardId) }),
+      subject: t.outgoingSubject(move),
       rule: t.outgoingRule,
       options: [
+        { id: 'delete-copy', label: t.deleteCopy, choice: { kind: 'delete-copy' } },
         ...(isServed ? [] : [keepServing]),
-        { id: 'delete-copy-early', label: t.deleteCopy, choice: { kind: 'delete-copy-early' } },
         waitOption(t.wait),
       ],
     },
@@ -100,7 +103,7 @@ export function coldShardToMove(self: Self): ShardId | undefined {
 
 const moveOption = (self: Self, id: string, shardId: ShardId, t: CardText): Option => ({
   id,
-  label: shardId === hotShardId(self) ? t.moveHotShard({ shard: shardId }) : t.moveShard({ shard: shardId }),
+  label: t.moveShard({ shard: shardId }),
   note: t.sheds({ percent: loadPercent(self, shardId) }),
   choice: {
     options: self.peers.map((to): Option => ({
@@ -138,6 +141,8 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
     cold === undefined
       ? [moveOption(self, 'move-only', hottest, t)]
       : [moveOption(self, 'move-hottest', hottest, t), moveOption(self, 'move-coldest', cold, t)]
+  // The hottest shard is on the same side of the card as of the board.
+  if (2 * disk.shards.findIndex(({ shardId }) => shardId === hottest) >= disk.shards.length) moves.reverse()
   return [
     {
       key: 'rebalance',
@@ -146,53 +151,14 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
       sinceMs: memory.rebalanceTriggeredAtMs,
       deadlineMs: null,
       ...describeImbalance(self, t),
+      subject: t.rebalanceSubject,
       options: [...moves, { ...waitOption(t.wait), note: t.shedsNothing }],
     },
   ]
 }
 
-/**
- * Of the peers that own a shard, returns those with the most to spare and the one with the fewest, in the order
- * of their names.
- */
-function offerCandidates(self: Self): NodeId[] {
-  const spareCount = (peer: NodeId): number => (canSpareShard(self, peer) ? shardsOnMap(self, peer).length : 0)
-  const owners = self.peers.filter(peer => shardsOnMap(self, peer).length > 0)
-  const ranked = owners.toSorted((a, b) => spareCount(b) - spareCount(a))
-  return owners.filter(peer => ranked.indexOf(peer) < PEER_OPTIONS_MAX - 1 || peer === ranked.at(-1))
-}
-
-/** Asks at regular intervals, unless the node is overloaded or owns far more shards than its peers. */
-function offerCards(self: Self, t: CardText): Card[] {
-  const { disk, memory, clockMs } = self
-  if (clockMs < memory.nextOfferAtMs || disk.outgoingMove !== null || ownsFarMostShards(self)) return []
-  if ((isOverloaded(self) || memory.overloadedAtMs !== null) && !shouldOfferHelp(self)) return []
-  const offers = offerCandidates(self).map((to): Option => ({
-    id: `help ${to}`,
-    label: t.askPeer({ peer: to }),
-    choice: { kind: 'send-offer', to },
-  }))
-  const mustOffer = disk.shards.length === 0 && shouldOfferHelp(self)
-  return [
-    {
-      key: 'offer',
-      revision: `${mustOffer} ${Math.floor((clockMs - memory.nextOfferAtMs) / REVIEW_INTERVAL_MS)}`,
-      event: { on: 'timer', name: 'idle', dueMs: memory.nextOfferAtMs },
-      // A pending decision about a move comes first.
-      sinceMs: Math.max(memory.nextOfferAtMs, memory.rebalanceTriggeredAtMs),
-      deadlineMs: null,
-      facts:
-        memory.lastOfferSent === null
-          ? t.hasRoom({ shards: disk.shards.length })
-          : t.sentNothing({ peer: memory.lastOfferSent.to }),
-      rule: t.offerRule,
-      options: [...offers, waitOption(t.wait)],
-    },
-  ]
-}
-
 export const listSituations = (self: Self, t: CardText): Card[] =>
-  [incomingCards, outgoingCards, rebalanceCards, offerCards].flatMap(cardsOf => cardsOf(self, t))
+  [incomingCards, outgoingCards, rebalanceCards].flatMap(cardsOf => cardsOf(self, t))
 
 /** Returns the label of each action, and when it is possible. */
 export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => ({
@@ -212,6 +178,7 @@ export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => (
     label: t.overloadThreshold,
     fields: { overloadThreshold: { label: t.overloadThreshold } },
     currentValues: ({ disk: { overloadThreshold } }) => ({ overloadThreshold }),
+    tradeoff: t.overloadTradeoff,
     isNeverOffered: true,
   },
   'install-shard': {
@@ -222,9 +189,8 @@ export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => (
   },
   'delete-copy': {
     label: t.deleteCopy,
-    isOffered: (self, { body }) => acknowledgesMove(self, body),
+    isOffered: ({ disk }) => disk.outgoingMove !== null,
   },
-  'delete-copy-early': { label: t.deleteCopy, isNeverOffered: true },
   'merge-map': {
     label: t.mergeMap,
     isOffered: (self, { body }) => newerMapEntries(self, body.map).length > 0,
@@ -238,6 +204,6 @@ export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => (
   'send-offer': { label: t.offerHelp },
   'resend-move': {
     label: t.resend,
-    isOffered: self => self.disk.outgoingMove !== null,
+    isOffered: self => unackedShardId(self) !== null,
   },
 })

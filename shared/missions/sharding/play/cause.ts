@@ -32,7 +32,7 @@ function moveOf(self: Self, action: Action): Move | null {
     return { kind: action.kind, peer: from, epoch: body.shard.epoch }
   }
   const { outgoingMove } = self.disk
-  if (outgoingMove === null || (action.kind !== 'keep-serving' && action.kind !== 'delete-copy-early')) return null
+  if (outgoingMove === null || (action.kind !== 'keep-serving' && action.kind !== 'delete-copy')) return null
   return { kind: action.kind, peer: outgoingMove.to, epoch: outgoingMove.shard.epoch + 1 }
 }
 

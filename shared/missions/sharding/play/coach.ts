@@ -16,8 +16,6 @@ const COLD_SHARD = 3
 const INCOMING_SHARD = 6
 /** The owner of each shard. Every peer has one, so the hot shard has nowhere to be alone. */
 const OWNERS = ['A', 'A', 'A', 'A', 'B', 'B', 'B', 'C', 'D', 'E']
-/** Long enough for the lessons to end before the card that asks about offering help. */
-const OFFER_DELAY_MS = 60_000
 const PAUSE: Step = { afterMs: 1_000 }
 const ONE_REQUEST: Step = { afterMs: 3_000 }
 
@@ -29,7 +27,7 @@ const startWith = (recentShardIds: readonly ShardId[]): Step => ({
     disk.shards = SHARD_IDS.filter(id => OWNERS[id] === 'A').map(shardId => ({ shardId, epoch: 1, values: {} }))
     memory.recentRequests = recentShardIds.map(shardId => ({ shardId, atMs: clockMs, redirectedTo: null }))
     memory.lastHeard = Object.fromEntries(peers.map(peer => [peer, clockMs]))
-    memory.nextOfferAtMs = clockMs + OFFER_DELAY_MS
+    memory.idleTimerStartedAtMs = clockMs
   },
 })
 
@@ -41,7 +39,12 @@ const overload: Step[] = [
   ONE_REQUEST,
   { from: 'E', message: { kind: 'offer' } },
 ]
-const acknowledgement: Step[] = [PAUSE, { from: 'E', message: { kind: 'move-ack', shardId: COLD_SHARD, epoch: 2 } }]
+const acknowledgement: Step[] = [
+  PAUSE,
+  { from: 'E', message: { kind: 'move-ack', shardId: COLD_SHARD, epoch: 2 } },
+  PAUSE,
+  { act: { kind: 'delete-copy' } },
+]
 const incomingMove: Step = {
   from: 'B',
   message: { kind: 'move', shard: { shardId: INCOMING_SHARD, epoch: 2, values: { '64': 10 } } },

@@ -105,9 +105,8 @@ export function describeBotAction(
     case 'keep-serving':
       return { text: t.keepServing({ shard: outgoingId }), isClue }
     case 'delete-copy':
-    case 'delete-copy-early':
       return {
-        text: t.deleteCopy({ shard: outgoingId, hasArrived: action.kind === 'delete-copy' }),
+        text: t.deleteCopy({ shard: outgoingId, hasArrived: self.memory.moveAckedAtMs !== null }),
         isClue,
       }
     case 'install-shard':

@@ -22,6 +22,7 @@ import {
   queueOf,
   rankOfferRecipients,
   shouldMoveShard,
+  unackedShardId,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { Message, Self, ShardId, ShardingTypes } from '../state.ts'
@@ -104,11 +105,16 @@ function explainIncoming(decision: Decision, { from, body }: MessageOf<Message, 
 function explainOutgoing(decision: Decision, shardId: ShardId, epoch: number, to: NodeId, t: DebriefText): Account {
   const { self, action, truth } = decision
   const hasArrived = truth.nodes.some(node => node.self.id === to && highestEpochOwned(node.self, shardId) > epoch)
+  const isAcked = unackedShardId(self) === null
   const headline = (): Pick<Account, 'decision' | 'consequence'> => {
+    if (action === 'nothing' && isAcked)
+      return { decision: t.decision.keptAckedCopy({ shard: shardId }), consequence: t.consequence.blockedMoves }
     if (action === 'nothing')
       return { decision: t.decision.awaitedAck({ peer: to }), consequence: t.consequence.keptCopy }
     if (action.kind === 'keep-serving')
       return { decision: t.decision.keptServing({ shard: shardId }), consequence: undefined }
+    if (isAcked)
+      return { decision: t.decision.deleted({ shard: shardId }), consequence: t.consequence.safeAtPeer({ peer: to }) }
     return {
       decision: t.decision.deletedEarly({ shard: shardId }),
       consequence: hasArrived ? t.consequence.hadArrived({ peer: to }) : t.consequence.riskedShard,
@@ -121,7 +127,7 @@ function explainOutgoing(decision: Decision, shardId: ShardId, epoch: number, to
     truth: t.truth.arrival({ peer: to, hasArrived, shard: shardId }),
     revealed: { peer: to, shardId, label: t.labels.arrival({ hasArrived, shard: shardId, peer: to }) },
     advice: t.advice.awaitAck,
-    advised: highlighted(withOwner(knownPicture(self), shardId, to), {
+    advised: highlighted(withPeer(withOwner(knownPicture(self), shardId, to), to, { status: 'acked' }), {
       shardId,
       label: t.labels.afterAck({ peer: to }),
     }),
@@ -226,6 +232,7 @@ const KIND_OF_TIMER: { readonly [name: string]: ShardingTypes['action']['kind'] 
   rebalance: 'move-shard',
   idle: 'send-offer',
   'resend-move': 'keep-serving',
+  'move-acked': 'delete-copy',
 }
 
 function accountOf(decision: Decision, t: DebriefText): Account {
@@ -235,7 +242,7 @@ function accountOf(decision: Decision, t: DebriefText): Account {
   if (isMessage(message, 'move')) return explainIncoming(decision, message, t)
   const kind = action === 'nothing' ? KIND_OF_TIMER[event?.on === 'timer' ? event.name : ''] : action.kind
   const { outgoingMove } = self.disk
-  if (outgoingMove !== null && (kind === 'keep-serving' || kind === 'delete-copy-early'))
+  if (outgoingMove !== null && (kind === 'keep-serving' || kind === 'delete-copy'))
     return explainOutgoing(decision, outgoingMove.shard.shardId, outgoingMove.shard.epoch, outgoingMove.to, t)
   if (kind === 'move-shard') return explainRebalancing(decision, t)
   return kind === 'send-offer' ? explainOffer(decision, t) : explainRoutine(decision, t)
@@ -254,7 +261,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   return {
     decision: account.decision,
     consequence: violation === null ? account.consequence : messageOrOther(t.debrief.violated, violation.invariant),
-    saw: panel(knownPicture(self), account.saw),
+    saw: panel(knownPicture(self, subjectOfDecision(decision).message?.n), account.saw),
     truth: panel({ ...highlighted(truePicture(self, truth), account.revealed), ...harm }, account.truth),
     advice: panel(account.advised, account.advice),
     // An omission was judged when its time ran out, but is pictured as its card first appeared.

@@ -18,6 +18,7 @@ import {
   pendingRequestCount,
   queueOf,
   shardLoad,
+  unackedShardId,
 } from '../protocol.ts'
 import { SHARD_IDS, shardIdOf } from '../state.ts'
 import type { Message, Self, ShardId, ShardingTypes } from '../state.ts'
@@ -48,9 +49,9 @@ export interface PeerPicture {
   shardIds: readonly ShardId[]
   /**
    * `idle` means that the peer has offered help, `offered` that the student has offered help to it, and `unanswered`
-   * that no shard has come of that offer.
+   * that no shard has come of that offer. `acked` and `unacked` mark the recipient of the outgoing shard.
    */
-  status: 'idle' | 'offered' | 'unanswered' | 'silent' | 'crashed' | 'paused' | null
+  status: 'acked' | 'unacked' | 'idle' | 'offered' | 'unanswered' | 'silent' | 'crashed' | 'paused' | null
   /** Only the coach and the debrief know this. */
   queueLength?: number
 }
@@ -85,7 +86,8 @@ function knownSlot(self: Self, shardId: ShardId, moves: readonly MessageOf<Messa
   const isHeld = heldShard(self, shardId) !== undefined
   const transfer = (): Transfer | null => {
     if (move !== undefined) return { direction: 'in', peer: move.from, epoch: move.body.shard.epoch, message: move.n }
-    if (outgoing !== null) return { direction: 'out', peer: outgoing.to, epoch: outgoing.shard.epoch + 1 }
+    if (outgoing !== null && unackedShardId(self) !== null)
+      return { direction: 'out', peer: outgoing.to, epoch: outgoing.shard.epoch + 1 }
     const isAnnounced = !isHeld && ownerOnMap(self, shardId) === self.id
     return isAnnounced ? { direction: 'in', peer: null, epoch: map.epochs[shardId] ?? 0 } : null
   }
@@ -105,16 +107,20 @@ function knownSlot(self: Self, shardId: ShardId, moves: readonly MessageOf<Messa
 }
 
 function knownStatus(self: Self, peer: NodeId): PeerPicture['status'] {
-  const { lastHeard, lastOfferSent, nextOfferAtMs } = self.memory
-  if (lastOfferSent?.to === peer && self.clockMs < nextOfferAtMs)
+  const { lastHeard, lastOfferSent } = self.memory
+  if (self.disk.outgoingMove?.to === peer) return unackedShardId(self) === null ? 'acked' : 'unacked'
+  if (lastOfferSent?.to === peer && self.clockMs - lastOfferSent.atMs < self.timings.idleAfterMs)
     return self.clockMs - lastOfferSent.atMs < OFFER_PATIENCE_MS ? 'offered' : 'unanswered'
   if (hasOpenOffer(self, peer)) return 'idle'
   return lastHeard[peer] !== undefined && isSuspected(self, peer) ? 'silent' : null
 }
 
-/** Returns what a node knows. A shard that is on its way is drawn there, and not at a peer. */
-export function knownPicture(self: Self): ShardPicture {
-  const moves = pendingMoves(self)
+/**
+ * Returns what a node knows. A shard that is on its way is drawn there, and not at a peer. Of several MOVE messages for
+ * one shard, the one with the inbox number `shownMessage` is drawn, or else the first.
+ */
+export function knownPicture(self: Self, shownMessage?: number): ShardPicture {
+  const moves = pendingMoves(self).toSorted((a, b) => Number(b.n === shownMessage) - Number(a.n === shownMessage))
   const slots = SHARD_IDS.map(shardId => knownSlot(self, shardId, moves))
   const settled = slots
     .filter(({ shardId, transfer }) => transfer === null || transfer.epoch < (self.disk.map.epochs[shardId] ?? 0))

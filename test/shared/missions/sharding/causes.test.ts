@@ -10,7 +10,7 @@ describe('the root cause of a lost shard', () => {
     const { act, moveShard, wait, watcher, facts } = startCluster()
     for (const shardId of [3, 4]) {
       moveShard(shardId)
-      act(B, { kind: 'delete-copy-early' })
+      act(B, { kind: 'delete-copy' })
       wait(1_000)
     }
     wait(31_000)
@@ -32,6 +32,8 @@ describe('the root cause of a lost shard', () => {
     act(B, { kind: 'send-offer', to: 'A' })
     wait(7_000)
     respondToMove('ack-move', E)
+    wait(7_000)
+    act(B, { kind: 'delete-copy' })
     wait(40_000)
     expect(watcher.quality.decisions()).toContainEqual(
       expect.objectContaining({

@@ -49,7 +49,7 @@ describe('judge', () => {
 
   test.each([
     ['servedAfterMove', migrating(3, 2), { kind: 'keep-serving' }, { shardId: 7, peer: 'E' }],
-    ['earlyDelete', migrating(3, 2), { kind: 'delete-copy-early' }, { shardId: 7, peer: 'E' }],
+    ['earlyDelete', migrating(3, 2), { kind: 'delete-copy' }, { shardId: 7, peer: 'E' }],
     ['staleInstall', migrating(6, 1), { kind: 'install-shard', message: 1 }, { ownedEpoch: 1, isUnchanged: true }],
     ['ackWithoutInstall', migrating(3, 2), { kind: 'ack-move', message: 1 }, { shardId: 3, peer: 'B', epoch: 2 }],
   ] as const)('finds the unsafe mistake %s', (code, self, action, values) => {

@@ -16,7 +16,7 @@ const repliersFor = (facts: readonly Fact[], shardId: number): string[] =>
 
 describe('a move', () => {
   test('makes the shard unavailable until the recipient takes it over', () => {
-    const { facts, moveShard, wait, respondToMove, self } = startCluster()
+    const { facts, act, moveShard, wait, respondToMove, self } = startCluster()
     moveShard(3)
     wait(100)
     const from = facts.length
@@ -26,14 +26,17 @@ describe('a move', () => {
     respondToMove('install-shard')
     wait(60_000)
     expect(new Set(repliersFor(facts.slice(from), 3))).toEqual(new Set(['E']))
+    act(B, { kind: 'delete-copy' })
     expect([self(B).disk.outgoingMove, self(0).disk.map.owners[3], violatedInvariants(facts)]).toEqual([null, 'E', []])
   })
 
   test('loses the shard if the recipient acknowledges without taking it over', () => {
-    const { facts, moveShard, wait, respondToMove } = startCluster()
+    const { facts, act, moveShard, wait, respondToMove } = startCluster()
     moveShard(3)
     wait(7_000)
     respondToMove('ack-move')
+    wait(7_000)
+    act(B, { kind: 'delete-copy' })
     wait(40_000)
     expect(violatedInvariants(facts)).toEqual(['no-lost-range'])
   })

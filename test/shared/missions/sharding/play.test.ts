@@ -87,16 +87,13 @@ describe('a hot shard', () => {
     expect(allowedOptions(withEmptyPeer.self, 'rebalance')).toEqual(['move-hottest', 'move-coldest'])
   })
 
-  test('shows its share of the load on the card, and no offer of help is proposed beside it', () => {
-    const { self } = runScript(sharding, overloaded(), [
-      { set: ({ memory }) => Object.assign(memory, { nextOfferAtMs: 0 }) },
-    ])
+  test('shows its share of the load on the card', () => {
+    const { self } = overloaded()
     expect(cardOf(self, 'rebalance').options.map(({ note }) => note)).toEqual([
       '58% less load',
       '8% less load',
       'same load',
     ])
-    expect(cardOf(self, 'offer')).toBeUndefined()
   })
 
   test('is told apart from the coldest one when the student drags a shard in the coach', () => {
@@ -106,10 +103,16 @@ describe('a hot shard', () => {
   })
 })
 
-test('a node is not asked to help while it owns far more shards than its peers, nor to help one that owns none', () => {
-  const { self } = startCluster()
-  expect(cardOf(self(B), 'offer')).toBeUndefined()
-  expect(cardOf(self(A), 'offer').options.map(({ id }) => id)).toEqual(['help B', 'help C', 'help D', 'wait'])
+test('the sender may delete its copy only after the acknowledgement, which the board shows', () => {
+  const { self, moveShard, wait, respondToMove } = startCluster()
+  moveShard(3)
+  wait(7_000)
+  expect(allowedOptions(self(B), 'outgoing')).toEqual(['wait'])
+  expect(boardOf(self(B)).summary).toContain('E (no ack)')
+  respondToMove('install-shard')
+  wait(7_000)
+  expect(allowedOptions(self(B), 'outgoing')).toEqual(['delete-copy'])
+  expect(boardOf(self(B)).summary).toContain('E (acked)')
 })
 
 test('a redirect does not count as a declined client', () => {
@@ -119,7 +122,7 @@ test('a redirect does not count as a declined client', () => {
 describe('the debrief', () => {
   test('says whether the recipient already had the shard that the student deleted', () => {
     const cluster = startCluster()
-    const deleteEarly = () => explain(cluster, B, { kind: 'delete-copy-early' })
+    const deleteEarly = () => explain(cluster, B, { kind: 'delete-copy' })
     cluster.moveShard(3)
     cluster.wait(7_000)
     expect(deleteEarly().truth.caption).toContain('not yet')

@@ -1,0 +1,192 @@
+// The network and the clients that look for mistakes in `sharding`. Left alone, the shards soon settle, and a move is
+// over before anyone touches its data. Here crowds wander from node to node, so shards keep moving. A MOVE is slow
+// enough to be retransmitted, and the duplicate comes much later. Each shard has a client that writes to it after
+// every move, and reads from any copy that lacks the write.
+
+import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
+import type { ScriptContext } from '../../sim/model/mission.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { delayBy, observeNode } from '../kit/stages.ts'
+import { hasNewEpoch, heldShard, hotShardId, ownerOnMap, servedShard, storesShard, unackedShardId } from './protocol.ts'
+import { SHARD_IDS, shardIdOf } from './state.ts'
+import type { Shard, ShardId, ShardingTypes } from './state.ts'
+import { valueOfWrite, valueSeen } from './workload.ts'
+
+type Cluster = ObservedCluster<ShardingTypes>
+type Arrival = AdversaryContext<ShardingTypes>
+type Client = ScriptContext<ShardingTypes>
+
+// The network
+
+/** The delay of a shard on its way to a new owner. The sender has time to delete or serve its copy. */
+const MOVE_DELAY_MS = 3_000
+/** The range of a duplicate's delay. By then the new owner has accepted writes, or even passed the shard on. */
+const DUPLICATE_DELAY_MS = [8_000, 30_000] as const
+
+/** The delay of an acknowledgement to a sender that still serves its copy. A write gets through its queue meanwhile. */
+const SERVED_COPY_MS = 12_000
+
+function delayMove(arrival: Arrival, shard: Shard): AdversaryVerdict {
+  const { from, to, cluster, rng } = arrival
+  const { shardId, epoch } = shard
+  const { self: recipient } = observeNode(cluster, to)
+  const { self: sender } = observeNode(cluster, from)
+  const deliveredCount = recipient.inbox.filter(
+    ({ body }) => body.kind === 'move' && body.shard.shardId === shardId && body.shard.epoch === epoch,
+  ).length
+  if (hasNewEpoch(recipient, shard)) {
+    if (!storesShard(sender, shardId)) return 'drop'
+    return deliveredCount === 0 ? delayBy(arrival, MOVE_DELAY_MS) : 'hold'
+  }
+  // One duplicate is enough, or a slow student would get ever more cards.
+  if (deliveredCount > 1 && unackedShardId(sender) !== shardId) return 'drop'
+  return delayBy(arrival, rng.between('duplicate', `${shardId} ${epoch}`, ...DUPLICATE_DELAY_MS))
+}
+
+/** Delays shards, loses those of which the sender has no copy, and steers the bots' spare shards to students. */
+export function adversary(arrival: Arrival): AdversaryVerdict {
+  const { body, from, to, cluster } = arrival
+  if (body.kind === 'move') return delayMove(arrival, body.shard)
+  if (body.kind === 'move-ack' && observeNode(cluster, to).self.disk.outgoingMove?.isServed)
+    return delayBy(arrival, SERVED_COPY_MS)
+  if (body.kind !== 'offer') return 'deliver'
+  const isAmongBots = [from, to].every(id => observeNode(cluster, id).playedBy !== 'student')
+  return isAmongBots && cluster.nodes.some(({ playedBy }) => playedBy === 'student') ? 'drop' : 'deliver'
+}
+
+// The clients
+
+const LOOK_INTERVAL_MS = 1_000
+
+const holderOf = ({ nodes }: Cluster, shardId: ShardId) => nodes.find(({ self }) => heldShard(self, shardId))?.self
+
+/** Returns a shard's owner or, while it has none, the node that should become its owner. */
+function contactFor(cluster: Cluster, shardId: ShardId): NodeId {
+  const epochAt = ({ self }: Cluster['nodes'][number]): number => self.disk.map.epochs[shardId] ?? 0
+  return ownerOnMap(cluster.nodes.reduce((best, node) => (epochAt(node) > epochAt(best) ? node : best)).self, shardId)
+}
+
+/** The range of the time between a checker's requests while its shard stays in place. */
+const CHECK_INTERVAL_MS = [40_000, 70_000] as const
+
+/** A checker has a key of its own in one shard. */
+function nextForChecker({ client, n, nowMs, previous, cluster, rng }: Client, shardId: ShardId) {
+  const key = `${shardId}1`
+  const writeAt = (node: NodeId) => ({
+    atMs: nowMs,
+    node,
+    operation: { kind: 'write', key, value: valueOfWrite(client, n) } as const,
+  })
+  const copies = cluster.nodes.flatMap(({ self, isUp }) => {
+    const shard = servedShard(self, shardId)
+    return isUp && shard !== undefined ? [{ ...shard, node: self.id }] : []
+  })
+  if (previous?.reply?.kind === 'stored') {
+    const stale = copies.find(({ values }) => values[key] !== valueSeen(previous))
+    if (stale !== undefined) return { atMs: nowMs, node: stale.node, operation: { kind: 'read', key } as const }
+  }
+  const restedMs = nowMs - (previous?.endedMs ?? 0)
+  const oldCopy = copies.find(({ node }) => node !== contactFor(cluster, shardId))
+  const hasJustWritten = previous?.node === oldCopy?.node && restedMs < SERVED_COPY_MS && copies.length === 1
+  if (oldCopy !== undefined && !hasJustWritten) return writeAt(oldCopy.node)
+  const isLost = cluster.nodes.every(({ self }) => !storesShard(self, shardId))
+  if (isLost && previous?.reply !== null) return writeAt(contactFor(cluster, shardId))
+  const hasNewOwner = copies.length > 0 && copies.every(({ epoch }) => epoch > (previous?.reply?.epoch ?? 1))
+  const intervalMs = rng.between('check', String(n), ...CHECK_INTERVAL_MS) - (n === 1 ? CHECK_INTERVAL_MS[0] : 0)
+  const isMoving = !isLost && holderOf(cluster, shardId) === undefined
+  return hasNewOwner || (restedMs >= intervalMs && !isMoving)
+    ? writeAt(contactFor(cluster, shardId))
+    : { decideAtMs: nowMs + LOOK_INTERVAL_MS }
+}
+
+/** A node can just serve all but the last client of a crowd, which wants another shard. Moving that one helps. */
+const CROWD_SIZE = 4
+/** How long a crowd stays with its shards. */
+const VISIT_MS = 25_000
+
+/** Returns until when a client of a crowd rests after a reply: a little longer than a request occupies a node. */
+const restEndMs = ({ previous, timings }: Client): number =>
+  previous === null ? 0 : previous.endedMs + timings.serviceTimeMs + 500
+
+const readOf = (shardId: ShardId) => ({ kind: 'read', key: `${shardId}4` }) as const
+
+/** Returns the shard of a client's latest request, unless that began before `sinceMs`. */
+function shardWanted({ pending, history }: Cluster['clients'][number], sinceMs: number): ShardId[] {
+  const request = pending ?? history.at(-1)
+  return request !== undefined && request.startedMs > sinceMs ? [shardIdOf(request.operation)] : []
+}
+
+/** One visit in this many goes to a node whatever it owns, so that it may have nothing to move. */
+const VISITS_PER_BLIND_VISIT = 5
+
+/** Returns a shard of a node without a crowd. Students come first, and then nodes with many shards. */
+function chooseHotShard({ cluster, sharedRng, nowMs }: Client, visit: string, taken: readonly ShardId[]): ShardId {
+  const isBlind = nowMs >= VISIT_MS && sharedRng.between('blind', visit, 1, VISITS_PER_BLIND_VISIT) === 1
+  const appealOf = ({ self: { id, disk }, playedBy }: Cluster['nodes'][number]): number => {
+    const spareCount = isBlind ? 1 : disk.shards.length - 1
+    return (playedBy === 'student' && spareCount > 0 ? 100 : 0) + 10 * spareCount + sharedRng.between(id, visit, 0, 9)
+  }
+  const [target] = cluster.nodes
+    .filter(({ self, isUp }) => isUp && self.disk.shards.length > 0 && !taken.some(id => heldShard(self, id)))
+    .toSorted((a, b) => appealOf(b) - appealOf(a))
+  if (target === undefined) return sharedRng.between('shard', visit, 0, SHARD_IDS.length - 1)
+  const { shards } = target.self.disk
+  return hotShardId(target.self) ?? shards[sharedRng.between('shard', visit, 0, shards.length - 1)]?.shardId ?? 0
+}
+
+function nextForCrowd(context: Client, index: number) {
+  const { nowMs, cluster } = context
+  // The clients start one by one, so that each sees where the earlier ones went.
+  const decideAtMs = Math.max(restEndMs(context), 10 * index)
+  if (nowMs < decideAtMs) return { decideAtMs }
+  const sinceMs = nowMs - (nowMs % VISIT_MS)
+  const wanted = cluster.clients.slice(SHARD_IDS.length).map(client => shardWanted(client, sinceMs))
+  const first = index - (index % CROWD_SIZE)
+  const last = first + CROWD_SIZE - 1
+  const [hot = chooseHotShard(context, `${first} ${sinceMs}`, wanted.toSpliced(first, CROWD_SIZE).flat())] = wanted
+    .slice(first, last)
+    .flat()
+  const cold =
+    wanted[last]?.[0] ?? holderOf(cluster, hot)?.disk.shards.findLast(({ shardId }) => shardId !== hot)?.shardId
+  const shardId = index === last ? (cold ?? hot) : hot
+  return { atMs: nowMs, node: contactFor(cluster, shardId), operation: readOf(shardId) }
+}
+
+/** One checker for each shard, followed by the crowds. */
+export const probingClients: StageClients<ShardingTypes> = {
+  clientCount: (nodes, level) => SHARD_IDS.length + CROWD_SIZE * (level === 'L0' ? 1 : Math.ceil(nodes / 2)),
+  script: context =>
+    context.client < SHARD_IDS.length
+      ? nextForChecker(context, context.client)
+      : nextForCrowd(context, context.client - SHARD_IDS.length),
+}
+
+/** A crowd of the challenge comes once in a period, and leaves this long before its end. */
+const PERIOD_MS = 150_000
+const QUIET_MS = 50_000
+/** One node serves a small crowd in good time, although they queue. A rush needs two nodes. */
+const SMALL_CROWD_SIZE = 5
+const RUSH_SIZE = 8
+const PERIODS_PER_RUSH = 4
+
+/** Crowds of two sizes visit the students in turn, and read two of a node's shards through any node. */
+export const rushingClients: StageClients<ShardingTypes> = {
+  clientCount: () => RUSH_SIZE,
+  script(context) {
+    const { client, n, nowMs, previous, cluster, nodes, rng } = context
+    const period = Math.floor(nowMs / PERIOD_MS)
+    const endMs = (period + 1) * PERIOD_MS
+    const size = period % PERIODS_PER_RUSH === 2 ? RUSH_SIZE : SMALL_CROWD_SIZE
+    if (client >= size || nowMs >= endMs - QUIET_MS) return { decideAtMs: endMs }
+    const students = cluster.nodes.filter(({ playedBy }) => playedBy === 'student')
+    const hosts = students.length > 0 ? students : cluster.nodes
+    const shards = hosts[period % hosts.length]?.self.disk.shards ?? []
+    const isStaying = previous !== null && previous.startedMs >= endMs - PERIOD_MS
+    const shardId = isStaying
+      ? shardIdOf(previous.operation)
+      : (shards.at(client % 3 === 1 ? -1 : 0)?.shardId ?? client)
+    const node = nodes[rng.between('node', String(n), 0, nodes.length - 1)] ?? 'A'
+    return { atMs: Math.max(restEndMs(context), endMs - PERIOD_MS + 2_000 * client), node, operation: readOf(shardId) }
+  },
+}

@@ -1,0 +1,51 @@
+// The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
+
+import { ALL_LINKS } from '../../faults/common.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { messageOnCard } from '../kit/play.ts'
+import { isMessage } from '../kit/protocol.ts'
+import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients, rushingClients } from './adversary.ts'
+import { hasNewEpoch } from './protocol.ts'
+import type { ShardingTypes } from './state.ts'
+
+const peerCrashesAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] })
+const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { ...ALL_LINKS, share: 20 })
+
+export const stages: StagesDefinition<ShardingTypes> = {
+  guided: {
+    clients,
+    seat: 1,
+    plans: [
+      [...adversaryAround(partitionBetween(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
+      [...adversaryAround(partitionBetween(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    plans: [
+      [...adversaryAround(partitionBetween(135_000, 150_000, 'student')), lossAt(60_000)],
+      [
+        ...adversaryAround(partitionBetween(150_000, 170_000, 'students-majority')),
+        faultBetween(85_000, 89_000, 'power-cut', { nodes: ['student'] }),
+      ],
+      [...adversaryAround(partitionBetween(210_000, 230_000, 'students-minority')), peerCrashesAt(70_000)],
+    ],
+  },
+  // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.
+  challenge: {
+    clients: rushingClients,
+    level: 'L3',
+    minutes: 2,
+    seat: 2,
+    plans: [[lossAt(40_000)], [lossAt(190_000)]],
+    goal: { slow: { atMost: 13 }, moves: { atMost: 14 } },
+    solution: { settings: () => [{ kind: 'set-overload-threshold', overloadThreshold: 5 }] },
+  },
+  // An old copy of a shard arrives.
+  isCentralDecision(self, situation) {
+    const message = messageOnCard(situation)
+    return isMessage(message, 'move') && !hasNewEpoch(self, message.body.shard)
+  },
+}
