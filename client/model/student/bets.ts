@@ -19,7 +19,7 @@ const RECOVERY_GRACE_MS = 6_000
 const STALE_MS = 8_000
 
 /** A student who has chosen to wait on every card is asked after this long, however often new cards arrive. */
-const WAITING_MS = 2_000
+const WAITING_MS = 4_000
 
 interface BetPrompt {
   bet: string

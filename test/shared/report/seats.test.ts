@@ -153,7 +153,7 @@ describe('seat reports', () => {
       violations: report.violations.toSorted((a, b) => a.fact - b.fact),
       seats: report.seats.map(seat => ({ ...seat, quality: null })),
     })
-    expect(metricValuesOf([fromCachedFacts])['stars']).toBe('only the facts were stored')
+    expect(metricValuesOf([fromCachedFacts])['stars']).toBe('played with another version')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {

@@ -135,5 +135,5 @@ test('a student who waits on every card is offered a bet within seconds, and the
   sim.runUntil(0)
   const scheduler = createBetScheduler(mission, 0, () => END_MS)
   const seconds = Array.from({ length: 20 }, (_, second) => second)
-  expect(seconds.filter(second => scheduler.update('L2', sim.self(0), 1_000 * second, true) === 'bet')).toEqual([2, 17])
+  expect(seconds.filter(second => scheduler.update('L2', sim.self(0), 1_000 * second, true) === 'bet')).toEqual([4, 19])
 })
