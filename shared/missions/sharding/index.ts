@@ -43,8 +43,6 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
-      // B starts with the most shards in a cluster of any size.
-      practiceSeat: 1,
     },
     protocol,
     workload,

@@ -401,8 +401,6 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   positions?: { readonly [id: string]: StartPosition<S> }
   /** The default help level. L2 if absent. */
   defaultLevel?: Level
-  /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
-  practiceSeat?: number
   /** The role that is preselected for solo practice. Default: the lesson's first. */
   practiceRole?: string
   /** Cluster-wide parameters, by their names in the timings. */

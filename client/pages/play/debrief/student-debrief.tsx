@@ -89,9 +89,9 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     ...(challenge === undefined ? [] : (['challenge'] as const)),
     ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
     ...(play.unmask === undefined ? [] : (['unmasking'] as const)),
-    ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
+    ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     'closing',
   ]
   const step = steps[stepIndex]
