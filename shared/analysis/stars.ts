@@ -1,5 +1,5 @@
 // Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Half of
-// the answers right earns one star, four in five two, and all of them three. A challenge is scored by its outcome. Speed
+// the answers right earns one star, 80% two, and 100% three. A challenge is scored by its outcome. Speed
 // earns nothing. Every screen, report and grade takes its result from here. See docs/decisions/24-three-stars.md.
 
 import { recordingEndMs } from '../recording/format.ts'

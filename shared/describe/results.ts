@@ -4,6 +4,8 @@ import { texts } from '#text/results'
 import { formatByKind } from '../i18n/message.ts'
 import type { MoveCounts, RoundResult, Blame } from '../sim/model/results.ts'
 
+const THREE_STAR_KEYS = { answers: 'none-answers', outcome: 'none-outcome', earlier: 'none' } as const
+
 /** Returns the key of the sentence in `shortfall` for a result. A broken assumption is never called safe. */
 export function shortfallKeyOf({
   shortfall,
@@ -11,7 +13,7 @@ export function shortfallKeyOf({
   scoredBy,
 }: Pick<RoundResult, 'shortfall' | 'safety' | 'scoredBy'>): keyof typeof texts.shortfall {
   const key = shortfall ?? 'none'
-  if (safety.brokenAssumption === undefined) return shortfall ?? (scoredBy === undefined ? 'none' : `none-${scoredBy}`)
+  if (safety.brokenAssumption === undefined) return shortfall ?? THREE_STAR_KEYS[scoredBy ?? 'earlier']
   if (key === 'wrong-move' || key === 'wasteful-move') return 'assumption-wrong-move'
   if (key === 'objective') return 'assumption-objective'
   return key === 'none' ? 'assumption-none' : key

@@ -1,6 +1,6 @@
-// Decides which situation the decision card shows, and turns presses into actions. A card stays until it is settled, the
-// student chooses to wait, or one arrives that unblocks it. `press-guard.ts` then drops a press that was meant for the
-// old card. Everything here uses only what the node knows. Times are in ms on the page's clock, unless they are the
+// Decides which situation the decision card shows, and turns presses into actions. A card stays until it is settled,
+// the student chooses to wait, or one arrives that unblocks it. `press-guard.ts` then drops a press that was meant for
+// the old card. Everything here uses only what the node knows. Times are in ms on the page's clock, unless they are the
 // node's `ClockMs`.
 
 import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
@@ -285,7 +285,7 @@ export function createDecisionCardController({
     sendOrWarn(action, label, rootId)
   }
 
-  /** Sends an action, or warns first. A warned press on a card is its answer, so it is recorded even if it is the last. */
+  /** Sends an action, or warns first. A warned press on a card is its answer, so it is recorded too. */
   function sendOrWarn(action: PartialAction, label: string, rootId: string | null): void {
     if (warningOf(action) === null) return send(action, label, rootId)
     if (warned === null || JSON.stringify(warned.action) !== JSON.stringify(action)) {

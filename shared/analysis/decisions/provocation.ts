@@ -40,6 +40,12 @@ export class Provocation {
     return (message !== null && this.#messages.has(message)) || (request !== null && this.#requests.has(request))
   }
 
+  /** Whether a provoked step set one of the student's timers last. `self` is the state between two steps. */
+  isTimerProvoked(name: string, self: Self): boolean {
+    this.#endStep(self)
+    return this.#provokedTimers.has(name)
+  }
+
   /** Begins the step of a student's action. `self` is the state before the action. */
   onAction(self: Self, atMs: SimMs, isProvoking: boolean): void {
     if (isProvoking) this.#timers ??= this.#mission.protocol.timers(self)

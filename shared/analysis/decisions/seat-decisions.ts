@@ -5,6 +5,7 @@
 //   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars.
 //   - A press that met a warning counts, and the press after it on that card does not.
 //   - A move that no card offered counts only if it is wrong. Right answers to the cards that it provoked do not count.
+//     Nor do they after a move that is allowed but that nothing called for, such as starting yet another election.
 //   - A move that a paused or slow node performed late is never held against the student.
 //   - Nothing counts while the node has a secret role that plays against the protocol.
 //
@@ -155,9 +156,7 @@ export class SeatDecisions {
     const open = situations.filter(situation => !this.#isWaitedOn(situation))
     if (open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
-    const isAnswerNeeded = open.some(
-      situation => this.#stateOf(situation).asking?.isDue || situation.options.every(({ choice }) => choice !== 'wait'),
-    )
+    const isAnswerNeeded = open.some(situation => this.#needsAnswer(self, situation))
     this.attendance.onCard(atMs, isAnswerNeeded ? LOOK_INTERVAL_MS : 0)
   }
 
@@ -252,26 +251,45 @@ export class SeatDecisions {
     const { self, situation } = verdict
     const decision = this.#toDecision('move', fact, verdict, action)
     if (situation === null) return this.#onUnpromptedMove(fact, decision, self)
-    const isProvoked = this.#events.get(eventKeyOf(situation.event))?.isProvoked === true
-    this.#provocation.onAction(this.#node.self, atMs, isProvoked)
+    const { event } = situation
+    // A card may ask about a timer that has not fired yet.
+    const isProvoked =
+      event.on === 'timer'
+        ? this.#provocation.isTimerProvoked(event.name, this.#node.self)
+        : this.#events.get(eventKeyOf(event))?.isProvoked === true
+    const isVoluntary =
+      verdict.mistake === null && !this.#needsAnswer(self, situation) && !this.#isCalledFor(self, action)
+    this.#provocation.onAction(this.#node.self, atMs, isProvoked || isVoluntary)
     this.#onCardPress(decision, { self, situation }, isProvoked)
+  }
+
+  /** Returns whether waiting on a card is wrong or impossible. */
+  #needsAnswer(self: Self, { event, options }: Situation): boolean {
+    return (
+      options.every(({ choice }) => choice !== 'wait') || this.#mission.protocol.judge(self, event, 'nothing') !== null
+    )
+  }
+
+  /** Returns whether a rule would take this kind of action now. */
+  #isCalledFor(self: Self, { kind, request, message }: Action): boolean {
+    const { level } = this.#node
+    return [
+      ...pendingTasks(this.#mission, level, self).map(task => task.action),
+      ...pendingActions(this.#mission, level, self, { on: 'start', restarted: false }),
+    ].some(step => step?.kind === kind && step.request === request && step.message === message)
   }
 
   #onUnpromptedMove(fact: FactOf<'acted'>, decision: NodeDecision, self: Self): void {
     const { action, atMs } = fact
     const { kind } = action
     const { protocol } = this.#mission
-    const { level } = this.#node
     const hasNoEvent = decision.about === 'start'
     const spec = protocol.actions[kind]
     const isSetting =
       (hasNoEvent || spec?.isNeverOffered === true) &&
       Object.values(spec?.fields ?? {}).some(({ type }) => type === 'integer')
     // A shortcut on the board may take a step that a rule calls for, but whose card is not there yet.
-    const isCalledFor = [
-      ...pendingTasks(this.#mission, level, self).map(task => task.action),
-      ...pendingActions(this.#mission, level, self, { on: 'start', restarted: false }),
-    ].some(step => step?.kind === kind && step.request === action.request && step.message === action.message)
+    const isCalledFor = this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
     if (isSetting) this.#supersede(decision)
     else if (!isCalledFor) this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
@@ -316,7 +334,7 @@ export class SeatDecisions {
     const isExcused = this.#excuse(decision)
     this.#shown = situation
     card.asking = null
-    if (!isProvoked) this.attendance.endSilence()
+    if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.endSilence()
     this.decisions.push(decision)
 
     if (warned !== undefined) {
@@ -332,8 +350,7 @@ export class SeatDecisions {
     // A right first press is no licence for a wrong second one.
     if (decision.mistake !== null) decision.isCounted = !isAnswered || answer.decision.mistake === null
     else if (decision.kind === 'move' && !isAnswered && !isProvoked) {
-      const isOptionalRepeat =
-        answer?.decision.label === decision.label && !this.#mission.protocol.judge(self, situation.event, 'nothing')
+      const isOptionalRepeat = answer?.decision.label === decision.label && !this.#needsAnswer(self, situation)
       decision.isCounted =
         !isOptionalRepeat && hasWrongOption(this.#mission, this.#node.level, self, situation) && !this.#cancelAnswer()
     }

@@ -38,7 +38,6 @@ export const defineMetric = <T extends object, S extends MissionTypes = MissionT
     init(cluster: ClusterInfo<S>): T
     fold(state: T, fact: Fact<S>): void
     value(state: T, nowMs: SimMs): number | null
-    isTooCostly?(state: T): boolean
     totals?: { at(state: T, nowMs: SimMs): MetricTotals; value(increase: MetricTotals): number | null }
   },
 ): MetricDefinition => metric

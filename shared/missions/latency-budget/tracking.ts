@@ -156,7 +156,7 @@ export const summarizeLatency = ({
 })
 
 /** Returns whether the current policy sends too many GETs per page. */
-export const isOverloading = ({ load }: Pick<LatencySummary, 'load'>): boolean =>
+const isOverloading = ({ load }: Pick<LatencySummary, 'load'>): boolean =>
   load.getCount > GETS_PER_PAGE_MAX * load.pageCount
 
 /** Returns how the current policy stands against the goal. `overloading` meets the p99, but with too many GETs. */

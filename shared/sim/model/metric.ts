@@ -19,8 +19,6 @@ export interface Metric {
    */
   totals?: { at(state: object, nowMs: number): MetricTotals; value(increase: MetricTotals): number | null }
   objective: { atMost?: number; atLeast?: number } | null
-  /** Returns whether the value was reached at a cost that forfeits the third star, such as too much load. */
-  isTooCostly?(state: object): boolean
   /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
   percentileBounds?: readonly { percent: number; atMost: number }[]
 }

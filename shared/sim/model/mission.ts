@@ -504,8 +504,6 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    * follow it. Default: 0.
    */
   exposesForMs?: number
-  /** The id of a metric whose objective the third star also requires at help level L3, where no move is manual. */
-  objective?: string
   /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.

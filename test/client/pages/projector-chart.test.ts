@@ -16,6 +16,7 @@ import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 const result = (index: number, served: number, causes = 0, addedFaultCount = 0): ClusterResult => ({
   name: CLUSTER_NAMES[index]!,
   stars: causes === 0 ? 3 : 1,
+  shortfall: causes === 0 ? null : 'under-four-fifths',
   availability: { served, ended: 100 },
   safety: { causes, violations: 5 * causes, isExercised: true },
   addedFaultCount,

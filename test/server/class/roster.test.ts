@@ -109,6 +109,25 @@ describe('roster commands', () => {
     expect(students[0]!.all('result').length).toBeGreaterThan(0)
   })
 
+  test('sends no live scores in the second stage', async () => {
+    const { instructor, students } = await createTestClass(server.url, 1)
+    await expectOk(
+      instructor.command({
+        kind: 'set-up',
+        missionId: 'election',
+        stage: 'unguided',
+        level: 'L2',
+        clusterSize: 5,
+        sameSeed: false,
+      }),
+    )
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectOk(instructor.command({ kind: 'scores', live: true }))
+    await until('some time', () => instructor.all('times').length > 3)
+    expect(students[0]!.all('result')).toEqual([])
+  })
+
   test('sends instructors the result and its causes, throttled and only on change', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3, false, { level: 'L2' })

@@ -3,6 +3,7 @@ import { startRetry } from '#client/solo/retry-game.ts'
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { createRetryScript } from '#shared/debrief/retry.ts'
+import { kindOf } from '#shared/missions/kit/play.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -74,6 +75,13 @@ describe('the reviewed decision', () => {
     ])
   })
 
+  test('comes with the complaint that it led to', () => {
+    const recording = playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'] })
+    const reviews = [0, 1, 2].flatMap(seat => debriefOf(recording, seat).reviews)
+    const { complaint, atMs } = reviews.find(review => review.complaint !== undefined)!
+    expect(complaint?.atMs).toBeGreaterThanOrEqual(atMs)
+  })
+
   test('is a harmless wrong action rather than an earlier delay that lost a client', () => {
     const { reviews } = debriefOf(
       play(turn => {
@@ -88,12 +96,16 @@ describe('the reviewed decision', () => {
   })
 
   test('is a lost client rather than an earlier harmless mistake, which stays available', () => {
-    const planned = ['store-with-timestamp', 'reply-fail']
+    const planned = [
+      ['reply-value', 'write-back'],
+      ['store', 'reply-fail'],
+    ]
     const { reviews } = debriefOf(
       play(turn => {
         const right = answerCorrectly(turn)
-        const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === planned[0])
-        if (right?.kind !== 'store' || mistake === undefined) return right
+        const [rightKind, wrongKind] = planned[0] ?? []
+        const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === wrongKind)
+        if (right?.kind !== rightKind || mistake === undefined) return right
         planned.shift()
         return mistake
       }),
@@ -142,7 +154,8 @@ describe('a retry', () => {
     expect([sim.world.nowMs, self, retry.isSound.value]).toEqual([review.atMs, review.decision.self, null])
     const situation = situationsOf(quorumStore, 'L2', self).find(({ key }) => key === script.situation.key)!
     const turn = { mission: quorumStore, level: 'L2', self, situation, atMs: review.atMs, draw: () => 0 } as const
-    const action = isSound ? completeAction(quorumStore, self, answerCorrectly(turn)!) : review.decision.action
+    const repeated = actionsOf(situation.options).find(({ kind }) => kind === kindOf(review.decision.action))
+    const action = completeAction(quorumStore, self, (isSound ? answerCorrectly(turn) : repeated)!)
     expect(await retry.link.request('act', { action } as never)).toEqual({ ok: true })
     await vi.advanceTimersByTimeAsync(20_000)
     expect([retry.isSound.value, sim.world.ended, sim.world.nowMs]).toEqual([isSound, true, review.atMs + 20_000])

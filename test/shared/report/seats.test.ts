@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { countMoves, summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import { recordHeadlessRound, recordInputs } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -11,6 +11,7 @@ import type { Report } from '#shared/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/scripted-students.ts'
+import { answerCarelessly, playDecisionCards } from '../missions/card-students.ts'
 import { percentile } from './brute-force.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
@@ -64,10 +65,7 @@ describe('seat reports', () => {
     expect(own?.manualActions).toBeGreaterThan(5)
     const { quality } = played
     const moves = countMoves(quality?.decisions ?? [])
-    expect(own?.quality).toEqual({
-      moves,
-      mistakes: quality?.decisions.filter(({ mistake }) => mistake !== null).slice(0, 12),
-    })
+    expect(own?.quality).toEqual(summarizeQuality(quality!))
     expect(moves.wrong).toBeGreaterThan(0)
     expect([other?.manualActions, other?.quality]).toEqual([0, null])
     expect(totalResult([report, report])?.moves).toEqual({
@@ -287,6 +285,15 @@ test('formats values with units, and never rounds up to 100%', () => {
     '0.08',
     null,
   ])
+})
+
+test('a request that drew a complaint is served neither in the result nor in the metrics', () => {
+  const store = missions['quorum-store']!
+  const round = replay(playDecisionCards(store, { seed: 2, stage: 'guided', strategy: answerCarelessly(60) }))
+  const report = buildReport(round, store)
+  expect(round.facts.some(fact => fact.kind === 'complained' && fact.wasServed)).toBe(true)
+  const { answered, ended } = metricValuesOf([report])
+  expect({ served: answered, ended }).toEqual(report.result?.availability)
 })
 
 test('the JSON format is stable', () => {

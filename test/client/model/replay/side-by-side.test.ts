@@ -85,7 +85,7 @@ describe('comparing two clusters', () => {
         formatMetricValue({ value: metrics.clients!.sortedLatenciesMs.at(-1)!, unit: 'ms' }),
       ),
     )
-    expect(rowOf('availability')?.[0]).toMatch(new RegExp(`^${heron.result?.availability.served} of \\d+ requests$`))
+    expect(rowOf('availability')?.[0]).toMatch(new RegExp(`^${heron.result?.availability.served} of \\d+$`))
     expect(rowOf('moves')?.[0]).toMatch(/^(\d+) of \1 moves right$/)
     expect(rowOf('moves')?.[1]).toMatch(/^(\d+) of (?!\1 )\d+ moves right/)
     expect(rows.filter(({ values }) => values.every(value => value === null))).toEqual([])
