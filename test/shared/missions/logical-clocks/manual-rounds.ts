@@ -6,6 +6,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { faultStepsOf } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self, Timestamp } from '#shared/missions/logical-clocks/state.ts'
+import { nextTimestamp } from '#shared/missions/logical-clocks/protocol.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -72,8 +73,9 @@ function nextMove(
   const found: { action: RecordedAction; received: Timestamp | null }[] = []
   for (const message of self.inbox) {
     for (const kind of offeredActions(self, message)) {
-      if (kind === 'apply' && !ignoresWarnings && warning(self, { kind, message: message.n, timestamp: [] }) !== null)
-        continue
+      const { n, body } = message
+      const timestamp = body.kind === 'operation' ? nextTimestamp(self, body.entry.timestamp) : []
+      if (kind === 'apply' && !ignoresWarnings && warning(self, { kind, message: n, timestamp }) !== null) continue
       found.push({
         action: { kind, message: ids.message(message.n) ?? '' },
         received: message.body.kind === 'operation' ? message.body.entry.timestamp : null,
