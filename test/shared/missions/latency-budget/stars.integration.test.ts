@@ -37,12 +37,12 @@ describe('the third star at L3', () => {
   })
 
   test.each<[string, Partial<ClusterPolicy>, string]>([
-    ['giving up after 20 s', { hedgeDelayMs: 40_000, giveUpDelayMs: 20_000 }, 'objective'],
-    ['giving up just as the budget ends', { hedgeDelayMs: 40_000, giveUpDelayMs: 30_000 }, 'objective'],
-    ['shedding every GET that would wait', { queueLimit: 1 }, 'objective'],
-    ['hedging every GET', { hedgeDelayMs: 2_000 }, 'objective'],
-    ['a low p99 that takes too many GETs', { hedgeDelayMs: 3_000, queueLimit: 12 }, 'objective'],
-    ['hedging late', { hedgeDelayMs: 25_000 }, 'objective'],
+    ['giving up after 20 s', { hedgeDelayMs: 40_000, giveUpDelayMs: 20_000 }, 'goal-missed'],
+    ['giving up just as the budget ends', { hedgeDelayMs: 40_000, giveUpDelayMs: 30_000 }, 'goal-missed'],
+    ['shedding every GET that would wait', { queueLimit: 1 }, 'goal-missed'],
+    ['hedging every GET', { hedgeDelayMs: 2_000 }, 'goal-missed'],
+    ['a low p99 that takes too many GETs', { hedgeDelayMs: 3_000, queueLimit: 12 }, 'goal-missed'],
+    ['hedging late', { hedgeDelayMs: 25_000 }, 'goal-missed'],
   ])('is not earned by %s', (_what, changes, shortfall) =>
     expect(shortfallAfter(sliders(1_000, changes))).toBe(shortfall),
   )
@@ -54,7 +54,7 @@ describe('the third star at L3', () => {
   })
 
   test('is not earned by restarting the measurement just before the end', () =>
-    expect(shortfallAfter(sliders(410_000, { hedgeDelayMs: 39_000 }))).toBe('objective'))
+    expect(shortfallAfter(sliders(410_000, { hedgeDelayMs: 39_000 }))).toBe('goal-missed'))
 })
 
 describe('root causes', () => {
