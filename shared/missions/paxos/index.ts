@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -19,6 +20,7 @@ import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { PaxosTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -44,7 +46,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =>
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -52,8 +54,9 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     },
     protocol,
     workload,
+    stages,
     // The safety of Paxos does not depend on clocks.
-    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

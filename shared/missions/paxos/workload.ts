@@ -1,5 +1,6 @@
-// The clients of `paxos`.
+// The clients of `paxos` in a run without a stage, and what all its clients complain about.
 
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Workload } from '../../sim/model/mission.ts'
 import type { Level } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
@@ -13,6 +14,22 @@ const FLIGHTS_PER_GROUP = 3
 
 const clientCount = (nodes: number, level: Level): number =>
   Math.min(nodes, handlesMessagesManually(level) ? CLIENTS_MAX_BY_HAND : CLIENTS_MAX)
+
+/** A client notices two gates for one flight, and a gate that nobody can have asked for. */
+function findAnomaly(history: readonly FinishedRequest<PaxosTypes>[]): Anomaly<PaxosTypes> | null {
+  const harmed = history.at(-1)
+  if (!harmed?.reply) return null
+  const { flight, value } = harmed.reply
+  const { requestedValue, claim } = harmed.operation
+  const values = { flight, node: harmed.node, value }
+  // The client cannot tell which invariant this violates, because the gate may not even be chosen.
+  if (claim === 'only' && value !== requestedValue)
+    return { code: 'unwantedGate', values, invariant: null, harmed, evidence: [] }
+  const earlier = history.slice(0, -1).findLast(({ reply }) => reply?.flight === flight)
+  if (!earlier?.reply || earlier.reply.value === value) return null
+  const first = { firstNode: earlier.node, firstValue: earlier.reply.value }
+  return { code: 'twoGates', values: { ...values, ...first }, invariant: 'agreement', harmed, evidence: [earlier] }
+}
 
 /**
  * Every client asks about every flight, but starts each group of flights at a different one, and wants a different gate
@@ -35,6 +52,7 @@ export const workload: Workload<PaxosTypes> = {
     const offset = client + Math.floor(client / FLIGHTS_PER_GROUP)
     return { kind: 'assign-gate', flight, requestedValue: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
   },
+  findAnomaly,
   // To its clients, each flight is a write-once register.
   history: {
     model: 'write-once',

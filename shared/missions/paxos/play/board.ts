@@ -55,11 +55,17 @@ function peerColumn(id: string, { ballot, value, promises, acceptedBy, rejection
 }
 
 /** Returns the table of a proposer, with an outline around the acceptors that support its ballot. */
-function proposerTable(self: Self, flight: number, attempt: BallotAttempt, t: PlayText): BallotTable {
+function proposerTable(
+  self: Self,
+  flight: number,
+  attempt: BallotAttempt,
+  t: PlayText,
+  isUnguided: boolean,
+): BallotTable {
   const { ballot, value, promises, acceptedBy, rejections } = attempt
   const supporters = value === null ? Object.keys(promises) : acceptedBy
   const count = supporters.length
-  const isChosen = value !== null && count >= majority(self)
+  const isChosen = !isUnguided && value !== null && count >= majority(self)
   const countLabel = value === null ? t.board.promiseCount({ count, ballot }) : t.board.acceptCount({ count, ballot })
   const own = { ...columnFromDisk(self, flight), ...(self.id in rejections && { rejectedBallot: ballot }) }
   // The node's own report counts as it was when the ballot began, whatever the node has accepted since.
@@ -81,10 +87,10 @@ export function flightInFocus(self: Self, situation: Situation<PaxosTypes> | nul
 }
 
 /** Returns what the node knows about a flight, as its proposer if it is one. */
-export function flightTable(self: Self, flight: number, t: PlayText): BallotTable {
+export function flightTable(self: Self, flight: number, t: PlayText, isUnguided = false): BallotTable {
   const { attempt, chosen } = instanceOf(self, flight)
   const isLearned = chosen !== null && chosen.ballot !== attempt?.ballot
-  if (attempt !== null && !isLearned) return proposerTable(self, flight, attempt, t)
+  if (attempt !== null && !isLearned) return proposerTable(self, flight, attempt, t, isUnguided)
   const table = acceptorTable(self, flight, undefined, t)
   return isLearned
     ? { ...table, ownSet: { members: [], label: t.board.chosen({ value: t.gates[chosen.value] }) } }
@@ -140,7 +146,7 @@ function tableInFocus(self: Self, context: Context, t: PlayText): BallotTable {
   const flight = context.explored['flight'] ?? focus
   const request = requestInFocus(self, context, t)
   if (request !== undefined && flight === focus) return acceptorTable(self, flight, request, t)
-  const table = flightTable(self, flight, t)
+  const table = flightTable(self, flight, t, context.isUnguided)
   const { attempt, chosen } = instanceOf(self, flight)
   if (attempt === null || attempt.value !== null || chosen !== null) return table
   const waiting = waitingClient(self, flight, context)
@@ -171,16 +177,23 @@ function clientMarks(self: Self, table: BallotTable, context: Context, t: PlayTe
   return [mark('client', [SIDE_X - 52, 134], client(56)), mark('requested value', [SIDE_X + 50, 134], sign, handle)]
 }
 
-/** Returns a bar for the rest of the backoff, once the flight's attempt is preempted or its time is up. */
-function backoffMarks(self: Self, flight: number, { isCompact }: BoardSize, t: PlayText): BoardMark[] {
+/** Returns the flight's attempt if it is preempted or its time is up. */
+function attemptInBackoff(self: Self, flight: number): BallotAttempt | undefined {
   const attempt = pendingAttempts(self).find(pending => pending.flight === flight)?.attempt
-  if (isCompact || attempt === undefined) return []
+  return attempt && (backoffSecondsLeft(self, attempt) === 0 || preemptedBy(self, attempt) !== null)
+    ? attempt
+    : undefined
+}
+
+/** Returns the rest of the backoff: as a bar, or on the compact board as a label in the client's place. */
+function backoffMarks(self: Self, attempt: BallotAttempt, { isCompact }: BoardSize, t: PlayText): BoardMark[] {
   const secondsLeft = backoffSecondsLeft(self, attempt)
-  if (secondsLeft > 0 && preemptedBy(self, attempt) === null) return []
+  const label = text([0, 0], t.board.backoff({ seconds: secondsLeft }), strong(isCompact ? 15 : 20, 'accent-ink'))
+  if (isCompact) return [mark('backoff', [318, 14], [label])]
   const width = 190
   const share = Math.min(1, (secondsLeft * 1_000) / (attempt.retryAtMs - attempt.phaseStartedAtMs))
   const shapes = [
-    text([0, 0], t.board.backoff({ seconds: secondsLeft }), strong(20, 'accent-ink')),
+    label,
     rect([-width / 2, 16], width, 14, { fill: 'ground', stroke: 'edge' }, 7),
     rect([-width / 2, 16], width * share, 14, { fill: 'accent' }, 7),
   ]
@@ -190,13 +203,14 @@ function backoffMarks(self: Self, flight: number, { isCompact }: BoardSize, t: P
 /**
  * Returns the latest flights, each with the value that the node has learned to be chosen. Touching one shows its table.
  */
-function flightListMarks(self: Self, shownFlight: number, t: PlayText): BoardMark[] {
+function flightListMarks(self: Self, shownFlight: number, context: Context, t: PlayText): BoardMark[] {
   const flights = self.disk.acceptorStates.slice(-LISTED_FLIGHTS_MAX).map(({ flight }) => flight)
   const rows = flights
     .toSorted((a, b) => a - b)
     .flatMap((flight, index) => {
       const y = 308 + 48 * index
-      const value = instanceOf(self, flight).chosen?.value
+      const isUpToStudent = context.isUnguided && waitingClient(self, flight, context) !== undefined
+      const value = isUpToStudent ? undefined : instanceOf(self, flight).chosen?.value
       const paint = { fill: 'ground', stroke: flight === shownFlight ? 'accent-ink' : 'line' } as const
       const shapes = [centredRect(190, 42, paint, 8), text([-76, 0], `#${flight}`, { ...strong(22), anchor: 'start' })]
       const handle: Handle = {
@@ -217,13 +231,15 @@ function flightListMarks(self: Self, shownFlight: number, t: PlayText): BoardMar
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const table = tableInFocus(self, context, t)
   const { summary, marks } = drawBallotTable(table, context, t)
+  const { size } = context
+  const stalled = attemptInBackoff(self, table.flight)
   return {
-    summary,
+    summary: stalled ? `${summary} ${t.cards.backoffLeft({ seconds: backoffSecondsLeft(self, stalled) })}` : summary,
     marks: [
       ...marks,
-      ...clientMarks(self, table, context, t),
-      ...backoffMarks(self, table.flight, context.size, t),
-      ...(context.size.isCompact ? [] : flightListMarks(self, table.flight, t)),
+      ...(stalled && size.isCompact ? [] : clientMarks(self, table, context, t)),
+      ...(stalled ? backoffMarks(self, stalled, size, t) : []),
+      ...(size.isCompact ? [] : flightListMarks(self, table.flight, context, t)),
     ],
   }
 }

@@ -23,7 +23,7 @@ import type { BallotAttempt, Gate, Message, PaxosTypes, ProposerRequest, Self } 
 
 type CardText = PlayText['cards'] & Pick<PlayText, 'gates'>
 type ClientRequest = Self['requests'][number]
-type Card = Pick<Situation<PaxosTypes>, 'revision' | 'facts' | 'rule' | 'options'>
+type Card = Pick<Situation<PaxosTypes>, 'revision' | 'facts' | 'rule' | 'options'> & { subject: string }
 
 /** Returns the time until the attempt's backoff ends, in whole seconds. */
 export const backoffSecondsLeft = ({ clockMs }: Self, { retryAtMs }: BallotAttempt): number =>
@@ -33,10 +33,14 @@ function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: P
   const { promisedBallot } = acceptorState(self.disk, request.flight)
   const reject = { id: 'reject', label: t.reject, choice: { kind: 'reject', message: n } } as const
   const revision = String(promisedBallot)
+  const about = (subject: string) => ({
+    revision,
+    subject,
+    facts: `${subject} ${t.yourPromise({ ballot: promisedBallot })}`,
+  })
   return request.kind === 'prepare'
     ? {
-        revision,
-        facts: `${t.prepareArrived({ from, ballot: request.ballot })} ${t.yourPromise({ ballot: promisedBallot })}`,
+        ...about(t.prepareArrived({ from, ballot: request.ballot })),
         rule: t.promiseRule,
         options: [
           { id: 'promise', label: t.promise({ ballot: request.ballot }), choice: { kind: 'promise', message: n } },
@@ -44,8 +48,7 @@ function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: P
         ],
       }
     : {
-        revision,
-        facts: `${t.acceptArrived({ from, value: t.gates[request.value], ballot: request.ballot })} ${t.yourPromise({ ballot: promisedBallot })}`,
+        ...about(t.acceptArrived({ from, value: t.gates[request.value], ballot: request.ballot })),
         rule: t.acceptRule,
         options: [
           { id: 'accept', label: t.accept({ value: t.gates[request.value] }), choice: { kind: 'accept', message: n } },
@@ -64,6 +67,7 @@ function proposeCard(self: Self, { n, operation }: ClientRequest, attempt: Ballo
   return {
     revision: `promises ${attempt.ballot} ${promiseCount}`,
     facts: t.promises({ requested: t.gates[operation.requestedValue], count: promiseCount }),
+    subject: t.proposeSubject({ requested: t.gates[operation.requestedValue] }),
     rule: t.proposeRule({ majority: majority(self) }),
     options: [...GATES.map(proposeOption), waitOption(t.wait)],
   }
@@ -71,6 +75,7 @@ function proposeCard(self: Self, { n, operation }: ClientRequest, attempt: Ballo
 
 const replyCard = (self: Self, { n }: ClientRequest, value: Gate, facts: string, t: CardText) => ({
   facts,
+  subject: t.replySubject,
   rule: t.replyRule({ majority: majority(self) }),
   options: [
     { id: 'reply', label: t.reply({ value: t.gates[value] }), choice: { kind: 'reply', request: n } } as const,
@@ -88,6 +93,7 @@ function retryCard(self: Self, { operation }: ClientRequest, attempt: BallotAtte
   return {
     revision: `backoff ${attempt.ballot} ${secondsLeft === 0}`,
     facts: `${cause} ${t.backoffLeft({ seconds: secondsLeft })}`,
+    subject: cause,
     rule: t.retryRule,
     options: [
       { id: 'retry', label: t.retry({ ballot: nextBallot(self, operation.flight) }), choice: { kind: 'retry' } },
@@ -126,6 +132,7 @@ function proposerCard(self: Self, request: ClientRequest, t: CardText): Card | n
 const aboutFlight = (flight: number, card: Card, t: CardText) => ({
   ...card,
   facts: t.aboutFlight({ flight, facts: card.facts }),
+  subject: t.aboutFlight({ flight, facts: card.subject }),
   group: `flight ${flight}`,
 })
 

@@ -106,7 +106,12 @@ const keepPromise = (t: PlayText): Lesson => ({
     { from: 'D', message: { kind: 'accept', flight, ...NORTH_14 } },
   ],
   rightOption: 'reject',
-  sequel: [PAUSE, { from: 'E', message: { kind: 'accept', flight, ...WEST_15 } }],
+  sequel: [
+    PAUSE,
+    { from: 'E', message: { kind: 'accept', flight, ...WEST_15 } },
+    PAUSE,
+    { act: { kind: 'accept', message: 4, durable: true } },
+  ],
   ...t.coach.keepPromise,
   drawRisk: (_self, context) =>
     drawBallotTable(twoChosenValues(['C', 'D', 'A', 'B', 'E'], NORTH_14, WEST_15, t), context, t),

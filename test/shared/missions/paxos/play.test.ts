@@ -4,7 +4,7 @@ import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import type { AcceptorState, Action, Self } from '#shared/missions/paxos/state.ts'
-import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/missions/paxos'
 import { flight, judge, proposer } from './proposer.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
@@ -65,6 +65,15 @@ describe('the cards', () => {
 })
 
 describe('the board', () => {
+  test('shows a phone how long a preempted proposer must back off', () => {
+    const { self, deliver } = proposer()
+    for (const from of 'ABD')
+      deliver(from, { kind: 'nack', rejectedKind: 'prepare', flight, ballot: 13, promisedBallot: 25 })
+    const { marks, summary } = play.board(self, { size: COMPACT_BOARD, situation: null, explored: {}, names: {} })
+    expect(marks.map(({ key }) => key)).toContain('backoff')
+    expect(summary).toContain('Backoff left')
+  })
+
   test('keeps its columns in place as promises arrive', () => {
     const places = (self: Self) => ['A', 'B', 'C', 'D', 'E'].map(id => markOf(self, `column ${id}`)!.at)
     expect(places(withMajority().self)).toEqual(places(proposer().self))

@@ -1,0 +1,52 @@
+// The stages of `paxos`. Every node is a proposer and an acceptor, so only the seat and the faults differ.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients, steadyClients } from './adversary.ts'
+import { highestReport, phaseOf, reportsOf } from './protocol.ts'
+import type { PaxosTypes } from './state.ts'
+
+const powerFailsAt = (atMs: number, nodes: string) => faultBetween(atMs, atMs + 4_000, 'power-cut', { nodes: [nodes] })
+
+export const stages: StagesDefinition<PaxosTypes> = {
+  guided: {
+    clients,
+    plans: [
+      [...adversaryAround(partitionBetween(110_000, 135_000, 'students-majority')), powerFailsAt(175_000, 'half')],
+      [...adversaryAround(partitionBetween(110_000, 125_000, 'students-minority')), powerFailsAt(175_000, 'student')],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    plans: [
+      [...adversaryAround(partitionBetween(135_000, 150_000, 'students-minority')), powerFailsAt(70_000, 'student')],
+      [...adversaryAround(partitionBetween(60_000, 85_000, 'students-majority')), powerFailsAt(130_000, 'all')],
+      [
+        ...adversaryAround(partitionBetween(75_000, 90_000, 'student')),
+        faultBetween(120_000, 150_000, 'crash', { nodes: ['students-peer'] }),
+      ],
+    ],
+  },
+  // Three ballots must fit into a client's minute, but each needs a round trip before it can be given up.
+  challenge: {
+    clients: steadyClients,
+    level: 'L3',
+    minutes: 2,
+    plans: [100_000, 220_000].map(atMs => [
+      adversaryBetween(0, LAP_MS),
+      faultBetween(atMs, atMs + 4_000, 'pause', { nodes: ['students-peer'] }),
+    ]),
+    goal: { 'in-time': { atLeast: 85 }, tries: { atMost: 2.3 } },
+    solution: { settings: () => [{ kind: 'set-backoff', backoffMs: 13_000, jitterMs: 3_000 }] },
+  },
+  // A majority has promised, and reports another value than the client wants.
+  isCentralDecision(self, situation) {
+    const operation = requestOnCard(situation)?.operation
+    if (operation === undefined || phaseOf(self, operation.flight) !== 'prepared') return false
+    const report = highestReport(reportsOf(self, operation.flight))
+    return report !== null && report.value !== operation.requestedValue
+  },
+}
