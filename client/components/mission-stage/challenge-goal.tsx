@@ -1,3 +1,4 @@
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import type { ChallengeOutcome } from '#shared/sim/model/results.ts'
@@ -26,11 +27,19 @@ export function listGoalRows({ stages, scoring }: Mission, outcome?: ChallengeOu
 export const formatBound = (row: GoalRow): string | null =>
   row.objective?.atMost === 0 ? texts.noneAllowed : formatObjective(row)
 
+/** Formats a measured value. One that misses its bound, but would be rounded to it, reads like `> 20 s`. */
+export function formatMeasured(row: GoalRow): string {
+  const text = formatMetric(row, '–')
+  const bound = row.objective?.atMost ?? row.objective?.atLeast ?? null
+  if (meetsObjective(row, row.value) !== false || text !== formatMetric({ ...row, value: bound }, '')) return text
+  return `${row.objective?.atMost === undefined ? '<' : '>'} ${text}`
+}
+
 /** The measured value of a condition, marked as met or missed. */
 export function GoalValue({ row }: { row: GoalRow }) {
   return (
     <b class="goal-value">
-      {formatMetric(row, '–')} <ObjectiveVerdict objective={row.objective} value={row.value} />
+      {formatMeasured(row)} <ObjectiveVerdict objective={row.objective} value={row.value} />
     </b>
   )
 }
