@@ -59,6 +59,11 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
   })
 
   /** Opens the debrief of a solo round of `heartbeat` in which the student made mistakes. */
+  /** The number of screens depends on whether the student placed a bet. */
+  async function continueToClosing(page: Page): Promise<void> {
+    while ((await page.locator('.debrief-closing').count()) === 0) await press(page, 'Continue')
+  }
+
   async function openSoloDebrief(): Promise<Page> {
     const mission = missions['heartbeat']!
     const page = await app.visit('/solo')
@@ -82,7 +87,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     const leadInS = 60 * Number(minutes) + Number(seconds) - startMs / 1_000
     expect(Math.abs(leadInS - 3)).toBeLessThan(1)
     await replay.close()
-    await press(page, 'Continue')
+    await continueToClosing(page)
     await press(page, 'Same round')
     await waitForRound(page)
     await page.reload()
@@ -117,7 +122,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
 
   test("explains the closing card's question after the first answer, which cannot be changed", async () => {
     const page = await openSoloDebrief()
-    await press(page, 'Continue')
+    await continueToClosing(page)
     const reason = page.locator('.debrief-reason')
     await page.getByRole('heading', { name: 'Heartbeat failure detector' }).waitFor()
     expect(await reason.innerText()).toBe('')
