@@ -10,6 +10,7 @@ import type { NodeId } from '../../sim/model/types.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -19,6 +20,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { assignRoles, timings } from './state.ts'
 import type { LeaseTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -74,9 +76,11 @@ const faultPlan: readonly MissionStep[] = [
 interface LockTrackerState {
   holder: NodeId | null
   isWorking: boolean
-  /** Whether the latest pause of a holder came during its work, and not after its check. */
-  wasWorkInterrupted: boolean
-  /** The workers that have requested the lock manually, and so must be played by students. */
+  /** The number of holders that have been paused while they were working. */
+  pauseCount: number
+  /** Set from a pause until clients are served again. No holder is paused meanwhile, or a slow class would starve. */
+  isRecovering: boolean
+  /** The workers that have begun a batch manually, and so must be played by students. */
   students: { [node: NodeId]: true }
   everPaused: { [node: NodeId]: true }
 }
@@ -84,52 +88,53 @@ interface LockTrackerState {
 /**
  * Tracks the lock holder for the fault plan. If students play workers, the plan waits for one of them, preferably one
  * who has not been paused yet. A fault that hit a bot would deprive them of the experience that the mission is about.
- * After a pause during the work, and until the next pause, faults wait for the second between a check and the send.
+ * From the first pause until the second, faults wait for the moment between a check and the send.
  */
 const lockTracker: LockTracker = {
   init: (): LockTrackerState => ({
     holder: null,
     isWorking: false,
-    wasWorkInterrupted: false,
+    pauseCount: 0, isRecovering: false,
     students: {},
     everPaused: {},
   }),
   fold(state: LockTrackerState, fact) {
+    if (fact.kind === 'paused' || fact.kind === 'replied') state.isRecovering = fact.kind === 'paused'
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
     if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking)
-      state.wasWorkInterrupted = !state.wasWorkInterrupted
+      state.pauseCount++
     if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
-    if (action.kind === 'acquire' && rule === null) state.students[node] = true
+    if (action.kind === 'begin-batch' && rule === null) state.students[node] = true
     if (action.kind === 'accept-grant') state.holder = node
-    if (node === state.holder) state.isWorking = action.kind === (state.wasWorkInterrupted ? 'write' : 'begin-batch')
+    if (node === state.holder) state.isWorking = action.kind === (state.pauseCount === 1 ? 'write' : 'begin-batch')
   },
   holder: ({ holder }: LockTrackerState) => holder,
-  isInCriticalSection({ holder, isWorking, students, everPaused }: LockTrackerState) {
+  isInCriticalSection({ holder, isWorking, isRecovering, students, everPaused }: LockTrackerState) {
     const neverPaused = Object.keys(students).filter(node => everPaused[node] === undefined)
     const targets = neverPaused.length > 0 ? neverPaused : Object.keys(students)
-    return isWorking && (targets.length === 0 || targets.includes(holder ?? ''))
+    return isWorking && !isRecovering && (targets.length === 0 || targets.includes(holder ?? ''))
   },
 }
 
 export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =>
   defineMission<LeaseTypes, Mistake>(t, kit, {
     id: 'lease',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,
       assignRoles,
-      // The file server decides on fencing tokens all the time, whereas a worker spends much of a round in the queue.
-      practiceRole: 'file',
       // Faster than the default, because one turn with the lock takes six messages and all other workers wait for it.
-      latency: { shape: 'log-normal', medianMs: 1_000, minMs: 700, maxMs: 2_000 },
+      latency: { shape: 'log-normal', medianMs: 900, minMs: 700, maxMs: 1_200 },
     },
     protocol,
     workload,
+    stages,
     faults: {
+      adversary,
       plan: faultPlan,
       // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },

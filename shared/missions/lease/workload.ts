@@ -1,8 +1,13 @@
-// The clients of `lease`.
+// The clients of `lease` in a run without a stage, and what clients complain about. The clients of the stages are in
+// adversary.ts.
 
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Workload } from '../../sim/model/mission.ts'
+import type { Roles } from '../../sim/model/types.ts'
 import { fileServerId, INITIAL_COUNT, lockServiceId, nodesWithRole } from './state.ts'
-import type { LeaseTypes } from './state.ts'
+import type { LeaseTypes, Operation } from './state.ts'
+
+type History = readonly FinishedRequest<LeaseTypes>[]
 
 const CLIENTS_PER_NODE = 18
 const EARLY_REQUEST_BY_MS = 5_000
@@ -11,6 +16,45 @@ const START_WINDOW_MS = 19_000
 /** Each run of `CLIENTS_PER_NODE` clients first contacts the same worker. Returns a client's position in its run. */
 const startOrderOf = (client: number): number => client % CLIENTS_PER_NODE
 const startByMs = (order: number): number => EARLY_REQUEST_BY_MS + order * START_WINDOW_MS
+
+export const incrementOperation = (roles: Roles | undefined): Operation => ({
+  kind: 'increment',
+  dependencies: [lockServiceId(roles), fileServerId(roles)],
+})
+
+/** Returns the reply to a client's latest confirmed increment, together with that request. */
+export function latestIncrement(history: History) {
+  const request = history.findLast(({ reply }) => reply?.kind === 'incremented')
+  return request?.reply?.kind === 'incremented' ? { ...request.reply, request } : undefined
+}
+
+/** A count that was stored can fall only after a stale write. */
+function findFallenCount(history: History): Anomaly<LeaseTypes> | null {
+  const read = history.at(-1)
+  const confirmed = latestIncrement(history)
+  if (read?.reply?.kind !== 'count' || confirmed === undefined || read.reply.count >= confirmed.count) return null
+  return {
+    code: 'countFell',
+    values: { worker: confirmed.request.node, confirmed: confirmed.count, file: read.node, count: read.reply.count },
+    invariant: confirmed.token === null ? null : 'fencing-monotonic',
+    harmed: confirmed.request,
+    evidence: [read],
+  }
+}
+
+/** Two holders do not prove a violation of `one-holder`, because the older one may have miscounted its lease. */
+function findTwoHolders(history: History): Anomaly<LeaseTypes> | null {
+  const [first, second] = history.slice(-2)
+  if (first?.reply?.kind !== 'holder' || second?.reply?.kind !== 'holder') return null
+  if (second.reply.token >= first.reply.token || second.reply.node === first.reply.node) return null
+  return {
+    code: 'twoHolders',
+    values: { lock: first.node, newer: first.reply.node, older: second.node },
+    invariant: null,
+    harmed: second,
+    evidence: [first],
+  }
+}
 
 /** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
 export const workload: Workload<LeaseTypes> = {
@@ -25,15 +69,14 @@ export const workload: Workload<LeaseTypes> = {
   // More than four leases: two other workers may come first, one holder may pause, and a write may be lost.
   deadlineMs: 180_000,
   contactNodes: roles => nodesWithRole('worker', roles),
-  operation: (_client, _n, _rng, _session, _timings, roles) => ({
-    kind: 'increment',
-    dependencies: [lockServiceId(roles), fileServerId(roles)],
-  }),
+  operation: (_client, _n, _rng, _session, _timings, roles) => incrementOperation(roles),
+  findAnomaly: history => findFallenCount(history) ?? findTwoHolders(history),
   history: {
     model: 'counter',
     init: INITIAL_COUNT,
+    includes: ({ kind }) => kind === 'increment',
     call: () => ({ f: 'increment', key: null, arg: 1 }),
-    response: (_operation, { count }) => ({ status: 'ok', result: count }),
+    response: (_operation, reply) => ({ status: 'ok', result: 'count' in reply ? reply.count : undefined }),
   },
   guarantee: 'linearizable',
 }

@@ -401,8 +401,6 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   positions?: { readonly [id: string]: StartPosition<S> }
   /** The default help level. L2 if absent. */
   defaultLevel?: Level
-  /** The role that is preselected for solo practice. Default: the lesson's first. */
-  practiceRole?: string
   /** Cluster-wide parameters, by their names in the timings. */
   parameters?: { readonly [name: string]: ClusterParameter }
   /** Returns the simulation speed at the start of a round. */

@@ -14,7 +14,7 @@ const lease = missions['lease']!
 
 /** A, the lock service, grants B's first ACQUIRE 1 ms after its `deliveries`-th copy has arrived. */
 function debriefOfGrant(deliveries: number) {
-  const settings = { ...createSettings(lease, 1, 4, 120_000, 'L2', ['student', 'bot', 'bot', 'bot']), turn: 0 }
+  const settings = { ...createSettings(lease, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']), turn: 0 }
   const sim = startSimulation({ mission: lease, faults }, 1, settings)
   const partition: Input = {
     kind: 'fault',

@@ -106,6 +106,10 @@ function lockServiceView(self: Self): LockView {
   return { ...common, holder: common.queue.includes(node) ? null : node, ring }
 }
 
+/** Returns the view without its verdicts on whether the lease is still valid. */
+const withoutVerdicts = (view: LockView): LockView =>
+  view.ring === null ? view : { ...view, ring: { ...view.ring, showsAge: true }, padlock: 'unknown' }
+
 function styleOf(self: Self, id: NodeId, t: BoardText): NodeStyle {
   if (id === self.id) return { state: 'own', label: t.you }
   return { state: self.memory.lastHeard[id] === undefined ? 'unknown' : 'known' }
@@ -257,15 +261,16 @@ function evidenceOf({ memory: { lease, previousLease } }: Self, { ring }: LockVi
 }
 
 function describeEmptyRing(self: Self, t: BoardText): string {
-  if (self.role === 'lock') return t.lockFree
+  if (self.role === 'lock') return self.disk.grant === null ? t.noLease : t.released({ node: self.disk.grant.node })
   if (isInPhase(self, 'idle')) return t.noLease
   return self.memory.queuePosition === null ? t.requested : t.queued
 }
 
 export function drawBoard(self: Self, context: Context, t: BoardText): Board {
-  if (self.role === 'file') return drawFence(fencePictureOf(self, context.situation), context, t)
+  if (self.role === 'file') return drawFence({ ...fencePictureOf(self, context.situation), isLog: context.isUnguided === true }, context, t)
   const isLockService = self.role === 'lock'
-  const view = isLockService ? lockServiceView(self) : workerView(self, context)
+  const known = isLockService ? lockServiceView(self) : workerView(self, context)
+  const view = context.isUnguided === true ? withoutVerdicts(known) : known
   const { ring, holder, queue } = view
   const { fontPx, note } = layoutOf(context)
   const emptyLabel = describeEmptyRing(self, t)
@@ -278,6 +283,7 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
       : `${holder ?? ''} ${t.token({ token: ring.token })}: ${countdownOf(ring, t).join(' ')}`.trim(),
     ...(queue.length === 0 ? [] : [`${t.queue}: ${queue.map(id => id ?? '?').join(', ')}`]),
     ...(isLockService ? [] : [t.workerSummary({ clients: self.requests.length, count: self.memory.lastSeenCount })]),
+    ...(ring?.marginMs === undefined ? [] : [t.settings.marginMs({ ms: ring.marginMs })]),
     ...(evidence === null ? [] : [evidence]),
   ]
   return {

@@ -4,7 +4,7 @@
 import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
-import type { Situation } from '../../../sim/model/view/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -38,6 +38,7 @@ import {
   needsDecision,
   needsHandling,
   nextToken,
+  phaseOf,
   releasesLatestGrant,
   subject,
   undecidedAccesses,
@@ -48,11 +49,8 @@ import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Se
 type Card = Situation<LeaseTypes>
 type CardText = PlayText['cards']
 
-/** A worker that waits for the lock is asked whether to go on waiting after this long, and then at each interval. */
-const FIRST_REMINDER_MS = 10_000
-const REMINDER_INTERVAL_MS = 20_000
-/** The lock service is asked whether to pass the lock on once its holder has had it for this long. */
-const LONG_HOLD_MS = 15_000
+/** The lock service is asked again whether to pass the lock on once its holder has had it for this long. */
+const LONG_HOLD_MS = 26_000
 
 const onTimer = (name: string, dueMs: ClockMs) =>
   ({ event: { on: 'timer', name, dueMs }, sinceMs: dueMs, deadlineMs: null, revision: '' }) as const
@@ -65,6 +63,9 @@ const onMessage = (message: ReceivedMessage) =>
     revision: '',
   }) as const
 
+/** Uses a card's facts as its subject too. They must not decide the answer. */
+const withSubject = (facts: string) => ({ facts, subject: facts })
+
 // Worker
 
 /** In the order of the card. */
@@ -72,7 +73,7 @@ const LEASE_START_OPTIONS: readonly LeaseStart[] = ['grant-received', 'acquire-s
 
 const grantCard = (message: ReceivedMessage<'granted'>, t: CardText): Card => ({
   ...onMessage(message),
-  facts: t.granted({ node: message.from, token: message.body.token }),
+  ...withSubject(t.granted({ node: message.from, token: message.body.token })),
   rule: t.startRule,
   options: LEASE_START_OPTIONS.map(start => ({
     id: start,
@@ -82,30 +83,25 @@ const grantCard = (message: ReceivedMessage<'granted'>, t: CardText): Card => ({
 })
 
 function cardsWithoutLease(self: Self, t: CardText): Card[] {
-  const { memory, clockMs, requests, inbox } = self
+  const { memory, requests, inbox } = self
   const [oldest] = requests
   if (oldest === undefined) return []
   const grant = inbox
     .filter(message => isMessage(message, 'granted'))
     .findLast(message => needsHandling(self, message) && isWantedGrant(self, message))
   if (grant !== undefined) return [grantCard(grant, t)]
-  const common = { ...onTimer('idle', memory.idleOrReadyAtMs), deadlineMs: oldest.deadlineAtMs, rule: t.lockRule }
-  const replyNow = actionOption(t.replyNow({ count: memory.lastSeenCount + 1 }), { kind: 'reply-without-lock' })
-  if (memory.acquireId === null) {
-    const options = [actionOption(t.acquire, { kind: 'acquire' }), replyNow]
-    return [{ ...common, key: 'idle', facts: t.idle({ count: memory.lastSeenCount }), options }]
-  }
-  // The id of an ACQUIRE is the time of its first attempt.
-  const waitedMs = clockMs - memory.acquireId
-  if (waitedMs < FIRST_REMINDER_MS) return []
-  const reminder = Math.floor((waitedMs - FIRST_REMINDER_MS) / REMINDER_INTERVAL_MS)
+  if (memory.acquireId !== null) return []
   return [
     {
-      ...common,
-      key: `acquiring ${memory.acquireId} ${reminder}`,
-      sinceMs: memory.acquireId + FIRST_REMINDER_MS + reminder * REMINDER_INTERVAL_MS,
-      facts: t.acquiring({ waitedMs, count: memory.lastSeenCount }),
-      options: [replyNow, waitOption(t.wait)],
+      ...onTimer('idle', memory.idleOrReadyAtMs),
+      key: 'idle',
+      deadlineMs: oldest.deadlineAtMs,
+      ...withSubject(t.idle({ count: memory.lastSeenCount })),
+      rule: t.lockRule,
+      options: [
+        actionOption(t.acquire, { kind: 'acquire' }),
+        actionOption(t.replyNow({ count: memory.lastSeenCount + 1 }), { kind: 'reply-without-lock' }),
+      ],
     },
   ]
 }
@@ -120,11 +116,11 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('work-done', batch.startedAtMs + self.timings.workMs),
         key: `write ${token} ${batch.count}`,
         revision: String(leaseRemainingMs(self) > 0),
-        facts: t.finished({
+        ...withSubject(t.finished({
           countBefore: batch.count - batch.requests.length,
           clients: batch.requests.length,
           count: batch.count,
-        }),
+        })),
         rule: t.writeRule,
         options: [actionOption(t.write({ count: batch.count }), { kind: 'write' }), giveUp],
       },
@@ -135,7 +131,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('ready', self.memory.idleOrReadyAtMs),
         key: `ready ${token} ${self.memory.idleOrReadyAtMs}`,
         revision: String(hasRequests(self)),
-        facts: t.ready({ clients: self.requests.length }),
+        ...withSubject(t.ready({ clients: self.requests.length })),
         rule: hasRequests(self) ? t.beginRule({ marginMs: self.disk.marginMs }) : t.releaseRule,
         options: hasRequests(self)
           ? [actionOption(t.begin, { kind: 'begin-batch' }), giveUp]
@@ -148,7 +144,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
     {
       ...onTimer('lease-expired', expiresAtMs),
       key: `expired ${token}`,
-      facts: isUnanswered ? t.unanswered({ count: batch.count }) : t.expired,
+      ...withSubject(isUnanswered ? t.unanswered({ count: batch.count }) : t.expired),
       rule: t.writeRule,
       options: isUnanswered ? [actionOption(t.resend({ count: batch.count }), { kind: 'retry' }), giveUp] : [giveUp],
     },
@@ -162,19 +158,21 @@ function workerCards(self: Self, t: CardText): Card[] {
 
 // Lock service
 
-/** The card appears well before the lease expires, so its presence does not mean that the lock is free. */
+/** The card appears when the first waiter asks, so its presence does not mean that the lock is free. */
 function queueCards(self: Self, t: CardText): Card[] {
   const { grant } = self.disk
   const [first] = activeWaiters(self)
   if (first === undefined) return []
   const blocking = blockingGrant(self)
-  if (blocking !== null && self.clockMs < blocking.grantedAtMs + Math.min(LONG_HOLD_MS, blocking.leaseMs / 2)) return []
+  if (blocking !== null && first.receivedAtMs < blocking.grantedAtMs) return []
+  const isHeldLong = blocking !== null && self.clockMs >= blocking.grantedAtMs + LONG_HOLD_MS
   return [
     {
       ...onTimer('grant-ended', grant === null ? self.clockMs : lockFreeAtMs(grant)),
       key: `queue ${nextToken(self)}`,
-      revision: `${isInDriftMargin(self)} ${isLockFree(self)}`,
-      sinceMs: Math.min(self.clockMs, grant === null ? Infinity : grant.grantedAtMs + LONG_HOLD_MS),
+      revision: `${isHeldLong} ${isInDriftMargin(self)} ${isLockFree(self)}`,
+      sinceMs: grant?.grantedAtMs ?? first.receivedAtMs,
+      subject: t.firstInQueue({ node: first.node }),
       facts:
         grant?.releasedAtMs === null
           ? t.notReleased({ holder: grant.node, next: first.node })
@@ -194,7 +192,7 @@ const lockCards = (self: Self, t: CardText): Card[] => [
     .filter(message => needsHandling(self, message) && isNewAcquire(self, message))
     .map(message => ({
       ...onMessage(message),
-      facts: t.asks({ node: message.from }),
+      ...withSubject(t.asks({ node: message.from })),
       rule: t.grantRule,
       options: [
         actionOption(t.grantTo({ node: message.from }), { kind: 'grant', message: message.n }),
@@ -221,6 +219,7 @@ const fileCards = (self: Self, t: CardText): Card[] =>
         body.kind === 'read'
           ? t.reads({ node: from, token: body.token })
           : t.writes({ node: from, count: body.count, token: body.token }),
+      subject: t.accesses[body.kind]({ node: from }),
       rule: t.fenceRule,
       options: [actionOption(t.accept, acceptActionOf(access)), actionOption(t.reject, { kind: 'reject', message: n })],
     }
@@ -229,11 +228,20 @@ const fileCards = (self: Self, t: CardText): Card[] =>
 export const listSituations = (self: Self, t: CardText): Card[] =>
   ({ worker: workerCards, lock: lockCards, file: fileCards })[parseRole(self.role)](self, t)
 
+/** Says what a node without a card is waiting for. */
+export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
+  if (self.role === 'lock' || self.role === 'file') return t[self.role]
+  const phase = phaseOf(self)
+  if (phase === 'idle' || phase === 'acquiring' || phase === 'reading') return t[phase]
+  return phase === 'sending' || phase === 'writing' ? t.writing : t.working
+}
+
 // Buttons, for the routine steps and the settings
 
 const batchCount = ({ memory }: Self): number | null => memory.lease?.batch?.count ?? null
 
 export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes> => ({
+  'answer-query': { label: t.answerQuery, isOffered: (_self, { operation }) => operation.kind !== 'increment' },
   write: {
     label: self => t.write({ count: batchCount(self) ?? 0 }),
     isOffered: canWrite,

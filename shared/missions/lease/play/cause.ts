@@ -53,7 +53,7 @@ function stateCell(self: Self, t: CauseText): CauseCell {
 const outcomeOf = (node: string, heading: string, value: string) => ({ node, sources: [node], heading, value })
 
 function replyScene(fact: LeaseFact | undefined, isWrong: boolean, t: CauseText): Scene | undefined {
-  if (fact?.kind !== 'replied') return undefined
+  if (fact?.kind !== 'replied' || fact.reply.kind !== 'incremented') return undefined
   const { node, client, reply } = fact
   return {
     fact,

@@ -1,6 +1,7 @@
-// The coach of `lease`, with three lessons for each role. A worker waits for the lock, wakes from a pause, and is
-// fenced off after a pause that follows its check. The lock service queues a worker, waits for the drift margin, and
-// grants an expired lock. The file server accepts a higher token and an equal one, and rejects a stale write.
+// The coach of `lease`, with three lessons for each role. A worker declines work late in its lease, wakes from a pause,
+// and is fenced off after a pause that follows its check. The lock service waits during a lease and its drift margin,
+// and grants an expired lock. The file server accepts the highest token, and rejects one that a write or a read has
+// made stale.
 
 import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -34,7 +35,6 @@ const riskOf =
 
 // Worker. With A as a worker, B is the lock service and D the file server.
 
-const fromLock = (message: Message): Step[] => [SECOND, { from: 'B', message }]
 const fromFile = (message: Message): Step[] => [SECOND, { from: 'D', message }]
 
 /** The id of an ACQUIRE is a time on the node's clock, which a script does not know. So the lease is set directly. */
@@ -49,7 +49,6 @@ const holdLease = (token: number): Step => ({
       durationMs: LEASE_MS,
       receivedAtMs: clockMs,
       cachedCount: null,
-      hasWritten: false,
       batch: null,
     }
   },
@@ -60,7 +59,7 @@ const readFile = (token: number, count: number): Step[] => [
   SECOND,
 ]
 const request: Step = { request: { kind: 'increment', dependencies: [] } }
-const beginWork: Step[] = [request, ...readFile(TOKEN, COUNT)]
+const beginWork: Step[] = [request, ...readFile(TOKEN, COUNT), { act: { kind: 'begin-batch' } }]
 const pause: Step = {
   set(self) {
     self.clockMs += 45_000
@@ -72,24 +71,15 @@ const rivalOf = ({ id, roles }: Self): NodeId => nodesWithRole('worker', roles).
 
 const workerLessons = (t: PlayText): Lesson[] => [
   {
-    script: [
-      { set: ({ memory }) => void (memory.lastSeenCount = COUNT) },
-      request,
-      { act: { kind: 'acquire' } },
-      { set: ({ memory }) => void (memory.queuePosition = 1) },
-      { afterMs: 13_000 },
-      ...fromLock({ kind: 'queued', acquireId: 0, position: 1 }),
-    ],
-    rightOption: 'wait',
-    sequel: [SECOND, ...readFile(TOKEN + 1, COUNT + 1)],
-    ...t.coach.waitForLock,
+    script: [request, ...readFile(TOKEN, COUNT), { afterMs: 29_000 }],
+    rightOption: 'acquire',
+    sequel: [SECOND, ...readFile(TOKEN + 2, COUNT + 1)],
+    ...t.coach.shortLease,
     drawRisk: riskOf(t, self => ({
       lanes: [
-        { id: self.id, content: t.pictures.answers({ count: COUNT + 1 }) },
-        { id: rivalOf(self), note: t.pictures.answersToo({ count: COUNT + 1 }), bars: [leaseFrom(-18_000, TOKEN)] },
-        { id: fileServerId(self.roles), content: t.pictures.file({ count: COUNT + 1, fence: TOKEN }) },
+        { id: self.id, note: t.pictures.workDiscarded, bars: [leaseFrom(-33_000, TOKEN, true)] },
+        { id: rivalOf(self), bars: [leaseFrom(8_000, TOKEN + 1)] },
       ],
-      write: { from: rivalOf(self), count: COUNT + 1, atMs: 0, isFaulty: false },
     })),
   },
   {
@@ -132,20 +122,19 @@ const workerLessons = (t: PlayText): Lesson[] => [
 // Lock service. With A as the lock service, B and D are workers.
 
 const asks = (from: NodeId, sentAtMs = 0): Step => ({ from, message: { kind: 'acquire', acquireId: 0, sentAtMs } })
-const grantedToB: Step[] = [asks('B'), { act: { kind: 'grant', message: 1 } }, { afterMs: 7_000 }, asks('D')]
+const grantedToB: Step[] = [asks('B'), { afterMs: 7_000 }, asks('D')]
 /** D is queued, and retries until B has had the lock for 37 s. */
 const inDriftMargin: Step[] = [
   ...grantedToB,
-  { act: { kind: 'enqueue', message: 2 } },
   ...[1, 2, 3].flatMap(attempt => [{ afterMs: 10_000 }, asks('D', attempt)]),
 ]
 
 const lockLessons = (t: PlayText): Lesson[] => [
   {
     script: grantedToB,
-    rightOption: 'enqueue',
+    rightOption: 'wait',
     sequel: [{ afterMs: 2_000 }, { from: 'B', message: { kind: 'release', token: 1 } }, SECOND],
-    ...t.coach.enqueue,
+    ...t.coach.validLease,
     drawRisk: riskOf(t, () => ({
       lanes: [
         { id: 'B', bars: [leaseFrom(-7_000, 1)] },
@@ -190,12 +179,10 @@ const writes = (from: NodeId, token: number, count: number): Step => ({
 const secondReader: Step[] = [
   { set: ({ disk }) => void (disk.count = COUNT) },
   reads('B', TOKEN),
-  { act: { kind: 'serve-read', message: 1 } },
   reads('C', TOKEN + 1),
 ]
 const secondWriter: Step[] = [
   ...secondReader,
-  { act: { kind: 'serve-read', message: 2 } },
   writes('C', TOKEN + 1, COUNT + 3),
 ]
 
@@ -203,7 +190,6 @@ function fileLessons(t: PlayText): Lesson[] {
   const drawRisk: Lesson['drawRisk'] = (self, context, option) =>
     drawFence(withDecision(fencePictureOf(self, context.situation), option !== 'reject'), context, t.board)
   return [
-    { script: secondReader, rightOption: 'serve-read', sequel: [SECOND], ...t.coach.higherToken, drawRisk },
     { script: secondWriter, rightOption: 'accept-write', sequel: [SECOND], ...t.coach.equalToken, drawRisk },
     {
       script: [...secondWriter, { act: { kind: 'accept-write', message: 3 } }, writes('B', TOKEN, COUNT + 1)],
@@ -212,6 +198,7 @@ function fileLessons(t: PlayText): Lesson[] {
       ...t.coach.staleToken,
       drawRisk,
     },
+    { script: [...secondReader, writes('B', TOKEN, COUNT + 1)], rightOption: 'reject', sequel: [SECOND], ...t.coach.newerRead, drawRisk },
   ]
 }
 

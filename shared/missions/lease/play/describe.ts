@@ -27,9 +27,9 @@ function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
   student: self => studentView(self, t),
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
-  describeRequest: () => t.command,
-  describeReply: t.reply,
-  describeOperation: () => t.command,
+  describeRequest: (_self, { operation }) => t.operations[operation.kind],
+  describeReply: reply => formatByKind(t.replies, reply),
+  describeOperation: ({ kind }) => t.operations[kind],
   describeFact: fact => describeFact(fact, facts),
   invariants,
   badge({ disk, memory }, self): NodeBadge<Coded<BadgesText>> {

@@ -293,6 +293,16 @@ function reviewFileServer(decision: Decision, context: Context, t: PlayText): Ro
 
 // The true state
 
+/** Marks the sender of an access. Faults of other nodes are left out, because they did not make it late. */
+function accessTimeline({ self, mistake }: Decision, { from, body }: ReceivedMessage, lanes: readonly Lane[], t: PlayText): Timeline {
+  const note = 'token' in body && body.token < self.disk.fence && { note: t.pictures.arrivesLate(body) }
+  return {
+    ownId: self.id,
+    lanes: lanes.map(lane => (lane.id === from ? { ...lane, ...note } : { ...lane, fault: undefined })),
+    ...(body.kind === 'write' && { write: { from, count: body.count, atMs: 0, isFaulty: mistake?.code === 'staleWrite' } }),
+  }
+}
+
 function trueTimeline(decision: Decision, t: PlayText): Timeline {
   const { self, truth, action, mistake } = decision
   const { far } = sidesOf(truth, self.id)
@@ -308,6 +318,8 @@ function trueTimeline(decision: Decision, t: PlayText): Timeline {
     ...lanesOf('worker', worker => ({ bars: [barOf(worker) ?? []].flat() })),
     ...lanesOf('file', ({ disk }) => ({ content: t.pictures.file({ count: disk.count, fence: disk.fence }) })),
   ]
+  const access = self.role === 'file' ? messageOfDecision(decision) : undefined
+  if (access !== undefined) return accessTimeline(decision, access, lanes, t)
   const batch = self.memory.lease?.batch ?? null
   const isWrite = action !== 'nothing' && (action.kind === 'write' || action.kind === 'retry')
   if (!isWrite || batch === null) return { ownId: self.id, lanes }

@@ -1,5 +1,6 @@
 // The board of the file server: one row for each fencing token, and one column for each read or write. The highest
-// token so far is a line that only ever steps up, and whatever arrives below it is stale.
+// token so far is a line that only ever steps up, and whatever arrives below it is stale. After the guided stage it is
+// a plain log, in which the student has to find the highest token.
 
 import type { PlayText } from '#text/missions/lease'
 import type { NodeId, Roles } from '../../../sim/model/types.ts'
@@ -34,6 +35,8 @@ export interface FencePicture {
   heardFrom: readonly NodeId[]
   count: number
   fence: number
+  /** Set if the accesses stand in one row, each with its token, and nothing marks the stale ones. */
+  isLog?: boolean
   /** Oldest first. */
   columns: readonly Column[]
 }
@@ -174,6 +177,17 @@ function drawChart({ columns: all, fence }: FencePicture, context: PictureContex
   ]
 }
 
+function drawLog(columns: readonly Column[], context: PictureContext, t: BoardText): BoardMark[] {
+  const { chart, fontPx, packetPx } = layoutOf(context)
+  const columnWidth = (chart.right - chart.left) / chart.columns
+  const y = chart.top + chart.pitch
+  return columns.flatMap((column, index) => {
+    const x = chart.right - (columns.length - index - 0.5) * columnWidth
+    const label = text([0, 0], t.token({ token: column.token }), strong(fontPx))
+    return [drawColumn(column, [x, y], context, t), mark(`token ${column.seq}`, [x, y + 1.3 * packetPx], [label])]
+  })
+}
+
 function drawPeers({ ownId, roles, heardFrom }: FencePicture, context: PictureContext): BoardMark[] {
   const { width, height, isCompact } = context.size
   const peers = Object.keys(roles).filter(id => id !== ownId)
@@ -186,8 +200,13 @@ function drawPeers({ ownId, roles, heardFrom }: FencePicture, context: PictureCo
 }
 
 export function drawFence(picture: FencePicture, context: PictureContext, t: BoardText): Board {
-  const { ownId, fence, count } = picture
-  const { fontPx, title, file: sheet } = layoutOf(context)
+  const { ownId, fence, count, isLog = false } = picture
+  const { chart, fontPx, title, file: sheet } = layoutOf(context)
+  const recent = picture.columns.slice(-chart.columns)
+  // The highest token is missing from the log after a crash, or after several stale accesses.
+  const isFenceInLog = isLog && recent.some(({ token, isAccepted }) => isAccepted !== null && token === fence)
+  const heading = isFenceInLog ? t.log : t.highestToken({ token: fence })
+  const accesses = isLog ? recent.map(column => t.accessSummary(column)) : []
   const setTolerance: Handle = {
     kind: 'act',
     label: t.setTolerance,
@@ -195,13 +214,13 @@ export function drawFence(picture: FencePicture, context: PictureContext, t: Boa
     action: { kind: 'set-fence-tolerance' },
   }
   return {
-    summary: `${t.highestToken({ token: fence })}. ${t.fileSummary({ count })}.`,
+    summary: `${[heading, ...accesses, t.fileSummary({ count })].join('. ')}.`,
     marks: [
-      mark('title', title, pill(t.highestToken({ token: fence }), fontPx, 'accent'), setTolerance),
+      mark('title', title, pill(heading, fontPx, 'accent'), setTolerance),
       mark('file', sheet.at, file(sheet.widthPx, String(count), true)),
       nodeMark(ownId, [sheet.at[0], sheet.nodeY], context, { state: 'own', label: t.you }),
       ...drawPeers(picture, context),
-      ...drawChart(picture, context, t),
+      ...(isLog ? drawLog(recent, context, t) : drawChart(picture, context, t)),
     ],
   }
 }

@@ -6,7 +6,7 @@ import type { Mistake } from '../protocol.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -15,6 +15,7 @@ export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => 
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
+  idleStatus: self => describeIdle(self, t.idle),
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: (cause: TracedCause<LeaseFactTypes, Mistake>) => explainCause(cause, t.cause),

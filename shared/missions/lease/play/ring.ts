@@ -16,6 +16,8 @@ export interface Ring {
   driftMarginMs: number
   /** A worker begins no batch with less than this left. */
   marginMs?: number
+  /** Set if the ring states the lease's age, and leaves it to the student whether it has expired. */
+  showsAge?: boolean
   /** When the holder must have been paused. */
   pause?: readonly [fromMs: number, toMs: number]
 }
@@ -72,7 +74,11 @@ function drawOuterTrack({ durationMs, elapsedMs, driftMarginMs, marginMs }: Ring
 }
 
 /** Returns the number in the centre of the ring, and its caption. */
-export function countdownOf({ durationMs, elapsedMs, driftMarginMs }: Ring, t: BoardText): [string, string] {
+export function countdownOf({ durationMs, elapsedMs, driftMarginMs, showsAge }: Ring, t: BoardText): [string, string] {
+  if (showsAge === true) {
+    const limit = driftMarginMs > 0 ? t.ofLeaseAndMargin({ durationMs, driftMarginMs }) : t.ofLease({ durationMs })
+    return [t.duration({ ms: elapsedMs - (elapsedMs % 1_000) }), limit]
+  }
   const remainingMs = durationMs - elapsedMs
   if (remainingMs > 0) return [t.countdown({ ms: remainingMs }), t.leaseLeft]
   if (remainingMs + driftMarginMs > 0) return [t.countdown({ ms: remainingMs + driftMarginMs }), t.driftMargin]

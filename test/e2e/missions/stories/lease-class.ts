@@ -15,8 +15,6 @@ export async function playUntilWorkBegins(app: TestApp) {
   await expectBriefedAs(worker, mission, 'worker')
   await story.start()
   await story.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['D'] }, durationMs: null })
-  await story.play(worker, 'acquire')
-  await story.play(lock, 'grant', 'acquire B')
-  await story.runToFact('delivered', ({ node, body }) => node === 'B' && body.kind === 'read-reply')
+  await story.play(worker, 'begin-batch')
   return { story, lock, worker }
 }

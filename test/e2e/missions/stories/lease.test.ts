@@ -10,7 +10,7 @@ describe.skipIf(isMissing('chromium'))('lease in a class', () => {
   test("rejects the old holder's fencing token after the lock is granted twice", async () => {
     const { story, lock, worker } = await playUntilWorkBegins(app)
     await story.command({ kind: 'halt', cluster: 0 })
-    await story.play(lock, 'grant', 'acquire D')
+    await story.play(lock, 'grant-next')
     await story.runToFact('delivered', ({ node, body }) => node === 'D' && body.kind === 'read-reply')
     await story.play(worker, 'write')
     const rejection = await story.runToFact(

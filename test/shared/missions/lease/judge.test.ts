@@ -6,7 +6,10 @@ import type { Action, Message, Role } from '#shared/missions/lease/state.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 
 const mission = missions['lease']!
-const after = (role: Role, steps: ScriptStep[]) => runScript(mission, createScriptedNode(mission, role), steps).self
+const { levels } = mission.protocol
+/** Leaves requests for the lock and reads to the test. */
+const manual = { ...mission, protocol: { ...mission.protocol, levels: { ...levels, L2: [...levels.L1, 'accept-grant'] } } }
+const after = (role: Role, steps: ScriptStep[]) => runScript(manual, createScriptedNode(manual, role), steps).self
 const from = (sender: string, message: Message): ScriptStep => ({ from: sender, message })
 
 type Case = [code: string, severity: string, steps: ScriptStep[], action: Action, values: object]
@@ -51,6 +54,7 @@ describe('judge, for a worker', () => {
     ['lateWrite', 'unsafe', [...writing, { afterMs: 33_000 }], { kind: 'retry' }, { lateByMs: 3_000 }],
     ['lateRetry', 'wasteful', [...reading, { afterMs: 40_000 }], { kind: 'retry' }, {}],
     ['lateBatch', 'wasteful', [...reading, { afterMs: 30_000 }, readReply], { kind: 'begin-batch' }, {}],
+    ['unusedLease', 'wasteful', [...reading, readReply], { kind: 'acquire' }, { remainingMs: 34_000 }],
     ['earlyRelease', 'wasteful', finished, { kind: 'release' }, {}],
     ['unreasonableMargin', 'wasteful', [], { kind: 'set-margin', marginMs: 0 }, { marginMs: 0 }],
   ])

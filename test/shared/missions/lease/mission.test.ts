@@ -39,6 +39,7 @@ const MESSAGE_KINDS: { [action: string]: readonly Message['kind'][] } = {
   'serve-read': ['read'],
   'accept-write': ['write'],
 }
+const { levels } = mission.protocol
 const IDS = nodeIds(4)
 
 /** A is the lock service, C the file server, and B and D are workers. Messages take 1 s, and all clocks differ. */
@@ -46,6 +47,8 @@ function startCluster(students: readonly string[]) {
   const facts: Fact[] = []
   const busyMission: Mission = {
     ...mission,
+    // The tests take every step that moves the lock or the fence themselves.
+    protocol: { ...mission.protocol, levels: { ...levels, L2: [...levels.L1, 'accept-grant', 'begin-batch'] } },
     workload: {
       ...randomWorkloadOf(mission),
       clientCount: () => 6,
