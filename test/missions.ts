@@ -86,6 +86,7 @@ export const thresholds = {
   invariantsHeldWithoutStudents: threshold<readonly string[]>({
     default: [],
     exceptions: {
+      lease: { value: ['one-holder'], reason: 'At L2 a free lock is granted automatically if nobody is queued.' },
       cap: { value: ['chat-open', 'same-lists'], reason: 'At L2 the chat and the merge after a heal are automatic.' },
       'logical-clocks': {
         value: ['clock-condition', 'vector-exactness', 'causal-delivery', 'same-outcome', 'applied-everywhere'],

@@ -70,7 +70,7 @@ const faultPlan: readonly MissionStep[] = [
     params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
     durationMs: 30_000,
   },
-  { ...pauseHolder, atMs: 170_000, durationMs: 36_000 },
+  { ...pauseHolder, atMs: 170_000 },
 ]
 
 interface LockTrackerState {
@@ -94,7 +94,8 @@ const lockTracker: LockTracker = {
   init: (): LockTrackerState => ({
     holder: null,
     isWorking: false,
-    pauseCount: 0, isRecovering: false,
+    pauseCount: 0,
+    isRecovering: false,
     students: {},
     everPaused: {},
   }),
@@ -102,8 +103,7 @@ const lockTracker: LockTracker = {
     if (fact.kind === 'paused' || fact.kind === 'replied') state.isRecovering = fact.kind === 'paused'
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
-    if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking)
-      state.pauseCount++
+    if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking) state.pauseCount++
     if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
