@@ -10,6 +10,7 @@ import type { SecretRoles } from '../../sim/model/secret-roles.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -21,6 +22,7 @@ import { createPositions } from './play/positions.ts'
 import { drawTraitorsInPosition } from './positions/setups.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { commanderIn, SCHEDULE, timings, TRAITOR } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -32,10 +34,12 @@ const secretRoles: SecretRoles = {
   periodMs: SCHEDULE.battleMs,
   adversaries: [TRAITOR],
   assign(draw) {
-    const { nodes, students, period, pick } = draw
+    const { nodes, students, period, stage, pick } = draw
     const commander = commanderIn(nodes, period)
     // The commander weighs as much as all lieutenants together, so it is the traitor in about half of the battles.
-    const weightOf = (node: string): number => (node === commander ? nodes.length - 1 : 1)
+    // The first two stages raise that, because only under a lying commander can the votes overrule an order.
+    const commanderWeight = (nodes.length - 1) * (stage === 'guided' || stage === 'unguided' ? 3 : 1)
+    const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
     const isPractice = students.length === 1 && period <= PRACTICE_BATTLES
     const candidates = nodes.filter(node => !isPractice || node === commander || !students.includes(node))
     const traitors = drawTraitorsInPosition(draw, commander) ?? [pick(candidates, weightOf)]
@@ -56,7 +60,7 @@ const faultPlan: readonly MissionStep[] = [80_000, 130_000, 180_000, 230_000].ma
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,
@@ -67,7 +71,13 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     },
     protocol,
     workload,
-    faults: { plan: faultPlan, randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate }, allowsClockFaults: false },
+    stages,
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate },
+      allowsClockFaults: false,
+    },
     scoring: { invariants, metrics, couldCause, couldExpose: ({ type }) => type !== 'duplicate' },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

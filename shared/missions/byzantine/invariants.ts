@@ -10,7 +10,7 @@ import { defineInvariant } from '../kit/checks.ts'
 import { commanderIn } from './state.ts'
 import type { ByzantineFactTypes, Order, Reply } from './state.ts'
 
-type Assumption = 'enough-generals' | 'one-traitor' | 'synchrony'
+type Assumption = 'enough-generals' | 'one-traitor' | 'no-restart' | 'synchrony'
 
 interface Decision {
   node: NodeId
@@ -28,7 +28,9 @@ interface Battle {
   /** The order of a loyal commander. */
   order: { value: Order; fact: FactNo } | null
   /** The first relay of a loyal lieutenant whom a loyal commander's order did not reach in time. */
-  missedOrderFact: FactNo | null
+  missedOrder: { node: NodeId; fact: FactNo } | null
+  /** The latest restart of each general, which erased the votes that it held. */
+  restartFacts: { [node: NodeId]: FactNo }
   /** The first decision of a loyal lieutenant. */
   firstDecision: Decision | null
 }
@@ -46,24 +48,31 @@ const battleFolds: FactHandlers<State, ByzantineFactTypes> = {
       traitors: Object.keys(roles).toSorted(),
       rolesFact: n,
       order: null,
-      missedOrderFact: null,
+      missedOrder: null,
+      restartFacts: {},
       firstDecision: null,
     }
   },
   acted({ battle }, { node, action, n }) {
     if (battle === null || !isLoyal(battle, node) || !isLoyal(battle, battle.commander)) return
     if (action.kind === 'order') battle.order = { value: action.order, fact: n }
-    if (action.kind === 'relay' && action.held === 'missing') battle.missedOrderFact ??= n
+    if (action.kind === 'relay' && action.held === 'missing') battle.missedOrder ??= { node, fact: n }
+  },
+  restarted({ battle }, { node, n }) {
+    if (battle !== null) battle.restartFacts[node] = n
   },
 }
 
 /** Returns the assumption of the algorithm that did not hold for these decisions, with any further evidence. */
 function findBrokenAssumption(battle: Battle, decisions: readonly Decision[]): [Assumption, ...FactNo[]] | null {
-  const { traitors, generalCount, missedOrderFact } = battle
+  const { traitors, generalCount, missedOrder, restartFacts } = battle
   if (traitors.length > 1) return ['one-traitor']
   if (generalCount <= 3 * traitors.length && decisions.some(({ reply }) => !reply.isSigned)) return ['enough-generals']
-  if (decisions.some(({ reply }) => reply.missed.some(node => isLoyal(battle, node)))) return ['synchrony']
-  return missedOrderFact === null ? null : ['synchrony', missedOrderFact]
+  const lacking = decisions.find(({ reply }) => reply.missed.some(node => isLoyal(battle, node))) ?? missedOrder
+  if (lacking === null) return null
+  const evidence = lacking === missedOrder ? [lacking.fact] : []
+  const restartFact = restartFacts[lacking.node] ?? Infinity
+  return restartFact < lacking.fact ? ['no-restart', restartFact, ...evidence] : ['synchrony', ...evidence]
 }
 
 /** Reports the battle's violation. `facts` are those that it needs besides the roles and the decisions. */
@@ -93,6 +102,7 @@ const agreement = defineInvariant<State, ByzantineFactTypes>({
   folds: {
     ...battleFolds,
     replied({ battle }, { node, reply, n }, checker) {
+      if (reply.kind !== 'decision') return
       if (battle?.number !== reply.battle || !isLoyal(battle, node) || node === battle.commander) return
       const decision = { node, reply, fact: n }
       const first = (battle.firstDecision ??= decision)
@@ -112,6 +122,7 @@ const validity = defineInvariant<State, ByzantineFactTypes>({
   folds: {
     ...battleFolds,
     replied({ battle }, { node, reply, n }, checker) {
+      if (reply.kind !== 'decision') return
       if (battle?.number !== reply.battle || !isLoyal(battle, node)) return
       const { order, commander } = battle
       if (order === null || order.value === reply.order) return
@@ -129,8 +140,10 @@ const termination = defineInvariant<State, ByzantineFactTypes>({
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,
-    expired({ battle }, { node, n }, checker) {
-      if (battle === null || node === null || !isLoyal(battle, node)) return
+    expired({ battle }, { node, client, n }, checker, { nodes }) {
+      // Another army's scout needs no decision.
+      if (node !== nodes[client]) return
+      if (battle === null || !isLoyal(battle, node)) return
       checker.reportViolation(`${node} ${battle.number}`, [battle.rolesFact, n], { node, battle: battle.number })
     },
   },

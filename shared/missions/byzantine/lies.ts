@@ -67,7 +67,9 @@ function suggestedPlanAt(self: Self, index: number): Plan {
 /** Returns the traitor's draft if it deceives somebody, or else a suggestion, which differs from battle to battle. */
 export function draftOf(self: Self): Plan {
   const { draft } = notesOf(self)
-  return draft === null || isHonest(self, draft) ? suggestedPlanAt(self, battleOf(self)) : draft
+  return draft === null || isHonest(self, draft)
+    ? suggestedPlanAt(self, battleOf(self) + (self.memory.suggestionShift ?? 0))
+    : draft
 }
 
 /** Returns the plan with the next kind of lie for one recipient. It skips a plan that would deceive nobody. */

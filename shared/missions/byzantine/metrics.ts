@@ -11,7 +11,7 @@ const attackShare = defineMetric<Counts, ByzantineTypes>({
   unit: 'percent',
   init: () => ({ attacks: 0, decisions: 0 }),
   fold(counts, fact) {
-    if (fact.kind !== 'replied') return
+    if (fact.kind !== 'replied' || fact.reply.kind !== 'decision') return
     counts.decisions++
     if (fact.reply.order === 'attack') counts.attacks++
   },
@@ -22,9 +22,27 @@ const attackShare = defineMetric<Counts, ByzantineTypes>({
   objective: null,
 })
 
+type Deadlines = { met: number; missed: number }
+
+/** The share of armies that got a decision before their battle ended. */
+const decidedShare = defineMetric<Deadlines, ByzantineTypes>({
+  unit: 'percent',
+  init: () => ({ met: 0, missed: 0 }),
+  fold(counts, fact) {
+    if (fact.kind === 'replied' && fact.reply.kind === 'decision') counts.met++
+    if (fact.kind === 'expired') counts.missed++
+  },
+  ...metricMembersFromTotals(
+    (counts: Deadlines) => ({ ...counts }),
+    ({ met, missed }) => (met + missed === 0 ? null : Math.floor((100 * met) / (met + missed))),
+  ),
+  objective: null,
+})
+
 export const metrics = {
   'decision-time': medianLatency('decision', SCHEDULE.relayDeadlineMs - SCHEDULE.armyAsksMs),
   attacks: attackShare,
+  decided: decidedShare,
   // A fault may end just after all armies have been answered, so the next answer can take until the next deadline.
   recovery: recoveryTime<ByzantineTypes>(() => true, [{ percent: 100, atMost: 60_000 }]),
 }

@@ -24,6 +24,7 @@ import { field, ruleBuilder } from '../kit/protocol.ts'
 import type { ActionDefinitions } from '../kit/protocol.ts'
 import { draftOf, isHonest, liesOf, PLAN_MAX, suggestedPlans } from './lies.ts'
 import {
+  armyRequestOf,
   battleOf,
   battleStartMs,
   clockAtStep,
@@ -156,7 +157,10 @@ const actions: ActionDefinitions<ByzantineTypes> = {
   },
   decide: {
     fields: { request: field.request(), order: orderField },
-    refusal: self => (isCommander(self) && !hasSent(self) ? { code: 'order-first' } : null),
+    refusal(self, { request }) {
+      if (request.operation.kind !== 'decide') return { code: 'wrong-asker' }
+      return isCommander(self) && !hasSent(self) ? { code: 'order-first' } : null
+    },
     extraFactFields: self => ({ ...battleField(self), ...tallyOf(self), basis: basisOf(self) }),
     perform(self, { request, order }, out) {
       const missed = isCommander(self) ? [] : self.peers.filter(peer => messageFrom(self, peer).status === 'missing')
@@ -166,6 +170,15 @@ const actions: ActionDefinitions<ByzantineTypes> = {
       self.memory.past = [...self.memory.past.filter(past => past.battle !== battle), ending].slice(-PAST_BATTLES_MAX)
       out.sync()
       out.reply(request, { kind: 'decision', battle, order, missed, isSigned: usesSignatures(self) })
+    },
+  },
+  // Not part of the algorithm. It only lets an army find out that it was split from another.
+  report: {
+    fields: { request: field.request() },
+    refusal: (_self, { request }) => (request.operation.kind === 'scout' ? null : { code: 'wrong-asker' }),
+    perform({ disk: { moves } }, { request }, out) {
+      const { battle } = request.operation
+      out.reply(request, { kind: 'report', battle, order: moves.battle === battle ? moves.decision : null })
     },
   },
   // Not part of the algorithm, which reaches agreement without identifying the traitor.
@@ -236,7 +249,7 @@ const isOwnTimer = (self: Self, name: string): boolean => name.startsWith(isComm
 /** Returns the rule that answers the army. A commander always follows its own order. */
 function decideBy(lieutenantDecisionOf: (self: Self) => Order | null) {
   const answer = (self: Self): Action[] => {
-    const [request] = self.requests
+    const request = armyRequestOf(self)
     if (request === undefined) return []
     const order = isCommander(self) ? correctDecisionOf(self) : lieutenantDecisionOf(self)
     return order === null ? [] : [{ kind: 'decide', request: request.n, order }]
@@ -291,6 +304,12 @@ const rules = {
     act: () => [{ kind: 'send-late' }],
   }),
   decide: decideBy(decisionFrom),
+  report: rule({
+    on: ['request'],
+    category: 'routine',
+    when: (_self, { request }) => request.operation.kind === 'scout',
+    act: (_self, { request }) => [{ kind: 'report', request: request.n }],
+  }),
   accuse: rule({
     on: ['timer relay-deadline'],
     category: 'decision',
@@ -300,7 +319,7 @@ const rules = {
 }
 
 function mayIgnore(self: Self, event: Event): boolean {
-  const canDecide = self.requests.length > 0 && correctDecisionOf(self) !== null
+  const canDecide = armyRequestOf(self) !== undefined && correctDecisionOf(self) !== null
   const canRelay = mustRelay(self) && canSend(self)
   if (event.on === 'timer' && event.name === 'battle') return !mustOrder(self)
   if (event.on === 'timer' && event.name === 'order-deadline') return !canRelay
@@ -343,6 +362,7 @@ function judge(self: Self, event: Event, action: Action | 'nothing') {
       return judgeRelay(self, action.order)
     case 'decide':
       return judgeDecision(self, action.order)
+    case 'report':
     case 'accuse':
       return null
     case 'set-threshold': {

@@ -10,7 +10,7 @@ export interface ByzantineTypes {
   message: Message
   action: Action
   operation: Operation
-  reply: Reply
+  reply: Reply | Report
   refusal: Refusal
   timings: ReturnType<typeof timings>
 }
@@ -88,6 +88,8 @@ export const PAST_BATTLES_MAX = 5
 /** The state that a crash erases. */
 interface Memory {
   past: PastBattle[]
+  /** Shifts the lies that are suggested to this general as a traitor, so that they hit others than in the last round. */
+  suggestionShift?: number
   notes: Notes
   lastHeard: LastHeard
 }
@@ -101,6 +103,7 @@ export type Action =
   | { kind: 'order'; order: Order }
   | { kind: 'relay'; order: Order }
   | { kind: 'decide'; request: number; order: Order }
+  | { kind: 'report'; request: number }
   | { kind: 'accuse'; suspect: string }
   | { kind: 'draft'; plan: Plan }
   | { kind: 'betray'; plan: Plan }
@@ -121,20 +124,24 @@ type WithFacts<Kind extends Action['kind'], Fields> = Extract<Action, { kind: Ki
 /** The mission's types as they appear in facts, where actions have their `extraFactFields`. */
 export interface ByzantineFactTypes extends ByzantineTypes {
   action:
-    | Extract<Action, { kind: 'draft' | 'send-late' | 'set-threshold' }>
+    | Extract<Action, { kind: 'report' | 'draft' | 'send-late' | 'set-threshold' }>
     | WithFacts<'order' | 'accuse', unknown>
     | WithFacts<'relay', { held: HeldOrder }>
     | WithFacts<'decide', Tally & { basis: Basis }>
     | WithFacts<'betray', { lies: { [recipient: NodeId]: Lie } }>
 }
 
-/** A general's army, which is the client, asks what to do. */
-type Operation = { kind: 'decide'; battle: number }
+/** A general's army, which is the client, asks what to do. Its scout asks another general what that one has done. */
+type Operation = { kind: 'decide' | 'scout'; battle: number }
 
 /** `missed` lists the generals whose message did not arrive by its deadline. */
 export type Reply = { kind: 'decision'; battle: number; order: Order; missed: NodeId[]; isSigned: boolean }
 
+/** What a general tells a scout. `order` is null unless it has decided that battle, and still remembers. */
+type Report = { kind: 'report'; battle: number; order: Order | null }
+
 export type Refusal =
+  | { code: 'wrong-asker' }
   | { code: 'not-commander' }
   | { code: 'not-lieutenant' }
   | { code: 'not-traitor' }
@@ -228,6 +235,9 @@ export function pastBattlesOf(self: Self): readonly PastBattle[] {
   const { past }: Partial<Memory> = self.memory
   return past ?? []
 }
+
+/** Returns the question of the general's own army, while it awaits a decision. */
+export const armyRequestOf = ({ requests }: Self) => requests.find(({ operation }) => operation.kind === 'decide')
 
 export const hasSent = (self: Self): boolean => movesOf(self).sent !== null || movesOf(self).plan !== null
 

@@ -16,15 +16,15 @@ type Arrival = AdversaryContext<HeartbeatTypes>
 
 // The network. Durations are percentages of the initial timeout, which depends on the help level.
 
-const STALL_PERCENT = {
-  guided: { near: 90, far: 90 },
-  unguided: { near: 90, far: 110 },
-  challenge: { near: 62, far: 115 },
+/**
+ * `near` and `far` are the lengths of a stall, and one begins at each node in each `period`. `outageShare` percent of
+ * them are outages, which outlast the timeout, so that a correct detector errs too.
+ */
+const STALLS = {
+  guided: { near: 90, far: 90, period: 55, outageShare: 12 },
+  unguided: { near: 90, far: 110, period: 70, outageShare: 30 },
+  challenge: { near: 62, far: 115, period: 75, outageShare: 0 },
 }
-/** One stall begins at each node in each period. */
-const PERIOD_PERCENT = 75
-/** In the stages with cards, one stall in this many outlasts the timeout, so that a correct detector errs too. */
-const STALLS_PER_OUTAGE = 4
 const OUTAGE_PERCENT = 160
 
 const percentOfTimeout = ({ timings }: Self, percent: number): number => (timings.initialTimeoutMs * percent) / 100
@@ -35,19 +35,23 @@ const farPeerOf = ({ id, peers }: Self): NodeId =>
 
 /** Returns how long a peer usually stalls. It is heard again within a second after that. */
 export const usualStallMs = (self: Self, peer: NodeId, stage: Stage = 'guided'): number =>
-  percentOfTimeout(self, STALL_PERCENT[stage][peer === farPeerOf(self) ? 'far' : 'near'])
+  percentOfTimeout(self, STALLS[stage][peer === farPeerOf(self) ? 'far' : 'near'])
 
 /** Returns how long the sender's current silence is to last. It depends only on when that silence began. */
-function plannedSilenceMs({ from, to, nowMs, stage, rng }: Arrival, receiver: Self, silentMs: number): number {
+function plannedSilenceMs(
+  { from, to, nowMs, stage = 'guided', rng }: Arrival,
+  receiver: Self,
+  silentMs: number,
+): number {
   const { peers, timings } = receiver
   const usualMs = usualStallMs(receiver, from, stage)
   const sinceMs = nowMs - silentMs
   // The round opens with one peer already silent.
   if (sinceMs < 0) return sinceMs < -timings.heartbeatIntervalMs ? usualMs : 0
-  const period = `${to} ${Math.floor(sinceMs / percentOfTimeout(receiver, PERIOD_PERCENT))}`
+  const period = `${to} ${Math.floor(sinceMs / percentOfTimeout(receiver, STALLS[stage].period))}`
   const candidates = stage === 'challenge' ? peers.flatMap(peer => [peer, farPeerOf(receiver)]) : peers
   if (candidates[rng.between('stalled peer', period, 0, candidates.length - 1)] !== from) return 0
-  const isOutage = stage !== 'challenge' && rng.between('outage', period, 1, STALLS_PER_OUTAGE) === 1
+  const isOutage = rng.between('outage', period, 1, 100) <= STALLS[stage].outageShare
   return isOutage ? percentOfTimeout(receiver, OUTAGE_PERCENT) : usualMs
 }
 

@@ -8,7 +8,7 @@
 //   - the seed.
 // While a round runs, a view that students can see must show none of these for a node other than their own.
 
-import type { NodeId, Roles, Self } from './types.ts'
+import type { NodeId, Roles, Self, Stage } from './types.ts'
 
 /** What the roles of one period may depend on. */
 export interface SecretRoleDraw {
@@ -19,6 +19,7 @@ export interface SecretRoleDraw {
   students: readonly NodeId[]
   /** The id of the round's start position, if it has one. */
   position: string | undefined
+  stage: Stage | undefined
   /**
    * Draws one of the candidates, with a probability in proportion to its weight. The weight is multiplied for a student
    * who has not had a secret role yet, by more in each period. `weightOf` returns a positive integer, by default 1.

@@ -19,6 +19,7 @@ import {
   timers,
 } from '../protocol.ts'
 import {
+  armyRequestOf,
   battleOf,
   battleStartMs,
   clockAtStep,
@@ -58,6 +59,7 @@ const orderOptions = (
 const orderCard = (self: Self, t: Text): Card => ({
   ...battleCard(self, 'order', 'battle'),
   facts: t.youCommand,
+  subject: t.youCommand,
   rule: allowedOrders(self).length > 1 ? t.orderRule : t.attackOnlyRule,
   options: orderOptions(allowedOrders(self), t.orderAll, { kind: 'order' }),
 })
@@ -68,6 +70,8 @@ function relayCard(self: Self, t: Text): Card {
     ...battleCard(self, 'relay', 'order-deadline'),
     revision: held,
     facts: t.order[held === 'due' || held === 'missing' ? held : 'arrived']({ commander: commanderOf(self) }),
+    subject: t.relaySubject,
+    unblocks: held !== 'due',
     rule: t.relayRule,
     options: [...orderOptions(ORDERS, t.relay, { kind: 'relay' }), waitOption(t.wait)],
   }
@@ -76,6 +80,7 @@ function relayCard(self: Self, t: Text): Card {
 const betrayCard = (self: Self, t: Text): Card => ({
   ...battleCard(self, 'betray', 'battle'),
   facts: hasTooFewGenerals(self) ? t.youAreTraitorOfThree : t.youAreTraitor,
+  subject: t.youAreTraitor,
   rule: hasTooFewGenerals(self) ? t.betrayThreeRule : t.betrayRule,
   options: [
     { id: 'betray', label: t.sendThese, choice: { kind: 'betray', plan: draftOf(self) } },
@@ -99,6 +104,7 @@ function decideCard(self: Self, request: Self['requests'][number], t: Text): Car
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
     facts: t.armyAsks({ due: isCounting ? tally.due : 0 }),
+    subject: t.armyAsks({ due: 0 }),
     rule: isTraitor(self) ? t.traitorDecideRule : formatText(t.decideRules[basisOf(self)], tally),
     options: isCounting ? [...options, waitOption(t.wait)] : options,
   }
@@ -126,6 +132,7 @@ function accuseCard(self: Self, t: Text): Card {
     sinceMs: clockAtStep(self, 'relayDeadlineMs'),
     deadlineMs: clockAtStep(self, 'battleMs'),
     facts: t.whoLied,
+    subject: t.whoLied,
     rule: t.accuseRule,
     options: [
       option('commander', t.commander({ node: commanderOf(self) }), commanderOf(self)),
@@ -136,12 +143,12 @@ function accuseCard(self: Self, t: Text): Card {
 }
 
 export function listSituations(self: Self, t: Text): Card[] {
-  const canDecide = hasSent(self) || !isCommander(self)
+  const request = hasSent(self) || !isCommander(self) ? armyRequestOf(self) : undefined
   return [
     ...(mustOrder(self) ? [orderCard(self, t)] : []),
     ...(mustRelay(self) ? [relayCard(self, t)] : []),
     ...(canBetray(self) ? [betrayCard(self, t)] : []),
-    ...(canDecide ? self.requests.map(request => decideCard(self, request, t)) : []),
+    ...(request === undefined ? [] : [decideCard(self, request, t)]),
     ...(canAccuse(self) ? [accuseCard(self, t)] : []),
   ]
 }
@@ -153,6 +160,7 @@ export function createButtons(t: ButtonsText): ActionButtons<ByzantineTypes> {
     order: { label: t.order, fields: orderField, isOffered: mustOrder },
     relay: { label: t.relay, fields: orderField, isOffered: mustRelay },
     decide: { label: t.decide, fields: orderField, isOffered: self => !isCommander(self) || hasSent(self) },
+    report: { label: t.report, isOffered: (_self, { operation }) => operation.kind === 'scout' },
     accuse: { label: t.accuse, fields: { suspect: { label: t.suspectField } }, isOffered: canAccuse },
     draft: { label: t.draft, fields: planField, isOffered: canBetray },
     betray: { label: t.betray, fields: planField, isOffered: canBetray },

@@ -74,10 +74,11 @@ export function explainCause(cause: Cause, t: Text): CausePictures<ByzantineType
   const self = culpritAt(cause)
   const traitors = nodesWhere(cause.stateAt(decision), other => isTraitor(other.self))
   const reply = witness.findLast(fact => fact.kind === 'replied')
+  if (reply?.reply.kind !== 'decision') return null
   const candidates = [...witness.flatMap(fact => fact.node ?? []), ...self.peers]
   const otherNode = candidates.find(id => id !== node && !traitors.includes(id) && !hasErred(cause, id))
   const [traitor] = traitors
-  if (reply === undefined || otherNode === undefined || traitor === undefined) return null
+  if (otherNode === undefined || traitor === undefined) return null
 
   const showsRelays = kind === 'relay'
   const isAgreement = violation.invariant === 'agreement'

@@ -5,6 +5,7 @@ import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import { nodeAtSeat } from '../../kit/debrief.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { judgeDecision } from '../protocol.ts'
@@ -43,6 +44,10 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
     const traitors = Object.keys(fact.roles)
     return t.battleBegins({ battle: fact.period, traitors, traitorCount: traitors.length })
   }
+  if (fact.kind === 'requested') return t.asks({ node: fact.node, ...fact.operation })
+  if (fact.kind === 'replied') return t.answers({ node: fact.node, ...fact.reply })
+  if (fact.kind === 'expired') return t.unanswered({ general: nodeAtSeat(fact.client) })
+  if (fact.kind === 'complained') return t.complains({ general: nodeAtSeat(fact.client) })
   if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)
   return describeFactByKind(t, fact, {
     action: (action: ByzantineFactTypes['action']) =>
@@ -79,7 +84,7 @@ export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => 
   student: self => studentView(self, t.view),
   describeMessage: (_self, { from, body }) => t.view.message({ ...body, from }),
   describeRequest: (_self, { operation }) => t.view.request(operation),
-  describeReply: ({ order }) => t.view.orders[order],
+  describeReply: ({ order }) => t.view.orders[order ?? 'none'],
   describeOperation: t.view.request,
   describeFact: (fact: Fact<ByzantineFactTypes>) => describeFact(fact, t.facts),
   badge: ({ disk }, self) => badge({ ...self, disk }),

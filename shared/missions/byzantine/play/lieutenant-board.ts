@@ -141,8 +141,15 @@ function summaryOf(self: Self, t: Text): string {
 }
 
 /** `suspect` is the general that the student supposes to be the traitor. Null leaves out that part of the board. */
-export function drawLieutenantBoard(self: Self, suspect: NodeId | null, context: PictureContext, t: Text): Board {
+export function drawLieutenantBoard(
+  self: Self,
+  suspect: NodeId | null,
+  context: PictureContext & { isUnguided?: boolean },
+  t: Text,
+): Board {
   const { size } = context
+  // Without guidance, the student counts the votes, and sees the count only after deciding.
+  const isCounted = context.isUnguided !== true || movesOf(self).decision !== null
   const layout = layoutOf(size, self.peers.length)
   const { top, bottom } = layout
   const { votes: x, width } = columnsOf(size)
@@ -162,8 +169,8 @@ export function drawLieutenantBoard(self: Self, suspect: NodeId | null, context:
       ...drawSender({ id: commanderOf(self), title: t.commander, hasFlag: true }, self, context, t),
       mark('votes', [x, 0], [frame]),
       mark('votes label', [x, top - margin - 2], tag(t.votes, strong(size.fontPxMin, 'accent-ink'))),
-      ...ORDERS.flatMap(order => drawStack(self, order, layout, size, t)),
-      ...(usesSignatures(self) ? [] : [drawThreshold(self, layout, size, t)]),
+      ...(isCounted ? ORDERS.flatMap(order => drawStack(self, order, layout, size, t)) : []),
+      ...(!isCounted || usesSignatures(self) ? [] : [drawThreshold(self, layout, size, t)]),
       ...drawEnding(self, layout, size, t),
       ...(suspect === null ? [] : drawSuspect(self, suspect, layout, size, t)),
     ],

@@ -35,7 +35,7 @@ function battlesOf(facts: readonly Fact<ByzantineTypes>[]): Battle[] {
     }
     const battle = battles.at(-1)
     if (battle === undefined) continue
-    if (fact.kind === 'replied') battle.decisions[fact.node] = fact.reply.order
+    if (fact.kind === 'replied' && fact.reply.kind === 'decision') battle.decisions[fact.node] = fact.reply.order
     if (fact.kind === 'acted' && fact.action.kind === 'accuse') battle.accusations[fact.node] = fact.action.suspect
     if (fact.kind === 'violated' && fact.severity === 'severe') battle.isSplit = true
   }

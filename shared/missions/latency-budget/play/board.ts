@@ -123,7 +123,7 @@ export function drawTraceBoard(self: Self, trace: Trace, context: Context, t: Pl
   const { summary, marks } = drawTrace(trace, size, t)
   const incoming = incomingGet(self, situation)
   return {
-    summary: `${summary} ${t.board.queueStatus({ node: self.id, count: self.memory.queue.length, isStalled: isStalled(self) })}`,
+    summary: `${summary} ${t.board.queueStatus({ node: self.id, count: self.memory.queue.length, isStalled: isStalled(self) })} ${t.board.queueLimit({ limit: queueLimit(self) })}`,
     marks: [...marks, ...drawNodes(self, context, t), ...drawOwnQueue(self, incoming, size, t)],
   }
 }

@@ -12,6 +12,7 @@ import {
   fanOutOf,
   hasAllParts,
   isHeadReady,
+  isQueueFull,
   missingParts,
   needsFanOut,
   possibleHedges,
@@ -25,16 +26,16 @@ import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
 type Card = Situation<LatencyBudgetTypes>
 type CardText = PlayText['cards']
 
-/**
- * Returns whether there is a choice to make about a page. While most parts are on their way, or a hedge has only just
- * been sent, a card would ask nothing but to wait.
- */
+/** The age of a page at which a card first asks whether to hedge. */
+const FIRST_ASK_MS = 4_000
+
+/** Returns whether there is a choice to make about a page. Just after a GET, a card would ask nothing but to wait. */
 function needsDecision(self: Self, request: PageRequest): boolean {
-  const [part, ...others] = missingParts(self, request)
+  const missing = missingParts(self, request)
   const isOverBudget = requestAgeMs(self, request) >= LATENCY_BUDGET_MS
-  if (part === undefined || isOverBudget || shouldDegrade(self, request) || needsFanOut(self, request)) return true
-  const awaitsOneFirstReplica = others.length === 0 && fanOutOf(self, request)?.[part].attempts.length === 1
-  return awaitsOneFirstReplica || dueHedges(self, request).length > 0
+  if (missing.length === 0 || isOverBudget || shouldDegrade(self, request) || needsFanOut(self, request)) return true
+  const isUnhedged = missing.every(part => fanOutOf(self, request)?.[part].attempts.length === 1)
+  return (isUnhedged && requestAgeMs(self, request) >= FIRST_ASK_MS) || dueHedges(self, request).length > 0
 }
 
 function pageCard(self: Self, request: PageRequest, t: CardText): Card {
@@ -44,15 +45,16 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     label,
     choice: { kind, request: request.n },
   })
-  const subject = {
+  const common = {
     key: `request ${request.n}`,
+    subject: t.pageSubject({ page }),
     event: { on: 'request', request },
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
   } as const
   if (needsFanOut(self, request) && !shouldDegrade(self, request))
     return {
-      ...subject,
+      ...common,
       revision: 'new',
       facts: t.newPage({ page }),
       rule: t.fanOutRule,
@@ -60,8 +62,10 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     }
   const missing = missingParts(self, request)
   return {
-    ...subject,
-    revision: `${missing.length} ${dueHedges(self, request).length} ${shouldDegrade(self, request)}`,
+    ...common,
+    revision: `${missing.length > 0} ${dueHedges(self, request)
+      .map(({ dueAtMs }) => dueAtMs)
+      .join()} ${shouldDegrade(self, request)}`,
     facts: t.progress({ page, count: PAGE_PARTS.length - missing.length, ms: requestAgeMs(self, request) }),
     rule: t.pageRule({ hedgeDelayMs, giveUpDelayMs }),
     options: [
@@ -78,7 +82,8 @@ const getCards = (self: Self, t: CardText): Card[] =>
     .filter(({ body, handled, atMs }) => body.kind === 'get' && !handled && self.clockMs < atMs + BUSY_USEFUL_WITHIN_MS)
     .map(message => ({
       key: `message ${message.n}`,
-      revision: '',
+      revision: String(isQueueFull(self)),
+      subject: t.getSubject({ node: message.from }),
       event: { on: 'message', message },
       sinceMs: message.atMs,
       deadlineMs: message.atMs + BUSY_USEFUL_WITHIN_MS,

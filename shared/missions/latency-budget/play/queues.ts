@@ -127,5 +127,5 @@ export function drawQueues(picture: QueuesPicture, context: PictureContext, t: P
   const known = queues.flatMap(({ id, gets, trouble }) =>
     gets === null ? [] : [t.board.queueStatus({ node: id, count: gets.length, isStalled: trouble === 'stalled' })],
   )
-  return { summary: known.join(' '), marks }
+  return { summary: [...known, t.board.queueLimit({ limit })].join(' '), marks }
 }

@@ -265,7 +265,7 @@ function drawEarlierParts({ earlierMs }: Trace, { plot, page, earlierY }: Layout
   return [mark('earlier parts', [0, earlierY], [label, ...dots])]
 }
 
-function describeTrace({ page, spans, reply }: Trace, { board: t }: PlayText): string {
+function describeTrace({ page, spans, reply, marker }: Trace, { board: t }: PlayText): string {
   if (page === null) return `${t.noPage}.`
   const parts = PAGE_PARTS.map(part => {
     const awaited = spans[part].filter(({ state }) => state === 'pending').map(({ replica }) => replica)
@@ -276,7 +276,9 @@ function describeTrace({ page, spans, reply }: Trace, { board: t }: PlayText): s
       awaited,
     })
   })
-  return [`${t.page({ page })}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts].join(' ')
+  const ageMs = Math.max(0, ...Object.values(spans).flatMap(row => row.map(({ toMs }) => toMs)))
+  const times = marker === null ? [] : [t.times({ ageMs, label: marker.label, atMs: marker.atMs })]
+  return [`${t.page({ page })}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts, ...times].join(' ')
 }
 
 export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {

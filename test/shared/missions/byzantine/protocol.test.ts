@@ -112,8 +112,29 @@ describe('a loyal general', () => {
     const facts = playBattle({ traitor: 'E', students: ['A', 'B'] })
     const [order] = sentBy('B', facts)
     expect(sentBy('A', facts)).toEqual([order, order, order])
-    const missed = facts.flatMap(fact => (fact.kind === 'replied' ? fact.reply.missed : []))
+    const missed = facts.flatMap(fact =>
+      fact.kind === 'replied' && fact.reply.kind === 'decision' ? fact.reply.missed : [],
+    )
     expect(missed.filter(node => node !== 'E')).toEqual([])
+  })
+
+  test('that forgets its votes in a restart is not mistaken for a slow network', () => {
+    const restart: Input = {
+      kind: 'fault',
+      atMs: 8_000,
+      id: 'r',
+      type: 'restart',
+      params: { nodes: ['A'] },
+      durationMs: 1_000,
+    }
+    const facts = playBattle(
+      { traitor: 'E', students: ['B'] },
+      act('B', 0, { kind: 'order', order: 'attack' }),
+      restart,
+    )
+    expect(violationsIn(facts).find(({ invariant }) => invariant === 'validity')?.values['assumption']).toBe(
+      'no-restart',
+    )
   })
 
   test('does not relay again after a restart that erased its order', () => {
@@ -200,7 +221,7 @@ describe('a round of correct bots', () => {
     expect(errors).toEqual([])
   })
 
-  test('blames every split under partitions, loss, crashes and pauses on synchrony', () => {
+  test('blames every split under partitions, loss, crashes and pauses on synchrony or a restart', () => {
     const { 'power-cut': _notAllowed, ...randomLimits } = missions['election']!.faults.randomLimits
     const underAllFaults = { ...mission, faults: { ...mission.faults, randomLimits } }
     const assumptions = new Set()
@@ -208,8 +229,23 @@ describe('a round of correct bots', () => {
       playHeadlessRound(underAllFaults, optionsOf(seed, { chaos: 'random', nodes: 4 + (seed % 4) }), fact => {
         if (fact.kind === 'violated' && fact.severity === 'severe') assumptions.add(fact.values['assumption'] ?? seed)
       })
-    expect([...assumptions]).toEqual(['synchrony'])
+    expect(assumptions).toEqual(new Set(['synchrony', 'no-restart']))
   })
+
+  test.each(['good', 'obeys-the-commander'])(
+    'with the rules %s has complaints about exactly the lost battles',
+    rules => {
+      const facts: Fact[] = []
+      playHeadlessRound(
+        mission,
+        optionsOf(1, { stage: 'guided', rules, durationMs: 600_000 }),
+        fact => void facts.push(fact),
+      )
+      const complained = facts.flatMap(fact => (fact.kind === 'complained' ? [fact.complaint.values['battle']] : []))
+      expect(new Set(complained)).toEqual(new Set(violationsIn(facts).map(({ values }) => values['battle'])))
+      expect(complained.length === 0).toBe(rules === 'good')
+    },
+  )
 
   test('has the commander as its traitor in about half of the battles', () => {
     const draws: boolean[] = []

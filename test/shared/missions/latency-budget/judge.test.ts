@@ -40,9 +40,9 @@ describe('judge', () => {
 
   test.each([
     ['doubleFanOut', [], { kind: 'fan-out-to-both', request: 1 }],
-    ['earlyHedge', [{ afterMs: 7_000 }], { kind: 'hedge', request: 1 }],
+    ['earlyHedge', [{ afterMs: 10_000 }], { kind: 'hedge', request: 1 }],
     ['earlyDegradation', [{ afterMs: 20_000 }], { kind: 'reply-partial', request: 1 }],
-    ['earlyShedding', fourGets.slice(0, 1), { kind: 'shed-load', message: 1 }],
+    ['earlyShedding', fourGets.slice(0, 2), { kind: 'shed-load', message: 1 }],
     ['needless', allParts, { kind: 'hedge', request: 1 }],
     ['missedHedge', [{ afterMs: 12_000 }], 'nothing'],
     ['unboundedWait', [{ afterMs: 45_000 }], 'nothing'],

@@ -1,0 +1,52 @@
+// The stages of `byzantine`. The traitors, who are drawn anew in every round, make most of the plot.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { scoutingArmies as clients } from './adversary.ts'
+import { correctDecisionOf } from './protocol.ts'
+import { isCommander, isTraitor, SCHEDULE } from './state.ts'
+import type { ByzantineTypes } from './state.ts'
+import { orderToRelay } from './votes.ts'
+
+const SUGGESTION_SHIFT_MAX = 15
+
+const startOf = (battle: number): number => (battle - 1) * SCHEDULE.battleMs
+
+const duplicatesIn = (battle: number, from: string) =>
+  faultBetween(startOf(battle), startOf(battle + 1), 'duplicate', { from: [from], to: ['all'], share: 100 })
+
+/** A partition breaks synchrony, so it comes late in a class's round, and a battle lost to it is blamed on nobody. */
+const partitionIn = (battle: number) =>
+  partitionBetween(startOf(battle), startOf(battle) + SCHEDULE.relayDeadlineMs, 'student')
+
+export const stages: StagesDefinition<ByzantineTypes> = {
+  // C is a lieutenant in the first four battles. E commands the third, most often as the traitor.
+  guided: {
+    clients,
+    seat: 2,
+    plans: [
+      [adversaryBetween(0, LAP_MS), duplicatesIn(3, 'students-peer')],
+      [adversaryBetween(0, LAP_MS), duplicatesIn(4, 'all')],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 4,
+    prepareNode({ memory }, rng) {
+      memory.suggestionShift = rng.between('suggestion', '', 1, SUGGESTION_SHIFT_MAX)
+    },
+    plans: [
+      [...adversaryAround(partitionIn(7)), duplicatesIn(3, 'all')],
+      [...adversaryAround(partitionIn(6)), duplicatesIn(4, 'students-peer')],
+    ],
+  },
+  // Agreement has no trade-off. This is the only start position in which loyal generals can always win.
+  challenge: { clients, position: 'signed', minutes: 4, plans: [], goal: { decided: { atLeast: 90 } }, solution: {} },
+  // The votes overrule the order that a loyal lieutenant received.
+  isCentralDecision(self, { event }) {
+    if (event.on !== 'request' || isCommander(self) || isTraitor(self)) return false
+    const [decision, order] = [correctDecisionOf(self), orderToRelay(self)]
+    return decision !== null && order !== null && decision !== order
+  },
+}

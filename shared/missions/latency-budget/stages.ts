@@ -1,0 +1,95 @@
+// The stages of `latency-budget`. The first two follow a good policy by hand, and the challenge is to find one.
+
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { homeClients as clients } from './adversary.ts'
+import { dueHedges } from './protocol.ts'
+import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, tunedPolicy } from './state.ts'
+import type { LatencyBudgetTypes } from './state.ts'
+
+/**
+ * In addition to the periodic stalls, one node is slow, then 2% of the messages are very late, and then 2% are lost. No
+ * node crashes, to show that a long tail needs no outage. The faults are mild enough for a good policy to meet the p99
+ * objective in nearly every round, in a cluster of any size.
+ */
+export const faultPlan: readonly MissionStep[] = [
+  {
+    do: 'fault',
+    atMs: 10_000,
+    jitterMs: 8_000,
+    type: 'slow-node',
+    params: { nodes: ['any'], workMs: 500 },
+    durationMs: 50_000,
+  },
+  {
+    do: 'fault',
+    atMs: 100_000,
+    jitterMs: 10_000,
+    type: 'latency',
+    params: {
+      from: ['all'],
+      to: ['all'],
+      extraMs: 25_000,
+      spreadMs: 5_000,
+      share: 2,
+      shape: 'uniform',
+      correlation: 0,
+    },
+    durationMs: 60_000,
+  },
+  {
+    do: 'fault',
+    atMs: 200_000,
+    jitterMs: 10_000,
+    type: 'loss',
+    params: { from: ['all'], to: ['all'], share: 2 },
+    durationMs: 60_000,
+  },
+]
+
+const slowPeer = (fromMs: number) =>
+  faultBetween(fromMs, fromMs + 50_000, 'slow-node', { nodes: ['students-peer'], workMs: 500 })
+
+/** The late and the lost messages of the default plan. */
+const networkFaults = faultPlan.slice(1)
+
+const { hedgeDelayMs, queueLimit } = tunedPolicy('L3')
+
+export const stages: StagesDefinition<LatencyBudgetTypes> = {
+  guided: {
+    clients,
+    plans: [
+      [...adversaryAround(partitionBetween(65_000, 95_000, 'students-peer')), slowPeer(10_000), ...networkFaults],
+      [...adversaryAround(partitionBetween(130_000, 160_000, 'students-majority')), slowPeer(40_000), ...networkFaults],
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 3,
+    plans: [
+      [...adversaryAround(partitionBetween(115_000, 170_000, 'student')), slowPeer(20_000)],
+      adversaryAround(partitionBetween(40_000, 80_000, 'students-minority')),
+      adversaryAround(faultBetween(125_000, 165_000, 'one-way', { from: ['students-peer'], to: ['all'] })),
+    ],
+  },
+  // A late hedge leaves the tail long, and an early one sends too many GETs.
+  challenge: {
+    level: 'L3',
+    minutes: 2,
+    plans: [faultPlan, [...networkFaults, slowPeer(40_000)]],
+    goal: { p99: { atMost: LATENCY_BUDGET_MS }, load: { atMost: GETS_PER_PAGE_MAX } },
+    solution: {
+      settings: () => [
+        { kind: 'set-hedge-delay', hedgeDelayMs },
+        { kind: 'set-queue-limit', queueLimit },
+      ],
+    },
+  },
+  // A part is late enough to hedge.
+  isCentralDecision(self, situation) {
+    const request = requestOnCard(situation)
+    return request !== undefined && dueHedges(self, request).length > 0
+  },
+}
