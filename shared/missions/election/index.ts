@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { giveHeadStart, timings } from './state.ts'
 import type { ElectionTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -45,12 +47,14 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
-    version: 7,
+    version: 8,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
     protocol,
     workload,
+    stages,
     faults: {
       plan: faultPlan,
+      adversary,
       // The extra latency is limited so that old messages do not outlive the round.
       randomLimits: {
         ...DEFAULT_FAULT_LIMITS,

@@ -1,4 +1,7 @@
-// The clients of `election`.
+// The clients of `election` in a run without a stage, and what all clients complain about. The clients of the stages
+// are in adversary.ts.
+
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 
 import type { Workload } from '../../sim/model/mission.ts'
 import type { Level } from '../../sim/model/types.ts'
@@ -15,6 +18,26 @@ const CLIENTS_PER_NODE = 2
  */
 const hasHomeClients = (level: Level): boolean => level === 'L2'
 
+/** Returns a client's `n`-th operation. */
+export const requestOf = (client: number, n: number) => ({ kind: 'request', id: (client + 1) * 1_000 + n }) as const
+
+/** A client notices that its latest reply has an earlier term than another, or the same term but another sender. */
+function findAnomaly(history: readonly FinishedRequest<ElectionTypes>[]): Anomaly<ElectionTypes> | null {
+  const harmed = history.at(-1)
+  if (!harmed?.reply) return null
+  const { term } = harmed.reply
+  const earlier = history.slice(0, -1).findLast(({ reply }) => reply !== null)
+  if (!earlier?.reply) return null
+  const values = { first: earlier.node, firstTerm: earlier.reply.term, second: harmed.node, term }
+  const anomaly = { values, harmed, evidence: [earlier] }
+  if (term < values.firstTerm) return { ...anomaly, code: 'earlierTerm', invariant: 'no-stale-serve' }
+  // Going back to the first of two nodes shows nothing new.
+  const hasComplained = earlier.isHarmed && history.at(-3)?.node === harmed.node
+  return term === values.firstTerm && earlier.node !== harmed.node && !hasComplained
+    ? { ...anomaly, code: 'twoLeaders', invariant: 'election-safety' }
+    : null
+}
+
 export const workload: Workload<ElectionTypes> = {
   clientCount: (nodes, level) => (hasHomeClients(level) ? CLIENTS_PER_NODE * nodes : Math.max(1, nodes - 2)),
   homeSeat: (client, nodes, level) => (hasHomeClients(level) ? client % nodes : null),
@@ -27,6 +50,7 @@ export const workload: Workload<ElectionTypes> = {
   thinkTimeMs: () => [8_000, 16_000],
   // A request may have to wait for an election, and then for two students: one redirects it, and one serves it.
   deadlineMs: 60_000,
-  operation: (client, n) => ({ kind: 'request', id: (client + 1) * 1_000 + n }),
+  operation: requestOf,
+  findAnomaly,
   guarantee: { name: 'mutual exclusion', invariants: ['no-stale-serve'] },
 }

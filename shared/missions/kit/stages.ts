@@ -1,12 +1,13 @@
 // Helpers for a mission's `stages.ts`, `adversary.ts` and `workload.ts`.
 
 import { ALL_LINKS } from '../../faults/common.ts'
+import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { ScriptContext } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
-import type { MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
+import type { MissionTypes, NodeId, Self, SimMs } from '../../sim/model/types.ts'
 
 /** Returns a plan step for a fault that lasts from `fromMs` to `toMs`. */
 export const faultBetween = (
@@ -40,6 +41,21 @@ export const delayBy = ({ heldMs }: Pick<AdversaryContext, 'heldMs'>, delayMs: n
 /** Returns the true state of a node. Throws if the cluster has no such node. */
 export const observeNode = <S extends MissionTypes>({ nodes }: ObservedCluster<S>, id: NodeId) =>
   nodes.find(({ self }) => self.id === id) ?? fail(`there is no node ${id}`)
+
+/** Returns the state of each node that is up, with its clock's current reading. */
+export const runningNodes = <S extends MissionTypes>({
+  cluster,
+  nowMs,
+}: Pick<AdversaryContext<S>, 'cluster' | 'nowMs'>): Self<S>[] =>
+  cluster.nodes.filter(({ isUp }) => isUp).map(({ self, clock }) => ({ ...self, clockMs: clockAt(clock, nowMs) }))
+
+/** Returns the nodes that students play. */
+export const studentNodes = <S extends MissionTypes>({ nodes }: ObservedCluster<S>): NodeId[] =>
+  nodes.filter(({ playedBy }) => playedBy === 'student').map(({ self }) => self.id)
+
+/** Returns how long ago any client last started a request. Infinite before the first. */
+export const sinceLastRequestMs = <S extends MissionTypes>({ cluster, nowMs }: ScriptContext<S>): number =>
+  nowMs - Math.max(...cluster.clients.flatMap(({ pending, history }) => (pending ?? history.at(-1))?.startedMs ?? []))
 
 /** A student gets up to this many pending requests before a client prefers an idle bot. */
 const STUDENT_REQUESTS_MAX = 2

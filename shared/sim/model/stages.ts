@@ -12,8 +12,9 @@ import type { Level, MissionTypes, Self, Settings, Stage, Timings } from './type
 import type { PartialAction } from './view/board.ts'
 import type { Situation } from './view/play.ts'
 
-/** The clients of a stage. The workload still says when they time out, and what they complain about. */
-export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> & ScriptedClients<S>
+/** The clients of a stage. The workload still says what they complain about and, by default, when they time out. */
+export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> &
+  ScriptedClients<S> & { deadlineMs?: number }
 
 /** How the rounds of one stage are set up. */
 export interface StageSetup<S extends MissionTypes = MissionTypes> {

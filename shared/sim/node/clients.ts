@@ -16,6 +16,7 @@ import { handleEvent } from './node.ts'
 import { isPausedOrSlow, addToBacklog } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { NextRequest, SimulatedClient } from '../model/world.ts'
+import { clientsOfStage } from '../model/stages.ts'
 import { findStartPosition } from '../model/start-position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
@@ -58,12 +59,12 @@ export function startRequest(run: Run, client: number, scripted: NextRequest | u
   const n = ++state.n
   const { node, operation } = scripted ?? drawRequest(run, client, state)
   const now = run.world.nowMs
-  const { workload } = run.mission
+  const { deadlineMs = run.mission.workload.deadlineMs } = clientsOfStage(run.mission, run.world.settings.stage)
   state.pending = {
     n,
     operation,
     startedMs: now,
-    deadlineMs: now + workload.deadlineMs,
+    deadlineMs: now + deadlineMs,
     hop: 0,
     fact: -1,
     queuedFact: null,
@@ -71,7 +72,7 @@ export function startRequest(run: Run, client: number, scripted: NextRequest | u
     seat: null,
     localNumber: null,
   }
-  schedule(run, now + workload.deadlineMs, { kind: 'expire', client, n })
+  schedule(run, now + deadlineMs, { kind: 'expire', client, n })
   deliverRequest(run, client, n, run.ids.indexOf(node))
 }
 

@@ -1,5 +1,6 @@
 import { emitAtNode, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
 import { snapshotDisk } from '../engine/disk.ts'
+import { rescheduleTimers } from './timers.ts'
 import type { Disk } from '../engine/disk.ts'
 import { fail } from '../model/assert.ts'
 import type { Run } from '../model/run.ts'
@@ -39,6 +40,8 @@ function setParameters(run: Run, seat: number, values: { readonly [name: string]
         because: node.self.id === by ? [] : [decision],
       })
   }
+  // Timers may depend on the parameters. Those of the acting node are rescheduled after its action.
+  for (const other of world.nodes.keys()) if (other !== seat) rescheduleTimers(run, other)
 }
 
 /** Creates the interface through which a seat's actions send, reply and sync. Called once per seat. */

@@ -119,19 +119,25 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
   return [...terms, next]
 }
 
-/** Returns a leader and the peers whose acknowledgements still count. Null before it has any, and for other roles. */
-function supportersOf(self: Self): NodeId[] | null {
+/**
+ * Returns a leader and the peers whose acknowledgements still count. Null before it has any, for other roles, and if
+ * the student has to count them.
+ */
+function supportersOf(self: Self, isUnguided = false): NodeId[] | null {
   const acks = Object.entries(self.memory.acks)
-  if (!isLeader(self) || acks.length === 0) return null
+  if (isUnguided || !isLeader(self) || acks.length === 0) return null
   const recent = acks.filter(([, sentAtMs]) => self.clockMs < sentAtMs + self.timings.leaseMs).map(([peer]) => peer)
   return [self.id, ...recent.toSorted()]
 }
 
 /** Returns the node whose votes the seats show, and those of its voters that this node knows of. */
-function tallyOf(self: Self): { candidate: NodeId | null; voters: readonly NodeId[]; isLeading: boolean } {
+function tallyOf(
+  self: Self,
+  { isUnguided }: Pick<Context, 'isUnguided'> = {},
+): { candidate: NodeId | null; voters: readonly NodeId[]; isLeading: boolean } {
   const { disk, memory } = self
   if (memory.role !== 'follower')
-    return { candidate: self.id, voters: supportersOf(self) ?? memory.votes, isLeading: isLeader(self) }
+    return { candidate: self.id, voters: supportersOf(self, isUnguided) ?? memory.votes, isLeading: isLeader(self) }
   const leader = knowsLeader(self) ? (memory.leader?.id ?? null) : null
   const candidate = leader ?? (disk.votedFor === self.id ? null : disk.votedFor)
   if (candidate === null) return { candidate, voters: [], isLeading: false }
@@ -153,7 +159,7 @@ function hasRefused(self: Self, peer: NodeId): boolean {
 function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
   const { size } = context
   const { centre, innerRadius, outerRadius, letterPx } = layoutOf(size)
-  const { voters } = tallyOf(self)
+  const { voters } = tallyOf(self, context)
   const ids = [...new Set([...voters, self.id, ...self.peers])]
   const turnOf = (seat: number): number => -0.25 + seat / ids.length / 2
   const seats = ids.flatMap((id, seat) => {
@@ -210,9 +216,9 @@ function candidateMark(self: Self, size: BoardSize): BoardMark {
   return mark('candidate', [centre[0], centre[1] - hubRaise], shapes)
 }
 
-function captionOf(self: Self, t: BoardText): string {
+function captionOf(self: Self, { isUnguided }: Context, t: BoardText): string {
   const { disk, memory } = self
-  const supporters = supportersOf(self)
+  const supporters = supportersOf(self, isUnguided)
   if (supporters !== null) return t.support({ count: supporters.length, total: self.peers.length + 1 })
   if (memory.role !== 'follower') return t.votes({ count: memory.votes.length, total: self.peers.length + 1 })
   return disk.votedFor === null ? t.notVoted : t.votedFor({ node: disk.votedFor })
@@ -243,14 +249,14 @@ export function drawBoard(self: Self, context: Context, { board: t }: PlayText):
     summary: [
       t.role[self.memory.role]({ term: self.disk.term }),
       ...(isLeading && candidate !== null && !isLeader(self) ? [t.leaderIs({ node: candidate })] : []),
-      `${captionOf(self, t)}.`,
+      `${captionOf(self, context, t)}.`,
       timeline.summary,
     ].join(' '),
     marks: [
       ...termMarks(self, size, t),
       ...seatMarks(self, context, t),
       candidateMark(self, size),
-      mark('caption', caption.at, [text(ORIGIN, captionOf(self, t), caption.font)]),
+      mark('caption', caption.at, [text(ORIGIN, captionOf(self, context, t), caption.font)]),
       ...timeline.marks,
       ...clientMarks(self, context, t),
     ],

@@ -4,12 +4,14 @@ import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import { clamp } from '../../kit/arithmetic.ts'
 import { actionOption, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   electionDueAtMs,
   electionTimeoutMs,
+  hasClusterTimeout,
   hasWonElection,
   holdsLease,
   isCandidate,
@@ -27,6 +29,8 @@ type CardText = PlayText['cards']
 
 /** After this many heartbeat intervals of silence, a follower is asked whether to start an election. */
 const SILENT_INTERVALS = 2
+/** It is asked at most this long before its timeout. Earlier, there is nothing to think about. */
+const TIMEOUT_NOTICE_MS = 8_000
 
 function requestCard(self: Self, request: PendingRequest<ElectionTypes['operation']>, t: CardText): Card {
   const { role, leader } = self.memory
@@ -42,6 +46,7 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
     facts: t.request,
+    subject: t.request,
     rule: isLeader(self) ? t.leaseRule : t.redirectRule,
     options: [
       actionOption(t.serve, { kind: 'serve', request: request.n }),
@@ -57,7 +62,8 @@ function openVoteRequests(self: Self): InboxMessage<Message>[] {
   const open = self.inbox.filter(
     message =>
       message.body.kind === 'request-vote' &&
-      (!message.handled || (isUnanswered(self, message) && !isVoteDelayed(self))),
+      (!message.handled ||
+        (isUnanswered(self, message) && !isVoteDelayed(self) && self.memory.leader?.term !== message.body.term)),
   )
   return [...new Map(open.map(message => [`${message.from} ${message.body.term}`, message])).values()]
 }
@@ -69,6 +75,8 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   sinceMs: message.atMs,
   deadlineMs: null,
   facts: t.voteRequested({ node: message.from, term: message.body.term }),
+  subject: t.voteRequested({ node: message.from, term: message.body.term }),
+  unblocks: true,
   rule: t.voteRule({ delayMs: self.timings.voteDelayMs }),
   options: [
     actionOption(t.grant, { kind: 'grant-vote', message: message.n }),
@@ -77,27 +85,33 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   ],
 })
 
-function candidacyCard(self: Self, t: CardText, kit: KitText): Card {
+function candidacyCards(self: Self, t: CardText, kit: KitText): Card[] {
   const { disk, memory, clockMs } = self
   const dueMs = electionDueAtMs(self)
   const hasTimedOut = clockMs >= dueMs && !hasWonElection(self)
-  return {
-    key: `candidacy ${disk.term}`,
-    revision: `${memory.votes.length} ${hasTimedOut}`,
-    event: { on: 'timer', name: hasWonElection(self) ? 'vote-retry' : 'election', dueMs },
-    sinceMs: memory.electionTimerStartedAtMs,
-    deadlineMs: null,
-    facts: t.candidacy({ count: memory.votes.length, total: self.peers.length + 1 }),
-    rule: t.majorityRule({ majority: majority(self) }),
-    options: [
-      actionOption(t.lead, { kind: 'become-leader' }),
-      {
-        ...actionOption(t.startTerm({ term: disk.term + 1 }), { kind: 'start-election' }),
-        ...(hasWonElection(self) && { warning: kit.confirmation({ warning: t.alreadyWon }) }),
-      },
-      waitOption(t.wait),
-    ],
-  }
+  // Where people vote, the first answer takes a while, and until then there is nothing to decide.
+  if (self.timings.votingTimeMs > 0 && memory.votes.length < Math.min(2, majority(self) - 1) && !hasTimedOut) return []
+  return [
+    {
+      key: `candidacy ${disk.term}`,
+      revision: `${memory.votes.length} ${hasTimedOut}`,
+      event: { on: 'timer', name: hasWonElection(self) ? 'vote-retry' : 'election', dueMs },
+      sinceMs: memory.electionTimerStartedAtMs,
+      deadlineMs: null,
+      facts: t.candidacy({ count: memory.votes.length, total: self.peers.length + 1 }),
+      subject: t.candidacySubject({ term: disk.term }),
+      unblocks: true,
+      rule: t.majorityRule({ majority: majority(self) }),
+      options: [
+        actionOption(t.lead, { kind: 'become-leader' }),
+        {
+          ...actionOption(t.startTerm({ term: disk.term + 1 }), { kind: 'start-election' }),
+          ...(hasWonElection(self) && { warning: kit.confirmation({ warning: t.alreadyWon }) }),
+        },
+        waitOption(t.wait),
+      ],
+    },
+  ]
 }
 
 /**
@@ -108,8 +122,10 @@ function silenceCards(self: Self, t: CardText): Card[] {
   const { memory, clockMs, timings } = self
   const dueMs = electionDueAtMs(self)
   const hasJustRestarted = memory.restartedAtMs === memory.electionTimerStartedAtMs && memory.leader === null
-  const silentMs = hasJustRestarted ? 0 : SILENT_INTERVALS * timings.heartbeatIntervalMs
-  const sinceMs = Math.min(dueMs, memory.electionTimerStartedAtMs + silentMs)
+  const silentAtMs = memory.electionTimerStartedAtMs + SILENT_INTERVALS * timings.heartbeatIntervalMs
+  const sinceMs = hasJustRestarted
+    ? memory.electionTimerStartedAtMs
+    : clamp(silentAtMs, dueMs - TIMEOUT_NOTICE_MS, dueMs)
   if (memory.role !== 'follower' || clockMs < sinceMs) return []
   return [
     {
@@ -122,6 +138,8 @@ function silenceCards(self: Self, t: CardText): Card[] {
         ms: clockMs - memory.electionTimerStartedAtMs,
         timeoutMs: dueMs - memory.electionTimerStartedAtMs,
       }),
+      subject: t.silenceSubject,
+      unblocks: true,
       rule: t.timeoutRule,
       options: [actionOption(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
     },
@@ -130,7 +148,7 @@ function silenceCards(self: Self, t: CardText): Card[] {
 
 export const listSituations = (self: Self, { cards: t }: PlayText, kit: KitText): Card[] => [
   ...openVoteRequests(self).map(message => voteCard(self, message, t)),
-  ...(isCandidate(self) ? [candidacyCard(self, t, kit)] : silenceCards(self, t)),
+  ...(isCandidate(self) ? candidacyCards(self, t, kit) : silenceCards(self, t)),
   ...self.requests.map(request => requestCard(self, request, t)),
 ]
 
@@ -159,7 +177,11 @@ export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => (
   'set-timeout': {
     label: t.changeTimeout,
     fields: { timeoutMs: { label: t.timeoutField } },
-    currentValues: self => ({ timeoutMs: Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)) }),
+    currentValues: self => ({
+      timeoutMs: hasClusterTimeout(self)
+        ? self.timings.clusterTimeoutMs
+        : Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)),
+    }),
     resetToAuto: ({ disk, memory }) =>
       disk.manualTimeoutMs === null ? [] : [{ kind: 'set-random-timeout', timeoutMs: memory.randomTimeoutMs }],
     isOffered: self => !isLeader(self),

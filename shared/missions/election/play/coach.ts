@@ -49,6 +49,12 @@ const twoLeaders = (rivalTerm: number, ownLabel: string, rivalLabel: string): Cl
   partitionAfter: 2,
 })
 
+const discardedVotes = ({ pictures: t }: PlayText): ClusterPicture => ({
+  ownId: 'A',
+  members: ['A', 'B', 'C', 'D', 'E'].map(id => ({ id, term: id === 'A' ? 2 : 1, votedFor: ['A'] })),
+  groups: [{ first: 1, count: 4, label: t.discardedVotes, color: 'fault' }],
+})
+
 const doubleVote = ({ pictures: t }: PlayText): ClusterPicture => ({
   ownId: 'A',
   members: [
@@ -71,10 +77,12 @@ export function createLessons(t: PlayText): Lesson[] {
       rightOption: 'wait',
       sequel: winElection,
       success: majority.success,
-      otherOptions: { 'become-leader': majority.lead, 'start-election': { ...majority.startAgain, isDetour: true } },
-      drawRisk: (_self, context) =>
+      otherOptions: { 'become-leader': majority.lead, 'start-election': majority.startAgain },
+      drawRisk: (_self, context, option) =>
         drawCluster(
-          twoLeaders(1, pictures.leadsWith({ node: 'A', votes: 2 }), pictures.leadsWith({ node: 'D', votes: 3 })),
+          option === 'start-election'
+            ? discardedVotes(t)
+            : twoLeaders(1, pictures.leadsWith({ node: 'A', votes: 2 }), pictures.leadsWith({ node: 'D', votes: 3 })),
           context,
           t,
         ),

@@ -99,6 +99,7 @@ function badge(
 }
 
 function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
+  if (fact.kind === 'chosen') return t.clusterTimeoutSet({ node: fact.by, ms: fact.values['clusterTimeoutMs'] ?? 0 })
   if (fact.kind !== 'timer') return describeFactByKind(t, fact)
   return describeTimer(t.timerFired, fact)
 }

@@ -47,6 +47,7 @@ function isAboutClient({ action, situation }: Decision): boolean {
 
 function adviceForClient(self: Self): Advice {
   if (isLeader(self)) return holdsLease(self) ? 'serve' : 'await-lease'
+  if (isCandidate(self)) return hasWonElection(self) ? 'lead' : 'await-votes'
   return knowsLeader(self) ? 'redirect' : 'await-leader'
 }
 

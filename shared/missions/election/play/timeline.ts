@@ -23,6 +23,7 @@ import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,
   electionTimeoutMs,
+  hasClusterTimeout,
   holdsLease,
   isLeader,
   isVoteDelayed,
@@ -52,8 +53,8 @@ export function nodeStateOf({ id: ownId, memory }: Self, id: NodeId): NodeStyle[
 
 function layoutOf(self: Self, { isCompact }: BoardSize) {
   const count = self.peers.length + 1
-  const { leaseMs, voteDelayMs, timeoutMaxMs } = self.timings
-  const [pastMs, futureMs] = isLeader(self) ? [1.5 * leaseMs, leaseMs] : [voteDelayMs, timeoutMaxMs]
+  const { leaseMs, voteDelayMs, timeoutMaxMs, votingTimeMs } = self.timings
+  const [pastMs, futureMs] = isLeader(self) ? [1.5 * leaseMs, leaseMs] : [voteDelayMs, timeoutMaxMs + votingTimeMs]
   const area = isCompact
     ? { left: 72, right: 380, top: 190, headlineY: 177, gap: 6, pitch: Math.min(24, 106 / count) }
     : { left: 866, right: 1256, top: 150, headlineY: 120, gap: 24, pitch: Math.min(58, 322 / count) }
@@ -168,11 +169,11 @@ function messageMarks(self: Self, rows: readonly Row[], { left, xOf, yOf }: Layo
 }
 
 /** Returns the majority line, and the span that all rows above it cover. */
-function leaseMarks(self: Self, layout: Layout, size: BoardSize, t: BoardText): BoardMark[] {
+function leaseMarks(self: Self, layout: Layout, { size, isUnguided }: Context, t: BoardText): BoardMark[] {
   const { left, right, nowX, height, xOf, yOf } = layout
   const count = majority(self)
   const y = (yOf(count - 1) + yOf(count)) / 2
-  const width = holdsLease(self) ? Math.ceil(xOf(leaseExpiresAtMs(self) ?? 0) - nowX) : 0
+  const width = holdsLease(self) && !isUnguided ? Math.ceil(xOf(leaseExpiresAtMs(self) ?? 0) - nowX) : 0
   const spans = Array.from({ length: count }, (_, row) =>
     rect([0, yOf(row) - height / 2], width, height, { fill: 'accent' }, 0),
   )
@@ -240,26 +241,39 @@ function headlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
   return holdsLease(self) ? t.leaseEndsIn({ ms: expiresAtMs - self.clockMs }) : t.leaseExpired
 }
 
+/** Returns a headline that states the limit, and leaves the comparison to the student. */
+function unguidedHeadlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
+  if (isLeader(self)) return t.leaseLength({ ms: self.timings.leaseMs })
+  // The two numbers become equal exactly when the timeout expires.
+  const untilDueMs = (fromMs: ClockMs): number => 1_000 * Math.ceil((dueMs - fromMs) / 1_000)
+  const timeoutMs = untilDueMs(self.memory.electionTimerStartedAtMs)
+  return t.timer({ ms: timeoutMs - untilDueMs(self.clockMs), timeoutMs })
+}
+
+const describeAcks = ({ memory, clockMs }: Self, t: BoardText): string[] =>
+  Object.entries(memory.acks).map(([node, sentAtMs]) => t.acknowledged({ node, ms: clockMs - sentAtMs }))
+
 export function drawTimeline(self: Self, context: Context, t: BoardText): Board {
-  const { size, explored } = context
+  const { size, explored, isUnguided } = context
   const layout = layoutOf(self, size)
   const { left, right, top, nowX, pitch, xOf, yOf } = layout
   const draggedMs = explored['timeoutMs']
   const previewed = draggedMs === undefined ? self : { ...self, disk: { ...self.disk, manualTimeoutMs: draggedMs } }
   const dueMs = electionDueAtMs(previewed)
   const rows = isLeader(self) ? leaderRows(self) : followerRows(self, dueMs, t)
-  const headline = headlineOf(self, dueMs, t)
+  const headline = (isUnguided ? unguidedHeadlineOf : headlineOf)(self, dueMs, t)
+  const details = [...rows.flatMap(({ bar }) => bar?.label ?? []), ...(isUnguided ? describeAcks(self, t) : [])]
   const headlineFont = strong(size.isCompact ? 14 : 28, 'accent-ink')
   const bottom = yOf(rows.length - 1) + pitch / 2
   // The past is dimmed by a mark of its own, so that a bar keeps its shape while it moves.
   const past = rect([left - nowX, top], nowX - left, bottom - top, { fill: 'stage', opacity: 0.55 }, 0)
   return {
-    summary: [headline, ...rows.flatMap(({ bar }) => bar?.label ?? [])].map(sentence => `${sentence}.`).join(' '),
+    summary: [headline, ...details].map(sentence => `${sentence}.`).join(' '),
     marks: [
       mark('headline', [right, layout.headlineY], [text([0, 0], headline, { ...headlineFont, anchor: 'end' })]),
       ...rows.flatMap((row, index) => rowMarks(self, row, yOf(index), layout, context, t)),
       mark('past', [nowX, 0], [past]),
-      ...(isLeader(self) ? leaseMarks(self, layout, size, t) : []),
+      ...(isLeader(self) ? leaseMarks(self, layout, context, t) : []),
       mark(
         'now',
         [nowX, 0],
@@ -275,7 +289,9 @@ export function drawTimeline(self: Self, context: Context, t: BoardText): Board 
         ],
       ),
       ...messageMarks(self, rows, layout, size),
-      ...(isLeader(self) ? [] : [timeoutKnob(electionTimeoutMs(previewed), xOf(dueMs), layout, size, t)]),
+      ...(isLeader(self) || hasClusterTimeout(self)
+        ? []
+        : [timeoutKnob(electionTimeoutMs(previewed), xOf(dueMs), layout, size, t)]),
     ],
   }
 }

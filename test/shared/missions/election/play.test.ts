@@ -41,7 +41,7 @@ test('a follower is asked about a silent leader both before and after an electio
 test('a candidate may wait only until it has a majority or its timeout expires', () => {
   const twoVotes: Step[] = [{ act: { kind: 'start-election' } }, vote('B')]
   expect(allowedOptions(after(...twoVotes))).toContain('wait')
-  expect(allowedOptions(after(...twoVotes, vote('C')))).toEqual(['become-leader', 'start-election'])
+  expect(allowedOptions(after(...twoVotes, vote('C')))).toEqual(['become-leader'])
   expect(allowedOptions(after(...twoVotes, { afterMs: 19_000 }))).toEqual(['start-election'])
 })
 

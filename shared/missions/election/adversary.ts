@@ -1,0 +1,207 @@
+// The network and the clients that look for mistakes in `election`. Left alone, the first candidate wins unopposed and
+// leads for ever. Here each leader soon loses its heartbeats, first those to two nodes that then compete for the next
+// term: the successor gets a bare majority, and its rival is one wrong vote short of another. The old leader hears of
+// all this last, and a client that one node has served goes straight to any other that believes that it leads.
+
+import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
+import type { ScriptContext } from '../../sim/model/mission.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { handlesMessagesManually } from '../kit/defaults.ts'
+import { majority } from '../kit/protocol.ts'
+import { delayBy, leastBusyOf, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
+import {
+  electionTimeoutMs,
+  holdsLease,
+  isCandidate,
+  isLeader,
+  isVoteDelayed,
+  knowsLeader,
+  leaseExpiresAtMs,
+} from './protocol.ts'
+import type { ElectionTypes, Self } from './state.ts'
+import { requestOf } from './workload.ts'
+
+type Arrival = AdversaryContext<ElectionTypes>
+
+// The network
+
+/** Periods of a leader's tenure, in heartbeat intervals since its election. */
+const TENURE = {
+  /** Until then, its predecessor and its rival do not hear it. */
+  hidden: { student: 4, bot: 2 },
+  /** Its last heartbeat that arrives. A lone student's round is short, and so are their own and the first tenure. */
+  last: { inClass: 6, alone: 5, short: 3 },
+  /** If nobody has replaced it by then, its tenure starts again. */
+  renewed: 16,
+}
+/** The delay of the vote that completes a majority. The candidate has time to lead too early. */
+const DECIDING_VOTE_DELAY_MS = 4_000
+
+/** Returns the nodes that should compete to replace `leader`. A cluster of fewer than five cannot afford a rival. */
+function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term: number }): NodeId[] {
+  const seats = cluster.nodes.map(({ self }) => self.id)
+  // The two rounds of a lesson go round the table in opposite directions, and so reach different seats.
+  const ring = stage === 'guided' ? seats.toReversed() : seats
+  const others = [...ring.slice(ring.indexOf(leader.id) + 1), ...ring.slice(0, ring.indexOf(leader.id))]
+  const students = studentNodes(cluster)
+  const bots = others.filter(id => !students.includes(id))
+  // A lone student votes in the first contested election, and stands in the later ones.
+  const isVoting = students.length === 1 && leader.term === 1
+  const order = isVoting ? bots : [...others.filter(id => students.includes(id)), ...bots]
+  return order.filter((_, rank) => rank === 0 || (rank === 2 && seats.length >= 5))
+}
+
+function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: number): AdversaryVerdict {
+  const { id, disk, memory, timings } = leader
+  const sentAtMs = memory.recentHeartbeats.find(heartbeat => heartbeat.seq === seq)?.atMs
+  if (sentAtMs === undefined || memory.electedAtMs === null) return 'deliver'
+  const tenure = Math.round((sentAtMs - memory.electedAtMs) / timings.heartbeatIntervalMs)
+  const isFollower = receiver.memory.role === 'follower'
+  const mayBackRival = receiver.disk.term === disk.term && receiver.disk.votedFor === null && !knowsLeader(receiver)
+  const students = studentNodes(arrival.cluster)
+  const isHidden = tenure < TENURE.hidden[students.includes(id) ? 'student' : 'bot']
+  if (isHidden && (!isFollower || mayBackRival)) return 'drop'
+  if (!isFollower && receiver.disk.term <= disk.term) return 'deliver'
+  const lastIfAlone = TENURE.last[disk.term === 1 || students.includes(id) ? 'short' : 'alone']
+  const last = students.length === 1 ? lastIfAlone : TENURE.last.inClass
+  const remainingMs = (last - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
+  if (remainingMs < 0) return 'drop'
+  // A contender should time out just before the others may vote. A student needs time to notice.
+  const noticeMs = students.includes(receiver.id) ? timings.heartbeatIntervalMs : 0
+  const isContender = contendersAfter(arrival, { id, term: disk.term }).includes(receiver.id)
+  const wouldBeLate = electionTimeoutMs(receiver) + noticeMs > remainingMs + timings.voteDelayMs
+  return isContender && wouldBeLate && receiver.memory.leader?.term === disk.term ? 'drop' : 'deliver'
+}
+
+/** Returns the candidate that should win `term`: the intended successor, or else the first to stand. */
+function favouriteOf(arrival: Arrival, nodes: readonly Self[], term: number): NodeId | undefined {
+  const candidates = nodes.filter(({ id, disk }) => disk.term === term && disk.votedFor === id)
+  const ageOf = ({ clockMs, memory }: Self): number => clockMs - memory.electionTimerStartedAtMs
+  const isSuccessor = ({ id, memory: { leader } }: Self): boolean =>
+    leader !== null && contendersAfter(arrival, leader)[0] === id
+  return (candidates.find(isSuccessor) ?? candidates.toSorted((a, b) => ageOf(b) - ageOf(a))[0])?.id
+}
+
+function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: Self, voter: Self): AdversaryVerdict {
+  const { body, heldMs, stage } = arrival
+  const isAlone = studentNodes(arrival.cluster).length === 1
+  const isSuperseded = !isCandidate(candidate) || heldMs >= candidate.timings.voteRetryMs
+  const isRepeated = voter.inbox.some(
+    ({ from, body: { term }, handled }) =>
+      from === candidate.id && term === body.term && (!handled || voter.disk.term >= term),
+  )
+  if (isSuperseded || isRepeated) return 'drop'
+  const isFavourite = favouriteOf(arrival, nodes, body.term) === candidate.id
+  if (voter.disk.term >= body.term) {
+    // In a class, the candidates have enough to do, and a vote after the winner's first heartbeat comes too late.
+    const isFutile = voter.memory.role !== 'follower' || knowsLeader(voter)
+    if (isFutile && !isAlone) return 'drop'
+    return voter.disk.votedFor === null ? 'hold' : 'deliver'
+  }
+  if (nodes.some(node => node.memory.role === 'follower' && node.disk.term < body.term && isVoteDelayed(node)))
+    return 'hold'
+  const needsOldLeader = nodes.filter(({ memory }) => memory.role === 'follower').length + 1 < majority(candidate)
+  if (!isLeader(voter) || needsOldLeader) return isFavourite ? 'deliver' : 'hold'
+  // The old leader's vote is kept for the rival. In the guided stage, a lone student gets to cast it at once.
+  const isDeciding = candidate.memory.votes.length === majority(candidate) - 1
+  const votesAtOnce = stage === 'guided' && voter.disk.term === 1 && isAlone
+  return !isFavourite && (isDeciding || votesAtOnce) ? 'deliver' : 'hold'
+}
+
+/** Deposes each leader without telling it, and makes the next election close. */
+export function adversary(arrival: Arrival): AdversaryVerdict {
+  const { from, to, body, cluster } = arrival
+  if (body.kind === 'heartbeat-ack') return 'deliver'
+  const nodes = runningNodes(arrival)
+  const [sender, receiver] = [from, to].map(id => nodes.find(node => node.id === id))
+  if (sender === undefined || receiver === undefined) return 'deliver'
+  if (body.kind === 'heartbeat') return routeHeartbeat(arrival, sender, receiver, body.seq)
+  if (body.kind === 'request-vote') return routeVoteRequest(arrival, nodes, sender, receiver)
+  const students = studentNodes(cluster)
+  const isDeciding = receiver.memory.votes.length === majority(receiver) - 1
+  return delayBy(arrival, isDeciding && students.includes(to) ? DECIDING_VOTE_DELAY_MS : 0)
+}
+
+// The clients
+
+const POLL_MS = 1_000
+/** A lease that has been expired for this long is unlikely to be renewed. */
+const LAPSE_MS = 3_000
+/** The shortest time between two ordinary requests. */
+const REQUEST_GAP_MS = { alone: 9_000, inClass: 1_000 }
+/** No client sends an ordinary request while more than this are pending, so the load follows the students' pace. */
+const PENDING_MAX = 3
+
+/** Returns whether a request would give a node a decision, without ending up at a leader that is cut off. */
+function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
+  if (node.requests.length > (knowsLeader(node) ? 0 : 1) || isLeader(node)) return false
+  const actualLeader = nodes.find(other => isLeader(other) && other.disk.term === node.disk.term)
+  if (isCandidate(node))
+    return (
+      node.memory.votes.length === 1 &&
+      nodes.some(({ memory, disk }) => disk.term === node.disk.term && memory.votes.length > 1)
+    )
+  const { leader } = node.memory
+  if (!knowsLeader(node) || leader === null) return node.disk.term > (leader?.term ?? 0)
+  const hasJustHeard = node.clockMs - leader.atMs < node.timings.heartbeatIntervalMs / 2
+  return hasJustHeard && actualLeader !== undefined
+}
+
+/** Returns a leader whose reply would contradict the one that the node `server` gave in `term`. */
+function findPretender(nodes: readonly Self[], server: NodeId, term: number): Self | undefined {
+  const leaders = nodes.filter(isLeader)
+  const others = leaders.filter(({ id }) => id !== server)
+  const stale = others.find(({ disk, requests }) => disk.term < term && requests.length <= PENDING_MAX)
+  return others.find(({ disk }) => disk.term === term) ?? (leaders.some(({ id }) => id === server) ? stale : undefined)
+}
+
+/** Returns the node that a client should contact now, if any. */
+function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
+  const { previous, cluster } = context
+  const nodes = runningNodes(context)
+  const students = studentNodes(cluster)
+  if (previous?.reply && !previous.isHarmed) {
+    const { term } = previous.reply
+    const pretender = findPretender(nodes, previous.node, term)
+    if (pretender !== undefined) return pretender.id
+    // A client that was served in a term without a leader waits to see who wins it.
+    const inTerm = nodes.filter(({ disk }) => disk.term === term)
+    if (inTerm.some(isCandidate) && !inTerm.some(isLeader)) return undefined
+  }
+  const withoutLease = nodes.find(
+    node =>
+      students.includes(node.id) &&
+      node.clockMs > (leaseExpiresAtMs(node) ?? Infinity) + LAPSE_MS &&
+      node.requests.length === 0,
+  )
+  if (withoutLease !== undefined) return withoutLease.id
+  // The client with the newest reply is the likeliest to notice a contradiction.
+  const termOf = (request?: typeof previous): number => request?.reply?.term ?? 0
+  if (cluster.clients.some(({ pending, history }) => pending === null && termOf(history.at(-1)) > termOf(previous)))
+    return undefined
+  const loneStudent = students.length === 1 ? nodes.find(({ id }) => id === students[0]) : undefined
+  if (sinceLastRequestMs(context) < REQUEST_GAP_MS[students.length > 1 ? 'inClass' : 'alone']) return undefined
+  if (loneStudent?.memory.role === 'follower' && loneStudent.requests.length === 0) return loneStudent.id
+  const newestTerm = Math.max(...nodes.map(({ disk }) => disk.term))
+  const current = nodes.filter(({ disk }) => disk.term === newestTerm)
+  if (current.flatMap(({ requests }) => requests).length > PENDING_MAX) return undefined
+  const candidates = current.filter(node => isWorthAsking(node, nodes)).map(({ id }) => id)
+  if (candidates.length > 0) return leastBusyOf(context, candidates)
+  return sinceLastRequestMs(context) < REQUEST_GAP_MS.alone ? undefined : current.find(holdsLease)?.id
+}
+
+/** Each client asks whichever node could give it a reply that contradicts its last one. */
+export const probingClients: StageClients<ElectionTypes> = {
+  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : nodes + 3),
+  // A request may wait at a deposed leader until it hears of the next.
+  deadlineMs: 100_000,
+  script(context) {
+    const { client, n, nowMs } = context
+    // The clients look at different moments, so that each sees the requests of the others.
+    if (nowMs === 0) return { decideAtMs: 3_500 + 100 * client }
+    const node = chooseNode(context)
+    if (node === undefined) return { decideAtMs: nowMs + POLL_MS + 10 * client }
+    return { atMs: nowMs, node, operation: requestOf(client, n) }
+  },
+}

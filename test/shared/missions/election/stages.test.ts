@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest'
+import { election } from '#shared/missions/election/index.ts'
+import { missions } from '#shared/missions/index.ts'
+import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { playChallenge } from '../stages.ts'
+import { nodeA } from './node.ts'
+
+const anomalyAfter = (...replies: [node: string, term: number][]) =>
+  election.workload.findAnomaly?.(
+    replies.map(([node, term], id) => ({
+      n: id + 1,
+      node,
+      operation: { kind: 'request', id },
+      reply: { kind: 'served', id, term },
+      startedMs: id,
+      endedMs: id,
+    })),
+  )
+
+describe('a client', () => {
+  test('complains if the term goes back', () => {
+    expect(anomalyAfter(['B', 4], ['A', 3])).toMatchObject({ invariant: 'no-stale-serve', harmed: { node: 'A' } })
+  })
+
+  test('complains if two nodes serve it in one term', () => {
+    expect(anomalyAfter(['B', 4], ['A', 4])).toMatchObject({ invariant: 'election-safety', evidence: [{ node: 'B' }] })
+  })
+
+  test('accepts a new leader in a later term', () => {
+    expect(anomalyAfter(['A', 3], ['B', 4])).toBeNull()
+  })
+})
+
+test('the unguided board shows the acknowledgements, but not whether they make a lease', () => {
+  const self = nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks: { B: 98_000, C: 95_000 } } })
+  const { summary } = election.play.board(self, {
+    size: WIDE_BOARD,
+    situation: null,
+    explored: {},
+    names: {},
+    isUnguided: true,
+  })
+  expect(summary).toContain('C answered your heartbeat of 5 s ago')
+  expect(summary).not.toMatch(/lease|contact/i)
+})
+
+test('in a stage, a candidate is first asked when a peer has voted, and then before any client', () => {
+  const cardsWith = (...votes: string[]) => {
+    const self = nodeA(5, { clockMs: 11_000, disk: { term: 1 }, memory: { role: 'candidate', votes } })
+    return election.play.situations({ ...self, timings: { ...self.timings, ...election.stages.guided.timings } }, 'L2')
+  }
+  expect(cardsWith('A')).toEqual([])
+  expect(cardsWith('A', 'B')).toMatchObject([{ unblocks: true }])
+})
+
+test.each([
+  [10_000, 'deposed'],
+  [80_000, 'detection'],
+])('in the challenge, a timeout of %i ms misses the objective %s', (timeoutMs, missed) => {
+  const settings = () => [{ kind: 'set-timeout', timeoutMs }]
+  const { objectives } = playChallenge(missions['election']!, { seed: 1, isSolo: true, settings }, 'solution')
+  expect(objectives.filter(({ isMet }) => !isMet).map(({ metric }) => metric)).toEqual([missed])
+})
