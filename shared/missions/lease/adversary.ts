@@ -86,7 +86,9 @@ function workerInNeed({ cluster, level, nowMs, rng, n }: Context): NodeId | unde
   })
   if (student !== undefined) return student.id
   const bots = workers.map(({ self }) => self).filter(self => !students.includes(self))
-  const idle = bots.filter(({ id, requests, memory }) => memory.lease === null && requests.length === 0 && pendingAt(id).length === 0)
+  const idle = bots.filter(
+    ({ id, requests, memory }) => memory.lease === null && requests.length === 0 && pendingAt(id).length === 0,
+  )
   const isStudentFirst = students.some(({ memory }) => memory.lease === null && memory.previousLease === null)
   if (idle.length === 0 || (students.length > 0 && (isStudentFirst || idle.length < bots.length))) return undefined
   return idle[rng.between('worker', String(n), 0, idle.length - 1)]?.id

@@ -43,7 +43,8 @@ export function phaseOf({ memory: { acquireId, lease } }: Self): Phase {
 
 export const isInPhase = (self: Self, ...phases: Phase[]): boolean => phases.includes(phaseOf(self))
 export const isAwaitingReply = (self: Self): boolean => isInPhase(self, 'acquiring', 'reading', 'writing')
-export const hasRequests = (self: Self): boolean => self.requests.some(({ operation }) => operation.kind === 'increment')
+export const hasRequests = (self: Self): boolean =>
+  self.requests.some(({ operation }) => operation.kind === 'increment')
 export const heldLease = (self: Self): HeldLease => self.memory.lease ?? fail('the worker holds no lease')
 export const currentBatch = (self: Self): Batch => heldLease(self).batch ?? fail('the worker has no batch')
 

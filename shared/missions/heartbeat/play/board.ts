@@ -56,11 +56,7 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
   const { top, xOf, yOf, labelPx } = layout
   const timeoutMs = longestTimeoutMs(self)
   const x = xOf(timeoutMs)
-  const line: Point[] = [
-    [x, gripY],
-    [x, top],
-    ...timeoutLineOf(self, layout),
-  ]
+  const line: Point[] = [[x, gripY], [x, top], ...timeoutLineOf(self, layout)]
   // After a false suspicion, the slider takes the colour of the gap that it was too short for.
   const isTooShort = self.peers.some(peer => sufficientTimeoutS(self, peer) !== null)
   const { shapes, width } = grip(timeoutLabelOf(self, t), labelPx, isTooShort ? 'ask-line' : 'accent', true)

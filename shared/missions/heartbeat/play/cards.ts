@@ -54,7 +54,9 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
   const startMs = silentSinceMs(self, peer)
   const limitMs = silenceLimitMs(self, peer)
   // A student who waits is asked again at the timeout, and once more a heartbeat later.
-  const passed = [limitMs, limitMs + self.timings.heartbeatIntervalMs].filter(thresholdMs => silenceMs(self, peer) >= thresholdMs)
+  const passed = [limitMs, limitMs + self.timings.heartbeatIntervalMs].filter(
+    thresholdMs => silenceMs(self, peer) >= thresholdMs,
+  )
   return {
     key: `silence ${peer} ${startMs}`,
     revision: String(passed.length),
@@ -86,7 +88,10 @@ export function heartbeatOnCard(self: Self, peer: NodeId) {
   const message =
     refutationsFrom(self, peer).at(-1) ??
     self.inbox.findLast(
-      other => other.from === peer && isHeartbeatFromSuspect(self, other) && self.clockMs - other.atMs < self.timings.normalGapMs,
+      other =>
+        other.from === peer &&
+        isHeartbeatFromSuspect(self, other) &&
+        self.clockMs - other.atMs < self.timings.normalGapMs,
     )
   return isMessage(message, 'heartbeat') ? message : undefined
 }

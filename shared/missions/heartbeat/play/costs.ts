@@ -36,10 +36,14 @@ export function drawCosts(self: Self, layout: Layout, size: BoardSize, { board: 
   const { left, labelPx } = layout
   const font = { sizePx: labelPx, anchor: 'start' } as const
   const readout = (key: string, x: number, row: 0 | 1, value: string, label: string): BoardMark =>
-    mark(key, [x, rowYs[row]], [
-      text([0, 0], value, { ...strong(valuePx, x === left ? 'ask-line' : 'ink'), anchor: 'start' }),
-      text([estimateTextWidth(value, valuePx) + valuePx / 4, 1], label, font),
-    ])
+    mark(
+      key,
+      [x, rowYs[row]],
+      [
+        text([0, 0], value, { ...strong(valuePx, x === left ? 'ask-line' : 'ink'), anchor: 'start' }),
+        text([estimateTextWidth(value, valuePx) + valuePx / 4, 1], label, font),
+      ],
+    )
   const gapsX = left + estimateTextWidth(t.longestGap, labelPx) + labelPx / 2
   const gapPitch = Math.min(5.5 * labelPx, (size.width - gapsX) / self.peers.length)
   const gapLabelOf = (peer: NodeId): string => t.gapOf({ peer, seconds: longestGapS(self, peer) })

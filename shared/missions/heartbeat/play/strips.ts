@@ -123,7 +123,10 @@ function drawHeartbeatNumbers(self: Self, peer: NodeId, { labelPx, left, now, xO
   const knownX = Math.max(minX, Math.min(xOf(self.clockMs - numbers.knownAtMs), arrivedX - apart))
   const draw = (key: string, x: number, label: string): BoardMark =>
     mark(`${key} ${peer}`, [x, yOf(peer)], pill(label, labelPx, 'beat', 'on-packet', 'ground'))
-  return [...(numbers.knownSeq > 0 ? [draw('known number', knownX, known)] : []), draw('arrived number', arrivedX, arrived)]
+  return [
+    ...(numbers.knownSeq > 0 ? [draw('known number', knownX, known)] : []),
+    draw('arrived number', arrivedX, arrived),
+  ]
 }
 
 /** Labels a silence with its cause if that is given, and otherwise with its length once that is no longer normal. */
@@ -209,7 +212,10 @@ export function drawStrips(
     [0, bottom - top],
   ]
   return {
-    summary: [...self.peers.map(describe), ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain)].join(' '),
+    summary: [
+      ...self.peers.map(describe),
+      ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain),
+    ].join(' '),
     marks: [
       ...self.peers.flatMap(peer => drawBackground(self, peer, layout, causes?.[peer])),
       mark(

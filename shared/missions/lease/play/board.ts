@@ -267,7 +267,8 @@ function describeEmptyRing(self: Self, t: BoardText): string {
 }
 
 export function drawBoard(self: Self, context: Context, t: BoardText): Board {
-  if (self.role === 'file') return drawFence({ ...fencePictureOf(self, context.situation), isLog: context.isUnguided === true }, context, t)
+  if (self.role === 'file')
+    return drawFence({ ...fencePictureOf(self, context.situation), isLog: context.isUnguided === true }, context, t)
   const isLockService = self.role === 'lock'
   const known = isLockService ? lockServiceView(self) : workerView(self, context)
   const view = context.isUnguided === true ? withoutVerdicts(known) : known

@@ -116,11 +116,13 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('work-done', batch.startedAtMs + self.timings.workMs),
         key: `write ${token} ${batch.count}`,
         revision: String(leaseRemainingMs(self) > 0),
-        ...withSubject(t.finished({
-          countBefore: batch.count - batch.requests.length,
-          clients: batch.requests.length,
-          count: batch.count,
-        })),
+        ...withSubject(
+          t.finished({
+            countBefore: batch.count - batch.requests.length,
+            clients: batch.requests.length,
+            count: batch.count,
+          }),
+        ),
         rule: t.writeRule,
         options: [actionOption(t.write({ count: batch.count }), { kind: 'write' }), giveUp],
       },

@@ -181,10 +181,7 @@ const secondReader: Step[] = [
   reads('B', TOKEN),
   reads('C', TOKEN + 1),
 ]
-const secondWriter: Step[] = [
-  ...secondReader,
-  writes('C', TOKEN + 1, COUNT + 3),
-]
+const secondWriter: Step[] = [...secondReader, writes('C', TOKEN + 1, COUNT + 3)]
 
 function fileLessons(t: PlayText): Lesson[] {
   const drawRisk: Lesson['drawRisk'] = (self, context, option) =>
@@ -198,7 +195,13 @@ function fileLessons(t: PlayText): Lesson[] {
       ...t.coach.staleToken,
       drawRisk,
     },
-    { script: [...secondReader, writes('B', TOKEN, COUNT + 1)], rightOption: 'reject', sequel: [SECOND], ...t.coach.newerRead, drawRisk },
+    {
+      script: [...secondReader, writes('B', TOKEN, COUNT + 1)],
+      rightOption: 'reject',
+      sequel: [SECOND],
+      ...t.coach.newerRead,
+      drawRisk,
+    },
   ]
 }
 

@@ -294,12 +294,19 @@ function reviewFileServer(decision: Decision, context: Context, t: PlayText): Ro
 // The true state
 
 /** Marks the sender of an access. Faults of other nodes are left out, because they did not make it late. */
-function accessTimeline({ self, mistake }: Decision, { from, body }: ReceivedMessage, lanes: readonly Lane[], t: PlayText): Timeline {
+function accessTimeline(
+  { self, mistake }: Decision,
+  { from, body }: ReceivedMessage,
+  lanes: readonly Lane[],
+  t: PlayText,
+): Timeline {
   const note = 'token' in body && body.token < self.disk.fence && { note: t.pictures.arrivesLate(body) }
   return {
     ownId: self.id,
     lanes: lanes.map(lane => (lane.id === from ? { ...lane, ...note } : { ...lane, fault: undefined })),
-    ...(body.kind === 'write' && { write: { from, count: body.count, atMs: 0, isFaulty: mistake?.code === 'staleWrite' } }),
+    ...(body.kind === 'write' && {
+      write: { from, count: body.count, atMs: 0, isFaulty: mistake?.code === 'staleWrite' },
+    }),
   }
 }
 

@@ -8,7 +8,10 @@ import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 const mission = missions['lease']!
 const { levels } = mission.protocol
 /** Leaves requests for the lock and reads to the test. */
-const manual = { ...mission, protocol: { ...mission.protocol, levels: { ...levels, L2: [...levels.L1, 'accept-grant'] } } }
+const manual = {
+  ...mission,
+  protocol: { ...mission.protocol, levels: { ...levels, L2: [...levels.L1, 'accept-grant'] } },
+}
 const after = (role: Role, steps: ScriptStep[]) => runScript(manual, createScriptedNode(manual, role), steps).self
 const from = (sender: string, message: Message): ScriptStep => ({ from: sender, message })
 

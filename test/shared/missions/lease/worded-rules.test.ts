@@ -64,8 +64,7 @@ describe.each([
 
   test('the margin for beginning work is a minimum', () => {
     const ruleCard = lesson.roles!['worker']!.ruleCard.rules.map(({ rest }) => resolveText(rest, mission, 'L2'))
-    for (const text of [ruleCard.join(' '), ruleText('begin-batch')])
-      expect(text).toMatch(/(at least|al menos) 12\ss/)
+    for (const text of [ruleCard.join(' '), ruleText('begin-batch')]) expect(text).toMatch(/(at least|al menos) 12\ss/)
   })
 
   test('the rule for retries does not ask for a write after the lease', () =>
