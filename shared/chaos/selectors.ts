@@ -55,6 +55,9 @@ function studentWithPeers(context: SelectorContext, peerCount: number): NodeId[]
   return [...student, ...sampleNodes(context, 'with the student', peers, peerCount)]
 }
 
+const everyOtherSeat = ({ ids, botOnlyNodes = 0 }: SelectorContext, first: 0 | 1): NodeId[] =>
+  ids.slice(0, ids.length - botOnlyNodes).filter((_, seat) => seat % 2 === first)
+
 /** The node selectors. `minority` is the largest minority: two nodes in a cluster of five. */
 export const NODE_SELECTORS = {
   leader: ({ leader }) => [leader],
@@ -88,6 +91,8 @@ export const NODE_SELECTORS = {
   'students-peer': context => studentWithPeers(context, 1).slice(1),
   'students-minority': context => studentWithPeers(context, minoritySize(context) - 1),
   'students-majority': context => studentWithPeers(context, context.ids.length - minoritySize(context) - 1),
+  'odd-seats': context => everyOtherSeat(context, 0),
+  'even-seats': context => everyOtherSeat(context, 1),
   'bot-only': ({ ids, botOnlyNodes = 1 }) => ids.slice(-botOnlyNodes),
   bank: context => nodesWithRole(context, 'bank'),
   'any-till': context => sampleNodes(context, 'any till', nodesWithRole(context, 'till'), 1),

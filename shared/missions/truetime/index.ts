@@ -10,6 +10,8 @@ import type { NodeId } from '../../sim/model/types.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversaryBetween } from '../kit/stages.ts'
+import { adversary } from './adversary.ts'
 import { couldCause } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
@@ -20,9 +22,10 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
-import { driftStep, outageStep } from './positions/faults.ts'
+import { opposedDrifts, outageStep } from './positions/faults.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { MASTER_COUNT, mastersAmong, timings } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -37,25 +40,14 @@ function drawClockOffsets(nodes: readonly NodeId[], rng: Rng): number[] {
 }
 
 /**
- * Two clocks drift almost as much as they may. A's does not, so both ends of its interval move away from true time, and
- * a poll helps it before and during a commit wait. First A loses the time masters, then B, and then every node. They
- * take turns because a mistake shows best between a wide interval and a narrow one. In between, one node's messages are
- * slow, and a longer round trip narrows an interval less. The drifts end before the plan starts again in a longer
- * round, since two at once would exceed the bound.
+ * Every clock is fast for half of the round and slow for the other, because each exposes other mistakes. First A loses
+ * the time masters, then B, and then every node.
  */
 const faultPlan: readonly MissionStep[] = [
-  driftStep(['C'], 9, 270_000),
-  driftStep(['B'], -9, 270_000),
-  { ...outageStep(['A'], 35_000, 85_000), jitterMs: 8_000 },
-  {
-    do: 'fault',
-    atMs: 90_000,
-    jitterMs: 20_000,
-    type: 'latency',
-    params: { from: ['any'], to: ['all'], extraMs: 3_000, spreadMs: 0, share: 100, shape: 'uniform', correlation: 0 },
-    durationMs: 40_000,
-  },
-  { ...outageStep(['B'], 115_000, 85_000), jitterMs: 8_000 },
+  adversaryBetween(0, 215_000),
+  ...opposedDrifts(140_000),
+  { ...outageStep(['A'], 35_000, 50_000), jitterMs: 8_000 },
+  { ...outageStep(['B'], 115_000, 50_000), jitterMs: 8_000 },
   {
     do: 'fault',
     atMs: 215_000,
@@ -75,7 +67,7 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTypes> =>
   defineMission<TrueTimeTypes, Mistake>(t, kit, {
     id: 'truetime',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 3 + MASTER_COUNT, defaultCount: 5 + MASTER_COUNT, max: 7 + MASTER_COUNT },
       botOnlyNodes: MASTER_COUNT,
@@ -85,8 +77,9 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     },
     protocol,
     workload,
-    // An instructor may break the assumptions about clocks. The invariants then blame nobody.
-    faults: { plan: faultPlan, randomLimits, allowsClockFaults: true },
+    stages,
+    // An instructor may break the assumptions about clocks. The invariants blame nobody for what follows from that.
+    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

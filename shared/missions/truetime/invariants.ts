@@ -1,5 +1,5 @@
 // The invariants of `truetime`. All three read only the replies that clients receive. The two about real-time order
-// rely on the clocks, so a violation names the assumption if a clock that matters has left its bound.
+// rely on the clocks, so a violation names the assumption if true time was outside one of the intervals involved.
 
 import { exercisedByEach } from '../../invariants/common/coverage.ts'
 import { sortWitness } from '../../invariants/common/witness.ts'
@@ -9,6 +9,7 @@ import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
 import { DRIFT_PERCENT_MAX } from './clock.ts'
 import type { Timestamp } from './clock.ts'
+import { hasMissed } from './queries.ts'
 import { INITIAL_VERSIONS, mastersAmong, ownerOf } from './state.ts'
 import type { Key, Reply, TrueTimeTypes, Version } from './state.ts'
 import { DEADLINE_MS } from './workload.ts'
@@ -29,10 +30,21 @@ function recordBadClock({ badClocks }: { badClocks: BadClocks }, fact: FactOf<'c
   if (fact.byMs !== 0 || Math.abs(fact.driftPpm) > driftPpmMax) badClocks[fact.node] ??= fact.n
 }
 
-/** Returns what to add to a violation between two nodes if the clock of either, or of a time master, was bad. */
-function findBrokenAssumption(badClocks: BadClocks, involved: readonly NodeId[], { nodes }: ClusterInfo) {
+/**
+ * Returns what to add to a violation if a clock is to blame for it. That is so if the later request's interval ended
+ * before the interval of the earlier commit began: true time cannot have been in both. Otherwise the rules would have
+ * kept the order, whatever happened to any clock.
+ */
+function findBrokenAssumption(
+  badClocks: BadClocks,
+  earlier: Sighting,
+  { node, reply }: ReplyFact,
+  { nodes }: ClusterInfo,
+) {
   const masters = mastersAmong(nodes)
-  for (const badClock of [...involved, ...masters]) {
+  const latest = reply.kind === 'value' ? reply.timestamp : reply.latestOnArrival
+  const areDisjoint = latest <= (earlier.earliestAtCommit ?? -Infinity)
+  for (const badClock of areDisjoint ? [node, ownerOf(earlier.key), ...masters] : []) {
     const fact = badClocks[badClock]
     const assumption = masters.includes(badClock) ? 'true-masters' : 'bounded-drift'
     if (fact !== undefined) return { facts: [fact], values: { assumption, badClock } }
@@ -78,7 +90,7 @@ const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClock
       if (reply.kind === 'committed') state.acknowledged = withSighting(state.acknowledged, fact)
       if (earlier === undefined || timestamp > earlier.timestamp) return
       const writer = ownerOf(earlier.key)
-      const broken = findBrokenAssumption(state.badClocks, [node, writer], cluster)
+      const broken = findBrokenAssumption(state.badClocks, earlier, fact, cluster)
       checker.reportViolation(fact.request, sortWitness(...broken.facts, earlier.fact, fact.n), {
         node,
         timestamp,
@@ -107,7 +119,7 @@ const noStaleRead = defineInvariant<{ seen: { [key: Key]: Sighting[] }; badClock
       if (version.timestamp >= earlier.timestamp) return
       // The clocks are to blame only if the read's timestamp was too low.
       const suspects = reply.timestamp < earlier.timestamp ? badClocks : {}
-      const broken = findBrokenAssumption(suspects, [node, ownerOf(key)], cluster)
+      const broken = findBrokenAssumption(suspects, earlier, fact, cluster)
       checker.reportViolation(fact.request, sortWitness(...broken.facts, earlier.fact, fact.n), {
         node,
         key,
@@ -136,9 +148,6 @@ interface KeyHistory {
 
 /** How many writes and reads of a key are compared. Clients send fewer in several minutes. */
 const HISTORY_MAX = 32
-
-const hasMissed = (read: SeenRead, write: Version): boolean =>
-  read.version.timestamp < write.timestamp && write.timestamp <= read.timestamp
 
 /**
  * A read returns the last version at or before its timestamp, among all that are ever committed (Spanner, section

@@ -122,11 +122,12 @@ function startRequest(self: Self, request: Request, out: Out): void {
 
 /** Returns the version with this value, and persists `lastUsed` so that no later write precedes the read. */
 function readVersion(self: Self, timestamp: Timestamp, value: number, out: Out): Version {
-  const version = versionsOf(self).find(other => other.value === value) ?? fail(`no version has the value ${value}`)
+  const { isCommitted: _isCommitted, ...version } =
+    versionsOf(self).find(other => other.value === value) ?? fail(`no version has the value ${value}`)
   self.disk.lastUsed = Math.max(self.disk.lastUsed, timestamp)
   if (timestamp >= (self.disk.lastRead?.timestamp ?? 0)) self.disk.lastRead = { timestamp, value }
   out.sync()
-  return { value, timestamp: version.timestamp }
+  return version
 }
 
 function replyToRead(self: Self, request: Request, version: Version, out: Out): void {
@@ -211,11 +212,13 @@ const actions: ActionDefinitions<TrueTimeTypes> = {
     extraFactFields: commitDetails,
     perform(self, { request }, out) {
       const { value, timestamp } = findUncommittedWrite(self, request.n) ?? fail(`request ${request.n} cannot commit`)
-      self.disk.versions = appendRecent(self.disk.versions, { value, timestamp }).toSorted(byTimestamp)
+      const version = { value, timestamp, earliestAtCommit: commitDetails(self, { request }).earliest }
+      self.disk.versions = appendRecent(self.disk.versions, { ...version }).toSorted(byTimestamp)
       self.memory.committedAtMs = self.clockMs
       self.memory.lastCommit = { timestamp, tookMs: self.clockMs - request.atMs }
       out.sync()
-      out.reply(request, { kind: 'committed', key: request.operation.key, version: { value, timestamp } })
+      const latestOnArrival = progressOf(self, request).interval.latest
+      out.reply(request, { kind: 'committed', key: request.operation.key, version, latestOnArrival })
     },
   },
   'answer-client': {

@@ -107,6 +107,10 @@ export const versionsOf = (self: Self): KnownVersion[] =>
 export const versionAt = <V extends Version>(versions: readonly V[], timestamp: Timestamp): V | undefined =>
   versions.findLast(version => version.timestamp <= timestamp) ?? versions[0]
 
+/** Returns whether a read should have returned `write`, or something newer, in place of its version. */
+export const hasMissed = (read: { timestamp: Timestamp; version: Version }, write: Version): boolean =>
+  read.version.timestamp < write.timestamp && write.timestamp <= read.timestamp
+
 // Reads
 
 /** A read of the node's own key that awaits an answer. `event` is the client's request or the other node's message. */

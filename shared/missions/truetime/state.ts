@@ -27,6 +27,8 @@ export type Key = string
 export interface Version {
   value: number
   timestamp: Timestamp
+  /** For the invariants: the owner's `earliest` when the version committed. */
+  earliestAtCommit?: Timestamp
 }
 
 /** The state that survives a crash. */
@@ -123,7 +125,8 @@ type Operation =
   | { kind: 'read-at'; key: Key; timestamp: Timestamp }
 
 export type Reply =
-  | { kind: 'committed'; key: Key; version: Version }
+  /** `latestOnArrival` is for the invariants. */
+  | { kind: 'committed'; key: Key; version: Version; latestOnArrival: Timestamp }
   /** `isCurrent` is false if the client chose the read's timestamp. */
   | { kind: 'value'; key: Key; version: Version; timestamp: Timestamp; isCurrent: boolean }
 

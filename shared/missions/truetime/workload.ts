@@ -1,122 +1,169 @@
-// The clients of `truetime`. In each period, every key gets a write and the requests that put that write to the test:
-// - The writer goes on to the next node half a second after its reply, which is where an early commit shows.
-// - A racer reads the key just before or after the write arrives. If it sees the write, it checks at the next node.
-// - An auditor reads the key half a period later, mostly at a timestamp in the past.
+// The clients of `truetime`, which look for mistakes.
+// - A writer goes from node to node. Before a write it may read the key a little ahead of time, which raises the
+//   node's last used timestamp. Afterwards it may read the key at about the write's timestamp.
+// - A racer reads a key during a commit wait.
+// Whoever has seen a version goes straight to any node that would still give out a lower timestamp, and whoever got a
+// wrong snapshot reads it again.
 
+import { clockAt } from '../../sim/engine/clock.ts'
 import type { HistorySpec, ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
-import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
-import { approximateTime } from './clock.ts'
-import { INITIAL_VERSIONS, keyOf, MASTER_COUNT, mastersAmong, ownersAmong } from './state.ts'
-import type { TrueTimeTypes } from './state.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { observeNode } from '../kit/stages.ts'
+import { approximateTime, middleOf } from './clock.ts'
+import type { Timestamp } from './clock.ts'
+import { findAnomaly } from './complaints.ts'
+import { intervalNow, uncommittedWrites, versionAt, versionsOf } from './queries.ts'
+import { INITIAL_VERSIONS, keyOf, MASTER_COUNT, ownerOf } from './state.ts'
+import type { Key, Self, TrueTimeTypes } from './state.ts'
 
-type NextRequest = ScriptedRequest<TrueTimeTypes>
+type Client = ScriptContext<TrueTimeTypes>
+/** A request to send now, if there is one. */
+type Choice = Omit<ScriptedRequest<TrueTimeTypes>, 'atMs'> | undefined
 
 export const DEADLINE_MS = 40_000
-const FOLLOW_UP_MS = 500
-const FIRST_WRITE_MS = 5_000
+const LOOK_INTERVAL_MS = 1_000
+/** Clients decide in turn within each slot, so that no two write the same value to a key. */
+const SLOT_MS = 50
+/** The value of a write goes up by one in this time, which keeps values well below timestamps. */
+const VALUE_STEP_MS = 5_000
 
-/** Students who do more by hand get fewer requests. */
-const periodMsOf = (level: Level): number => (level === 'L0' ? 70_000 : 58_000)
+const draw = ({ rng, n }: Client, purpose: string, min: number, max: number): number =>
+  rng.between(purpose, String(n), min, max)
 
-/** Each key has these clients. Two writers take turns, because a write and its follow-up can outlast a period. */
-const PARTS = ['even-writer', 'odd-writer', 'racer', 'auditor'] as const
+/** Returns the owners that are up, with their clocks as of now. */
+const runningOwners = ({ cluster, nowMs }: Client): Self[] =>
+  cluster.nodes
+    .slice(0, -MASTER_COUNT)
+    .flatMap(({ self, clock, isUp }) => (isUp ? { ...self, clockMs: clockAt(clock, nowMs) } : []))
 
-/** A client, and the key that it is about. */
-interface Client extends ScriptContext<TrueTimeTypes> {
-  owner: NodeId
-  /** Returns the owner that is this many seats further on. */
-  neighbour(this: void, seats: number): NodeId
-  /** Returns when the key is written in a period. */
-  writeAtMs(this: void, period: number): SimMs
+const valueAt = (atMs: number): number => INITIAL_VERSIONS[1].value + 1 + Math.floor(atMs / VALUE_STEP_MS)
+
+/** Returns the owners whose key has no pending request, and has not had the current value. */
+function freeOwners(client: Client): Self[] {
+  const value = valueAt(client.nowMs)
+  const taken = client.cluster.clients.flatMap(({ pending, history }) => [
+    pending?.operation.key,
+    ...history
+      .filter(({ operation }) => operation.kind === 'write' && operation.value === value)
+      .map(({ operation }) => operation.key),
+  ])
+  return runningOwners(client).filter(({ id }) => !taken.includes(keyOf(id)))
 }
 
-/** Returns the first period, from -1, in which a request at `offsetMs` from the write is still to come. */
-function nextPeriod({ nowMs, level, writeAtMs }: Client, offsetMs: number): number {
-  let period = Math.floor(nowMs / periodMsOf(level)) - 2
-  while (writeAtMs(period) + offsetMs <= nowMs) period++
-  return period
-}
-
-const readThrough = (node: NodeId, { owner }: Client, atMs: SimMs): NextRequest => ({
-  atMs,
+const writeAt = (node: NodeId, { nowMs }: Client): Choice => ({
   node,
-  operation: { kind: 'read', key: keyOf(owner) },
+  operation: { kind: 'write', key: keyOf(node), value: valueAt(nowMs) },
+})
+const readThrough = (node: NodeId, key: Key): Choice => ({ node, operation: { kind: 'read', key } })
+const readAt = (key: Key, timestamp: Timestamp): Choice => ({
+  node: ownerOf(key),
+  operation: { kind: 'read-at', key, timestamp },
 })
 
-const writeAt = (node: NodeId, value: number, atMs: SimMs): NextRequest => ({
-  atMs,
-  node,
-  operation: { kind: 'write', key: keyOf(node), value },
-})
+/** Returns the request that would expose the reply that the client has just got, if it is wrong or came too early. */
+function chooseProbe(client: Client): Choice {
+  const { previous, history, nowMs } = client
+  if (!previous?.reply || previous.isHarmed || history.at(-2)?.isHarmed || nowMs - previous.endedMs > SLOT_MS)
+    return undefined
+  const { reply } = previous
+  const { key, version } = reply
+  const owners = runningOwners(client)
+  // After a commit, even an equal timestamp is out of order.
+  const lowestRight = version.timestamp + (reply.kind === 'committed' ? 1 : 0)
+  const behind = owners.find(self => (intervalNow(self)?.latest ?? Infinity) < lowestRight)
+  if (behind !== undefined) return readThrough(behind.id, key)
+  const owner = owners.find(({ id }) => id === ownerOf(key))
+  if (reply.kind !== 'value' || owner === undefined) return undefined
+  const isRight = versionAt(versionsOf(owner), reply.timestamp)?.value === version.value
+  // A bot answers at once, and would only repeat its mistake.
+  return isRight || nowMs - previous.startedMs < LOOK_INTERVAL_MS ? undefined : readAt(key, reply.timestamp)
+}
 
-/** The key's own writers use the odd values, and the follow-ups from the previous node the even ones. */
-function nextForWriter(client: Client, parity: number): NextRequest {
-  const { previous, owner, neighbour, nowMs, rng, n, position } = client
-  if (previous?.operation.kind === 'write' && previous.node === owner && previous.reply !== null) {
-    // A start position is short, so there every write has a follow-up.
-    const percent = rng.between('follow-up', String(n), 1, position === undefined ? 100 : 70)
-    // Writes are more frequent at a node without a time master, where a low timestamp is furthest from true time.
-    const isCutOff = !client.reachableFrom(neighbour(1)).some(node => mastersAmong(client.nodes).includes(node))
-    // The first follow-ups at A and B are writes: A is the seat of solo play, and B's own write comes last in a period.
-    const isFirst = n === 2 && [owner, neighbour(1)].includes(client.nodes[0] ?? '')
-    if (isFirst || percent <= (isCutOff ? 50 : 20))
-      return writeAt(neighbour(1), previous.operation.value + 1, nowMs + FOLLOW_UP_MS)
-    if (percent <= 70) return readThrough(neighbour(1), client, nowMs + FOLLOW_UP_MS)
+const READ_BACK_PERCENT = 45
+const READ_AHEAD_PERCENT = 60
+/** How far ahead a writer reads, in seconds. That is often beyond `latest`. */
+const READ_AHEAD = [11, 17] as const
+
+function chooseForWriter(client: Client): Choice {
+  const { previous, nowMs, cluster } = client
+  const isBot = ({ id }: Self): number => Number(observeNode(cluster, id).playedBy !== 'student')
+  // Students come first, and then whoever has been idle for longest.
+  const free = freeOwners(client).toSorted((a, b) => isBot(a) - isBot(b) || a.disk.lastUsed - b.disk.lastUsed)
+  const node = free[0]?.id
+  if (node === undefined) return undefined
+  const reply = previous?.reply
+  if (previous === null || !reply) return writeAt(node, client)
+  if (reply.kind === 'committed') {
+    const { timestamp } = reply.version
+    const tempted = free.find(self => {
+      const interval = intervalNow(self)
+      return interval !== null && middleOf(interval) <= timestamp && self.disk.lastUsed < timestamp
+    })
+    if (tempted !== undefined) return writeAt(tempted.id, client)
+    if (draw(client, 'read back', 1, 100) <= READ_BACK_PERCENT)
+      return readAt(reply.key, timestamp + draw(client, 'offset', -4, 1))
   }
-  const first = Math.max(0, nextPeriod(client, 0))
-  const period = first % 2 === parity ? first : first + 1
-  return writeAt(owner, INITIAL_VERSIONS[1].value + 1 + 2 * period, client.writeAtMs(period))
+  const hasReadAhead =
+    reply.kind === 'value' && !reply.isCurrent && reply.timestamp >= approximateTime(previous.startedMs) + READ_AHEAD[0]
+  if (hasReadAhead) return writeAt(free.some(({ id }) => id === previous.node) ? previous.node : node, client)
+  return draw(client, 'read ahead', 1, 100) <= READ_AHEAD_PERCENT
+    ? readAt(keyOf(node), approximateTime(nowMs) + draw(client, 'lead', ...READ_AHEAD))
+    : writeAt(node, client)
 }
 
-/** How long before a write the racer's earliest read begins. */
-const RACER_LEAD_MS = 1_000
-/** A version is new to a read if its timestamp is at most this many seconds lower. */
-const NEW_WRITE_AGE_MAX = 4
+const RACE_PERCENT = 55
+/** An older write gets no racer, because its node is evidently busy enough. */
+const RACE_WITHIN_MS = 7_000
 
-function nextForRacer(client: Client): NextRequest {
-  const { previous, owner, neighbour, nowMs, rng, n } = client
-  const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(n), min, max)
-  const reply = previous?.node === owner ? previous.reply : null
-  const hasSeenNewWrite = reply?.kind === 'value' && reply.timestamp - reply.version.timestamp <= NEW_WRITE_AGE_MAX
-  if (hasSeenNewWrite && draw('again', 1, 100) <= 70) return readThrough(neighbour(1), client, nowMs + FOLLOW_UP_MS)
-  const period = Math.max(0, nextPeriod(client, -RACER_LEAD_MS))
-  const atMs = client.writeAtMs(period)
-  // At A the first read follows the write, so that the first timestamp of solo play is the usual one, `latest`.
-  const percent = n === 1 && owner === client.nodes[0] ? 100 : draw('race', 1, 100)
-  if (percent <= 45) return readThrough(owner, client, atMs - 100)
-  if (percent <= 75) return readThrough(neighbour(-1), client, atMs + draw('offset', -RACER_LEAD_MS, 4_000))
-  return readThrough(owner, client, atMs + draw('lag', 200, 2_000))
+/** Each key has one racer, which reads it at its owner or through a peer. */
+function chooseForRacer(client: Client, node: NodeId | undefined): Choice {
+  const { previous, nowMs, rng } = client
+  const owners = runningOwners(client)
+  const owner = owners.find(({ id }) => id === node)
+  const write = owner && uncommittedWrites(owner)[0]
+  if (owner === undefined || write === undefined) return undefined
+  const hasRaced = previous !== null && nowMs - previous.startedMs <= RACE_WITHIN_MS + LOOK_INTERVAL_MS
+  if (hasRaced || owner.clockMs - write.request.atMs > RACE_WITHIN_MS) return undefined
+  if (rng.between('race', String(write.value), 1, 100) > RACE_PERCENT) return undefined
+  const entry = draw(client, 'through a peer', 1, 3) === 1 ? owners[draw(client, 'peer', 0, owners.length - 1)] : owner
+  return readThrough((entry ?? owner).id, keyOf(owner.id))
 }
 
-function nextForAuditor(client: Client): NextRequest {
-  const { owner, neighbour, level, rng, n } = client
-  // A's write is the round's first, so no requests about earlier writes fill the time after it.
-  if (n === 1 && owner === client.nodes[0]) {
-    const timestamp = approximateTime(client.writeAtMs(0)) + rng.between('age', String(n), 0, 8)
-    const atMs = client.writeAtMs(0) + Math.floor(0.3 * periodMsOf(level))
-    return { atMs, node: owner, operation: { kind: 'read-at', key: keyOf(owner), timestamp } }
+/** Returns a script that sends what `choose` returns, and otherwise looks again a little later. */
+const scriptOf =
+  (choose: (client: Client) => Choice): StageClients<TrueTimeTypes>['script'] =>
+  context => {
+    const { client, nowMs } = context
+    const turnAtMs = Math.max(LOOK_INTERVAL_MS, SLOT_MS * Math.ceil((nowMs - 2 * client) / SLOT_MS)) + 2 * client
+    if (nowMs < turnAtMs) return { decideAtMs: turnAtMs }
+    const choice = choose(context)
+    return choice === undefined ? { decideAtMs: nowMs + LOOK_INTERVAL_MS } : { atMs: nowMs, ...choice }
   }
-  const offsetMs = Math.floor(0.6 * periodMsOf(level))
-  const atMs = client.writeAtMs(nextPeriod(client, offsetMs)) + offsetMs
-  if (rng.between('current', String(n), 1, 100) <= 25) return readThrough(neighbour(-1), client, atMs)
-  const timestamp = approximateTime(atMs) - rng.between('age', String(n), 22, 42)
-  return { atMs, node: owner, operation: { kind: 'read-at', key: keyOf(owner), timestamp } }
+
+/** The racers come first, and the writers after them. */
+function chooseRequest(context: Client): Choice {
+  const { client, nodes } = context
+  return (
+    chooseProbe(context) ??
+    (client < nodes.length - MASTER_COUNT ? chooseForRacer(context, nodes[client]) : chooseForWriter(context))
+  )
 }
 
-function script(context: ScriptContext<TrueTimeTypes>): NextRequest {
-  const owners = ownersAmong(context.nodes)
-  const seat = context.client % owners.length
-  const neighbour = (seats: number): NodeId => owners.at((seat + seats) % owners.length) ?? ''
-  // The keys take turns in reverse seat order, so that a follow-up reaches a node that has finished its own write.
-  const turn = (owners.length - seat) % owners.length
-  const writeAtMs = (period: number): SimMs =>
-    FIRST_WRITE_MS +
-    Math.floor((period + turn / owners.length) * periodMsOf(context.level)) +
-    context.sharedRng.between('write', `${seat} ${period}`, 0, 3_000)
-  const client = { ...context, owner: neighbour(0), neighbour, writeAtMs }
-  const part = PARTS[Math.floor(context.client / owners.length)]
-  if (part === 'racer') return nextForRacer(client)
-  return part === 'auditor' ? nextForAuditor(client) : nextForWriter(client, part === 'even-writer' ? 0 : 1)
+/** No poll interval is a multiple of this, so writes arrive at every point between two polls. */
+const WRITE_PERIOD_MS = 26_000
+
+/** The clients of the challenge only write, and only to the students' keys if there are students. */
+export const writingClients: StageClients<TrueTimeTypes> = {
+  clientCount: nodes => nodes - MASTER_COUNT,
+  script: scriptOf(context => {
+    const { client, cluster, nodes, nowMs } = context
+    if (nowMs % WRITE_PERIOD_MS >= 2 * LOOK_INTERVAL_MS) return undefined
+    const isStudent = cluster.nodes.map(({ playedBy }) => playedBy === 'student')
+    if (!isStudent[client] && isStudent.includes(true)) return undefined
+    const owner = freeOwners(context).find(({ id }) => id === nodes[client])
+    return owner && writeAt(owner.id, context)
+  }),
 }
 
 /** Models each key as a register. A read at a timestamp of the client's choice asks for an old value on purpose. */
@@ -132,8 +179,10 @@ const historySpec: HistorySpec<TrueTimeTypes> = {
 }
 
 export const workload: Workload<TrueTimeTypes> = {
-  clientCount: nodes => PARTS.length * (nodes - MASTER_COUNT),
-  script,
+  // Some nodes must be free, so that a writer can choose where to go next.
+  clientCount: nodes => nodes - MASTER_COUNT + Math.ceil((nodes - MASTER_COUNT) / 2),
+  script: scriptOf(chooseRequest),
+  findAnomaly,
   deadlineMs: DEADLINE_MS,
   detectsCrashes: true,
   history: historySpec,

@@ -148,6 +148,7 @@ export function drawBoardWith(timeline: Timeline, self: Self, context: Context, 
 export function drawBoard(self: Self, context: Context, t: BoardText): Board {
   const task = context.situation === null ? undefined : findTaskFor(self, context.situation.event)
   const timeline = timelineOf(self, task, t)
+  timeline.hidesWait = context.isUnguided
   if (task?.step === 'answer' && timeline.marker !== undefined)
     timeline.marker.movedTo = context.explored['read'] ?? task.timestamp
   // Between cards, the marker of an answered read stays as the last used timestamp.

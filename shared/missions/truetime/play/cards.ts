@@ -84,13 +84,17 @@ export const listSituations = (self: Self, t: PlayText['cards']): Situation<True
   tasksOf(self).map(task => {
     const event = eventOf(task)
     const subject = event.on === 'request' ? event.request : event.message
+    const card = cardFor(self, task, t)
     return {
       key: `${task.step} ${event.on} ${subject.n}`,
       revision: String(isDue(self, task)),
       event,
       sinceMs: subject.atMs,
       deadlineMs: event.on === 'request' ? event.request.deadlineAtMs : null,
-      ...cardFor(self, task, t),
+      // Reads wait for a write, and its commit wait cannot end before it has a timestamp.
+      unblocks: task.step !== 'answer',
+      ...card,
+      subject: card.facts,
     }
   })
 

@@ -45,6 +45,8 @@ export interface Timeline {
   versions: readonly KnownVersion[]
   /** The timestamp of a write in commit wait. */
   commitAt?: Timestamp | undefined
+  /** Set to leave it to the student to see how much of that wait remains. */
+  hidesWait?: boolean | undefined
   /** A write that has just committed, and how long its client had waited. */
   justCommitted?: { timestamp: Timestamp; tookMs: number } | undefined
   marker?: Marker | undefined
@@ -242,7 +244,7 @@ function drawVersions({ key, versions, marker, justCommitted }: Timeline, canvas
 }
 
 /** Draws the commit timestamp, and an arrow for the way that `earliest` still has to go. */
-function drawCommitWait(commitAt: Timestamp, { earliest }: Interval, canvas: Canvas): BoardMark[] {
+function drawCommitWait(commitAt: Timestamp, { earliest }: Interval, hidesWait: boolean, canvas: Canvas): BoardMark[] {
   const { left, xOf, waitY, axisY, size, t } = canvas
   const half = size.isCompact ? 10 : 18
   const pole = mark(
@@ -250,7 +252,7 @@ function drawCommitWait(commitAt: Timestamp, { earliest }: Interval, canvas: Can
     [xOf(commitAt), 0],
     [line([0, waitY - half], [0, axisY + 9], { stroke: 'accent', strokeWidth: 4 })],
   )
-  if (earliest > commitAt) return [pole]
+  if (hidesWait || earliest > commitAt) return [pole]
   const length = xOf(commitAt) - xOf(earliest)
   const neck = -Math.min(half, length)
   const outline = [
@@ -368,7 +370,7 @@ function essentialsOf({ interval, versions, commitAt, marker }: Timeline): numbe
 }
 
 export function drawTimeline(timeline: Timeline, layout: TimelineLayout, size: BoardSize, t: BoardText): BoardMark[] {
-  const { commitAt, justCommitted, marker, isAtArrival = false } = timeline
+  const { commitAt, justCommitted, marker, isAtArrival = false, hidesWait = false } = timeline
   const canvas = {
     ...layout,
     ...windowAround(essentialsOf(timeline), layout),
@@ -391,7 +393,7 @@ export function drawTimeline(timeline: Timeline, layout: TimelineLayout, size: B
     ...(justCommitted === undefined || commitAt !== undefined
       ? []
       : [drawCommitted(justCommitted.timestamp, justCommitted.tookMs, canvas)]),
-    ...(interval === null || commitAt === undefined ? [] : drawCommitWait(commitAt, interval, canvas)),
+    ...(interval === null || commitAt === undefined ? [] : drawCommitWait(commitAt, interval, hidesWait, canvas)),
     ...(marker === undefined ? [] : drawMarker(marker, canvas)),
   ]
 }

@@ -22,3 +22,17 @@ export const outageStep = (nodes: readonly NodeId[], atMs: SimMs, durationMs: nu
   params: { from: nodes, to: ['bot-only'] },
   durationMs,
 })
+
+/** Almost as much as a clock may drift. */
+const STRONG_DRIFT_PERCENT = 9
+/** The drifts end before a longer round starts its plan again, since two at once could exceed the bound. */
+const DRIFTS_END_MS = 290_000
+
+/** Returns steps that make the clocks of A, C and so on fast and the others slow, and the reverse from `swapAtMs`. */
+export const opposedDrifts = (swapAtMs: SimMs): PlannedFault[] =>
+  Object.entries({ 'odd-seats': STRONG_DRIFT_PERCENT, 'even-seats': -STRONG_DRIFT_PERCENT }).flatMap(
+    ([seats, percent]) => [
+      driftStep([seats], percent, swapAtMs),
+      { ...driftStep([seats], -percent, DRIFTS_END_MS - swapAtMs), atMs: swapAtMs },
+    ],
+  )

@@ -7,14 +7,10 @@ import { briefStory, reviewRank } from './story.ts'
 describe.skipIf(isMissing('chromium'))('truetime in a class', () => {
   const app = setUpApp('truetime', () => ({ newSeed: () => 1 }))
 
-  test('blames the student who returns the wrong version, and not the one who commits after commit wait', async () => {
+  test('blames the student who chooses a low timestamp, and not the one who commits after commit wait', async () => {
     const story = await briefStory(app, { missionId: 'truetime', level: 'L2', clusterSize: 3, minutes: 20 })
     const { a, b } = story
     await story.start()
-    // Ada has written nothing, so every read falls on the newer of her two versions.
-    await story.play(a, 'older', 'answer request')
-    await story.runToFact('violated', ({ invariant }) => invariant === 'snapshot-read')
-
     // Bo leaves all reads unanswered, so `latest` is above his last used timestamp.
     await story.play(b, 'latest')
     await waitForBoard(b, /w = \d+ has timestamp \d+ and is uncommitted/)
@@ -24,9 +20,18 @@ describe.skipIf(isMissing('chromium'))('truetime in a class', () => {
     await story.choose(b, 'commit')
     await waitForBoard(b, /w = (?!25|26)\d+ has timestamp \d+ and is committed/)
 
+    // Ada lets her first write time out, so her next one begins after Bo's commit.
+    await story.runToFact(
+      'requested',
+      ({ node, atMs, operation }) => node === 'A' && operation.kind === 'write' && atMs > 40_000,
+    )
+    await story.play(a, 'after-last')
+    await story.play(a, 'commit')
+    await story.runToFact('violated', ({ invariant }) => invariant === 'external-consistency')
+
     await story.end()
     expect(await reviewRank(a)).toBe('safety-violation')
-    expect(await a.locator('.debrief-headline').textContent()).toContain('you returned 25 to a read at')
+    expect(await a.locator('.debrief-headline').textContent()).toContain('you chose timestamp 89')
     expect(await reviewRank(b)).not.toBe('safety-violation')
     await expectLayoutFits(a, [SHORT_VIEWPORT])
   })

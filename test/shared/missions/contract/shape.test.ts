@@ -144,7 +144,8 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
         expect(validateFaultParams(fault, input.params, ids)).toBeNull()
         expect(validateFaultDuration(fault, input.durationMs)).toBeNull()
         expect(checkFaultAllowed(fault, input.params as FaultParams, mission)).toBeNull()
-        expect(Object.keys(mission.faults.randomLimits)).toContain(planned.type)
+        // The adversary is never a random fault, and has no parameter to limit.
+        expect([...Object.keys(mission.faults.randomLimits), 'adversary']).toContain(planned.type)
       }
     }
   })

@@ -7,6 +7,7 @@ const committed = (value: number, timestamp: number): Reply => ({
   kind: 'committed',
   key: 'x',
   version: { value, timestamp },
+  latestOnArrival: timestamp,
 })
 const read = (timestamp: number, value: number, versionTimestamp: number, isCurrent = true): Reply => ({
   kind: 'value',

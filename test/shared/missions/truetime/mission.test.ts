@@ -95,6 +95,11 @@ describe('a broken assumption', () => {
     expect(violations.flatMap(violation => violationTextErrors(mission.id, violation))).toEqual([])
   })
 
+  test('does not excuse an early commit when a time master is only slightly off', () => {
+    const { violations } = play({ seed: 1, rules: 'no-wait', chaos: planOf({ ...bump(['G'], 100), atMs: 1_000 }) })
+    expect(new Set(violations.map(({ values }) => values['assumption']))).toEqual(new Set([undefined]))
+  })
+
   test('is part of a minimal witness', () => {
     const { facts } = play({ seed: 1, position: 'bad-clock' })
     const cluster = { nodes: ['A', 'B', 'C', 'D', 'E', 'F', 'G'], timings: mission.setup.timings('L2'), majority: 4 }
@@ -109,6 +114,20 @@ describe('a broken assumption', () => {
     )
     expect(new Set(withoutB.map(({ values }) => values['assumption']))).toEqual(new Set([undefined]))
   })
+})
+
+test.each([
+  ['no-wait', 'staleRead'],
+  ['middle', 'wrongOrder'],
+  ['ignores-reads', 'missedVersion'],
+  ['reads-uncommitted', 'staleRead'],
+])('the misconception %s makes a client complain (%s) in most rounds', (rules, code) => {
+  const noticed = seedsUpTo(5).filter(seed =>
+    play({ seed, rules, durationMs: 300_000 }).facts.some(
+      fact => fact.kind === 'complained' && fact.complaint.code === code,
+    ),
+  )
+  expect(noticed.length).toBeGreaterThan(2)
 })
 
 describe('a crash', () => {
@@ -137,6 +156,8 @@ describe('a crash', () => {
     const values = facts.flatMap(fact =>
       fact.kind === 'replied' && fact.reply.key === 'x' ? [fact.reply.version.value] : [],
     )
+    const stored = facts.flatMap(fact => (fact.kind === 'stored' && fact.node === 'A' ? fact.disk.versions : []))
+    values.push(...stored.map(({ value }) => value))
     expect(values).toContain(26)
     expect(values).not.toContain(27)
     expect(violations).toEqual([])

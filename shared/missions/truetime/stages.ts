@@ -1,0 +1,52 @@
+// The stages of `truetime`. A lone student's clock is first fast and then slow in the guided stage, and the other way
+// round in the next one.
+
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { driftStep, opposedDrifts, outageStep } from './positions/faults.ts'
+import { findTaskFor, mayCommit } from './queries.ts'
+import type { TrueTimeTypes } from './state.ts'
+import { writingClients } from './workload.ts'
+
+/** Returns a plan in which the adversary rests while all nodes are partitioned from the time masters. */
+const mastersLostAt = (atMs: number) => adversaryAround(partitionBetween(atMs, atMs + 35_000, 'bot-only'))
+
+export const stages: StagesDefinition<TrueTimeTypes> = {
+  guided: {
+    plans: [
+      [...mastersLostAt(215_000), ...opposedDrifts(100_000), outageStep(['student'], 35_000, 40_000)],
+      [
+        ...mastersLostAt(215_000),
+        ...opposedDrifts(70_000),
+        outageStep(['even-seats'], 35_000, 40_000),
+        outageStep(['student'], 110_000, 40_000),
+      ],
+    ],
+  },
+  unguided: {
+    seat: 1,
+    plans: [
+      [...mastersLostAt(120_000), ...opposedDrifts(90_000)],
+      [
+        ...mastersLostAt(45_000),
+        ...opposedDrifts(110_000),
+        faultBetween(135_000, 138_000, 'crash', { nodes: ['student'] }),
+      ],
+      [...adversaryAround(partitionBetween(100_000, 135_000, 'student')), ...opposedDrifts(70_000)],
+    ],
+  },
+  // Commit wait is as long as the interval is wide, and that grows with the time since the last poll.
+  challenge: {
+    clients: writingClients,
+    level: 'L3',
+    minutes: 2,
+    plans: [[driftStep(['odd-seats'], 5, 290_000)], [driftStep(['odd-seats'], -5, 290_000)]],
+    goal: { 'write-time': { atMost: 12_500 }, polls: { atMost: 32 } },
+    solution: { settings: () => [{ kind: 'set-poll-interval', intervalMs: 45_000 }] },
+  },
+  // A write is in commit wait.
+  isCentralDecision(self, { event }) {
+    const task = findTaskFor(self, event)
+    return task?.step === 'commit' && !mayCommit(self, task)
+  },
+}
