@@ -1,4 +1,4 @@
-// Measures whether every seat has enough to decide. Five scripted students play at the mission's default level, under
+// Measures whether every seat has enough to decide. Five scripted students play at the guided stage's level, under
 // its fault plan, and answer each card correctly in 2 to 5 s.
 //
 // A decision is a card with two or more options that the student gets to see. While a situation is pending, cards with
@@ -14,6 +14,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { measurePace, PACE_ROUND_MS } from '../shared/missions/pace.ts'
 import { median, printReport } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
 
 const DECISIONS_PER_MINUTE = { min: 3, max: 6 }
 const GAP_MS_MAX = 40_000
@@ -22,7 +23,7 @@ const { json, missions, rounds } = parseMissionArgs(200)
 
 /** Returns one result per seat. In a mission with roles, a seat's role changes between rounds, so one per role. */
 function measureMission(mission: Mission) {
-  const level = mission.setup.defaultLevel ?? 'L2'
+  const level = levelOfStage(mission, 'guided')
   const speed = mission.setup.speed(level)
   const seeds = Array.from({ length: rounds }, (_, n) => n + 1)
   const played = seeds.flatMap(seed => measurePace(mission, seed).map(pace => ({ ...pace, seed })))
@@ -49,13 +50,12 @@ function measureMission(mission: Mission) {
   })
 }
 
-const withoutCards = missions.filter(({ setup }) => setup.defaultLevel === 'L3').map(({ id }) => id)
-const results = missions.filter(({ id }) => !withoutCards.includes(id)).flatMap(measureMission)
+const results = missions.flatMap(measureMission)
 const ok = results.every(result => result.ok)
 const limits = `${DECISIONS_PER_MINUTE.min} to ${DECISIONS_PER_MINUTE.max} decisions a minute, and no gap over ${GAP_MS_MAX / 1_000} s`
 printReport(
   json,
-  { bench: 'pace', rounds, results, withoutCards, ok },
+  { bench: 'pace', rounds, results, ok },
   ['mission', 'level', 'seat', 'decisions a minute', 'typical gap', 'longest gap', 'with downtime', 'longest ends', ''],
   results.map(result => [
     result.mission,
@@ -70,7 +70,6 @@ printReport(
   ]),
   [
     '',
-    ...withoutCards.map(id => `${id} has no cards: its default level is L3.`),
     `${rounds} rounds of five minutes. The typical gap is the median of each round's longest.`,
     ok ? `Every seat has ${limits}.` : `A seat misses the target: ${limits}.`,
   ],

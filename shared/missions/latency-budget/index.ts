@@ -27,7 +27,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
     version: 3,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings },
+    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
     stages,

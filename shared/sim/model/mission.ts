@@ -399,8 +399,6 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   secretRoles?: SecretRoles
   /** Start positions, by id. */
   positions?: { readonly [id: string]: StartPosition<S> }
-  /** The default help level. L2 if absent. */
-  defaultLevel?: Level
   /** Cluster-wide parameters, by their names in the timings. */
   parameters?: { readonly [name: string]: ClusterParameter }
   /** Returns the simulation speed at the start of a round. */

@@ -134,9 +134,7 @@ test('time in the queue is not lateness', () => {
   expect(countMoves(quality.decisions()).late).toBe(0)
 })
 
-const missionsWithCards = Object.values(sampledMissions).filter(({ setup }) => setup.defaultLevel !== 'L3')
-
-describe.each(missionsWithCards)('waiting in $id', mission => {
+describe.each(Object.values(sampledMissions))('waiting in $id', mission => {
   test('is not also an action of the mission', () => {
     for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
   })

@@ -8,7 +8,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
+import type { Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
@@ -71,9 +71,7 @@ function listWrongOptions(mission: Mission, round: DecisionCardRoundOptions): Pl
 
 /** Returns a round with one mistake, or null if no card of the seat had a wrong option. The seed selects the seat. */
 export function playWithPlantedMistake(mission: Mission, seed: number, seat = seed % NODE_COUNT): PlantedRound | null {
-  // Help level L3 has no cards.
-  const level: Level = mission.setup.defaultLevel === 'L3' ? 'L2' : (mission.setup.defaultLevel ?? 'L2')
-  const round = { seed, level, nodes: NODE_COUNT, seats: [seat], durationMs: ROUND_MS }
+  const round = { seed, nodes: NODE_COUNT, seats: [seat], durationMs: ROUND_MS }
   const rng = createRng(seed, 'planted mistake')
   const pick = <T>(name: string, items: readonly T[]): T | undefined =>
     items[rng.between('pick', name, 0, Math.max(0, items.length - 1))]

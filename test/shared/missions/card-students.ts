@@ -355,7 +355,7 @@ function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settin
   const { position, parameters, minutes } = stage === undefined ? {} : mission.stages[stage]
   const start = findStartPosition(mission, position)
   const {
-    level = stage === undefined ? (mission.setup.defaultLevel ?? 'L2') : levelOfStage(mission, stage),
+    level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
     nodes = start?.nodes ?? nodeCountOf(mission, 5),
     durationMs = minutesToSimulatedMs(
       mission,

@@ -58,8 +58,8 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
 }
 
 /**
- * Returns the changes that select a stage. The instructor's round length is retained, unless the stage or start position
- * before or after the change has its own.
+ * Returns the changes that select a stage. The instructor's round length is retained, unless the stage or start
+ * position before or after the change has its own.
  */
 function presetOf({ lobby }: SessionProps, mission: Mission, stage: Stage): Partial<RoundSetup> {
   const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)

@@ -26,7 +26,7 @@ export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkT
     exercise: {
       id: 'first',
       mission: id,
-      level: mission.setup.defaultLevel ?? 'L2',
+      level: 'L2',
       nodes: nodeCountOf(mission, 5),
       minutes: 2,
       seed: 4711,
