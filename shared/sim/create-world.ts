@@ -221,7 +221,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'secret-roles', period: 1 } })
   for (let seat = 0; seat < settings.nodes; seat++)
     heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
-  const workload = clientsOfStage(mission, settings.stage)
+  const workload = clientsOfStage(mission, settings)
   const clientCount = settings.hasClients ? workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let client = 0; client < clientCount; client++) {

@@ -85,9 +85,17 @@ export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDef
 /** Returns whether the screen prints rules and warns of unsafe moves. So it does in a round without a stage. */
 export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'
 
-/** Returns the clients that send the requests of a round. */
-export const clientsOfStage = ({ stages, workload }: Mission, stage: Stage | undefined) =>
-  (stage && stages[stage].clients) ?? workload
+/**
+ * Returns the clients that send the requests of a round. A start position other than the stage's own was written for
+ * the mission's workload, and keeps it.
+ */
+export const clientsOfStage = (
+  { stages, workload }: Mission,
+  { stage, position }: Pick<Settings, 'stage' | 'position'>,
+) =>
+  stage === undefined || (position !== undefined && position !== stages[stage].position)
+    ? workload
+    : (stages[stage].clients ?? workload)
 
 /** Returns whether a round is a challenge that is played with sliders, and so waits at its start until they are set. */
 export const isSliderChallenge = ({ stage, level }: { stage?: Stage | undefined; level: Level }): boolean =>

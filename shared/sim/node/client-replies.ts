@@ -46,7 +46,7 @@ function reachableFrom(run: Run, node: NodeId): NodeId[] {
 /** Schedules the client's next request, unless its script has ended. */
 export function scheduleNextRequest(run: Run, client: number): void {
   const { nowMs, settings, clients } = run.world
-  const workload = clientsOfStage(run.mission, settings.stage)
+  const workload = clientsOfStage(run.mission, settings)
   const { n, history } = clients[client] as SimulatedClient
   if (workload.script === undefined)
     return schedule(run, nextRequestAtMs(run, workload, client, n), { kind: 'ask', client })

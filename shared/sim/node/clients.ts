@@ -59,7 +59,7 @@ export function startRequest(run: Run, client: number, scripted: NextRequest | u
   const n = ++state.n
   const { node, operation } = scripted ?? drawRequest(run, client, state)
   const now = run.world.nowMs
-  const { deadlineMs = run.mission.workload.deadlineMs } = clientsOfStage(run.mission, run.world.settings.stage)
+  const { deadlineMs = run.mission.workload.deadlineMs } = clientsOfStage(run.mission, run.world.settings)
   state.pending = {
     n,
     operation,
