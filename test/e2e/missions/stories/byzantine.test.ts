@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../../needs.ts'
 import { until } from '../../../server/harness/classroom.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
-import { boardSummary, decisionOption, pressOption, waitForBoard } from '../../student/steps.ts'
+import { boardSummary, decisionOption, waitForBoard } from '../../student/steps.ts'
 import { briefStory, reviewRank } from './story.ts'
 
 describe.skipIf(isMissing('chromium'))('byzantine in a class', () => {
@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))('byzantine in a class', () => {
     await story.choose(loyal, 'attack')
     await runUntil('the other armies', () => story.facts('requested').length === 5)
     await loyal.locator('[data-card^="decide"]').waitFor()
-    await pressOption(loyal, 'attack')
+    await story.choose(loyal, 'attack')
     await runUntil('the split', () => story.facts('violated').some(({ invariant }) => invariant === 'agreement'))
     await story.end()
 
