@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { ExactlyOnceTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -83,7 +85,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<ExactlyOnceTypes> =>
   defineMission<ExactlyOnceTypes, Mistake>(t, kit, {
     id: 'exactly-once',
-    version: 3,
+    version: 4,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -91,7 +93,9 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     },
     protocol,
     workload,
+    stages,
     faults: {
+      adversary,
       plan: faultPlan,
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // A fast clock would shorten the bank's service time.

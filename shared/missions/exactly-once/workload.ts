@@ -1,9 +1,11 @@
-// The clients of `exactly-once`.
+// The clients of `exactly-once` in a run without a stage, and what clients complain about. The clients of the stages
+// are in adversary.ts.
 
 import { fail } from '../../sim/model/assert.ts'
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Workload, Rng } from '../../sim/model/mission.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { bankId, nodesWithRole } from './protocol.ts'
+import { bankId, nodesWithRole, purchaseId } from './protocol.ts'
 import { CLIENT_COUNT_MAX, CLIENT_DEADLINE_MS, ITEM_PRICES } from './state.ts'
 import type { ExactlyOnceTypes, Item } from './state.ts'
 
@@ -17,11 +19,43 @@ const REPEAT_INTERVAL = 4
 const EARLY_CLIENT_COUNT = 4
 const EARLY_REQUEST_BY_MS = 10_000
 
-function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
+/** Returns what a client, counted from 0, buys in one of its purchases. */
+export function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
   const repeatCount = Math.floor((purchaseNumber + client) / REPEAT_INTERVAL)
   const index =
     (rng.between('item', 'first', 0, ITEMS.length - 1) + client + purchaseNumber - repeatCount) % ITEMS.length
   return ITEMS[index] ?? fail(`there is no item ${index}`)
+}
+
+type History = readonly FinishedRequest<ExactlyOnceTypes>[]
+
+/** Returns the first purchase without a complaint whose reply contradicts the keys on the client's statement. */
+export function findDiscrepancy(history: History, statement: readonly string[]) {
+  for (const harmed of history) {
+    const { operation, reply, isHarmed } = harmed
+    if (reply === null || reply.kind === 'statement' || isHarmed) continue
+    const chargeCount = statement.filter(key => key === purchaseId(operation) || reply.keys.includes(key)).length
+    if (chargeCount > 1) return { harmed, code: 'chargedTwice', invariant: 'no-double-charge' }
+    if (chargeCount === 1 && reply.kind === 'not-charged')
+      return { harmed, code: 'chargedAnyway', invariant: 'no-hidden-charge' }
+    // A till that never replied may have charged under a key that the client does not know.
+    const knowsAllKeys = history.every(
+      other => other.reply !== null || other.operation.purchaseNumber !== operation.purchaseNumber,
+    )
+    if (chargeCount === 0 && reply.kind === 'paid')
+      return { harmed, code: 'neverCharged', invariant: knowsAllKeys ? 'no-lost-payment' : null }
+  }
+  return undefined
+}
+
+function findAnomaly(history: History): Anomaly<ExactlyOnceTypes> | null {
+  const check = history.at(-1)
+  if (check?.reply?.kind !== 'statement') return null
+  const discrepancy = findDiscrepancy(history, check.reply.keys)
+  if (discrepancy === undefined) return null
+  const { node, operation } = discrepancy.harmed
+  const values = { till: node, purchase: purchaseId(operation), amount: ITEM_PRICES[operation.item] }
+  return { ...discrepancy, values, evidence: [check] }
 }
 
 /**
@@ -51,8 +85,9 @@ export const workload: Workload<ExactlyOnceTypes> = {
     }
   },
   sessionFrom: ({ purchaseNumber }) => purchaseNumber,
-  outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
-  // Clients never read their account, so there is no object whose history could be checked.
+  findAnomaly,
+  outcome: ({ kind }) => (kind === 'not-charged' ? 'refused' : 'served'),
+  // Clients read their account only after a mistake, so there is no object whose history could be checked.
   guarantee: {
     name: 'exactly-once processing',
     invariants: ['no-double-charge', 'no-lost-payment', 'no-hidden-charge'],

@@ -271,6 +271,7 @@ export function drawQueueAndLedger(self: Self, frame: PictureContext, options: B
   return {
     summary: t.board.bankSummary({
       waiting: waitingCount(self),
+      capacity: self.disk.queueCapacity,
       key: head?.key ?? null,
       similarKey: similar?.key ?? null,
     }),

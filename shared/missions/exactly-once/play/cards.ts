@@ -8,6 +8,7 @@ import { actionOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
+  isBank,
   isLastChance,
   pendingPayments,
   purchaseId,
@@ -24,6 +25,8 @@ type CardText = PlayText['cards']
 
 /** The part of the first timeout within which a response usually arrives. */
 const USUAL_RESPONSE_FRACTION = 2 / 3
+/** How long a till that has never heard from the bank is left alone. It cannot know yet what is usual. */
+const FIRST_QUIET_MS = 3_000
 
 /**
  * A till has nothing to decide until a response is late. After a retry, it is left alone for as long as its first
@@ -32,6 +35,8 @@ const USUAL_RESPONSE_FRACTION = 2 / 3
 function hasJustSent(self: Self, payment: Payment): boolean {
   const { keys, confirmedKey, isRejected, timerStartedAtMs } = payment.attempts
   if (confirmedKey !== null || isRejected || isLastChance(self, payment)) return false
+  if (keys.length === 1 && self.memory.lastHeard[payment.request.operation.bank] === undefined)
+    return self.clockMs - timerStartedAtMs < FIRST_QUIET_MS
   const quietMs = self.disk.initialTimeoutMs * (keys.length > 1 ? 1 : USUAL_RESPONSE_FRACTION)
   return self.clockMs - timerStartedAtMs < quietMs
 }
@@ -47,7 +52,10 @@ function paymentFacts(self: Self, payment: Payment, t: CardText): string {
   return attempts.isRejected ? t.busy({ elapsedMs, timeoutMs }) : t.silence({ key, elapsedMs, timeoutMs })
 }
 
-/** The card asks what to tell the client. From the first timeout until a confirmation, it asks how to retry. */
+/**
+ * The options stay the same for as long as a purchase is pending. A card has room for only one of the two moves that are
+ * never right, so they alternate between a client's purchases.
+ */
 function paymentCard(self: Self, payment: Payment, t: CardText): Card {
   const { request, attempts } = payment
   const { keys, confirmedKey, timerStartedAtMs } = attempts
@@ -63,13 +71,14 @@ function paymentCard(self: Self, payment: Payment, t: CardText): Card {
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
     facts: paymentFacts(self, payment, t),
+    subject: t.payment({ key: purchaseId(request.operation) }),
     rule: isAboutRetry ? retryRule : t.replyRule,
     options: [
-      isAboutRetry
-        ? actionOption(t.retryWithNewKey, { kind: 'charge-with-new-key', request: request.n })
-        : actionOption(t.paid, { kind: 'reply-paid', request: request.n }),
+      actionOption(t.paid, { kind: 'reply-paid', request: request.n }),
       actionOption(t.retry, { kind: 'retry', request: request.n }),
-      actionOption(t.notCharged, { kind: 'reply-not-charged', request: request.n }),
+      request.operation.purchaseNumber % 2 === 1
+        ? actionOption(t.retryWithNewKey, { kind: 'charge-with-new-key', request: request.n })
+        : actionOption(t.notCharged, { kind: 'reply-not-charged', request: request.n }),
       waitOption(t.wait),
     ],
   }
@@ -80,10 +89,12 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
   return {
     key: `head ${dueMs}`,
     revision: '',
+    unblocks: true,
     event: { on: 'timer', name: 'service', dueMs },
     sinceMs: dueMs,
     deadlineMs: null,
     facts: t.cards.charge({ client, amount: t.money({ amount }), key }),
+    subject: t.cards.head({ client, amount: t.money({ amount }) }),
     rule: t.cards.bookRule,
     options: [
       actionOption(t.cards.book, { kind: 'book' }),
@@ -99,6 +110,7 @@ const admissionCard = (self: Self, message: InboxMessage<Message>, t: CardText):
   sinceMs: message.atMs,
   deadlineMs: null,
   facts: t.arrival({ till: message.from, key: message.body.key, waiting: waitingCount(self) }),
+  subject: t.admission({ till: message.from }),
   rule: t.admissionRule({ capacity: self.disk.queueCapacity }),
   options: [
     actionOption(t.enqueue, { kind: 'enqueue', message: message.n }),
@@ -128,7 +140,7 @@ const hasReadyCharge = (self: Self): boolean => readyCharge(self) !== undefined
 export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<ExactlyOnceTypes> => ({
   charge: {
     label: t.charge,
-    isOffered: (self, request) => !hasSentCharge(self, request),
+    isOffered: (self, request) => !isBank(self) && !hasSentCharge(self, request),
   },
   'reply-paid': {
     label: t.paid,
@@ -153,6 +165,7 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
     currentValues: ({ disk: { initialTimeoutMs, backoffMultiplier } }) => ({ initialTimeoutMs, backoffMultiplier }),
     isNeverOffered: true,
   },
+  'send-statement': { label: t.sendStatement, isOffered: isBank },
   enqueue: {
     label: t.enqueue,
     isOffered: awaitsAdmission,

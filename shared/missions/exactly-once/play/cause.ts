@@ -32,7 +32,7 @@ function moveOf(self: Self, action: Action, t: Text): Move | null {
     const heading = action.kind === 'book' ? t.charges : t.onlyConfirms
     return { purchase: head.purchase, client: head.client, heading, value: head.key }
   }
-  if (!('request' in action)) return null
+  if (!('request' in action) || action.kind === 'send-statement') return null
   const request = requestOf(self, action.request)
   const payment = { purchase: purchaseId(request.operation), client: request.operation.client }
   switch (action.kind) {

@@ -4,7 +4,7 @@
 import type { PlayText } from '#text/missions/exactly-once'
 import { fail } from '../../../sim/model/assert.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
-import { freshKey } from '../protocol.ts'
+import { freshKey, purchaseId } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { Charge, ExactlyOnceTypes, Item } from '../state.ts'
 import { drawOutcome } from './bank-board.ts'
@@ -14,17 +14,17 @@ import { afterCharge, drawPurchase, entriesOf, silenceStories, withDoubleChargeM
 type Step = ScriptStep<ExactlyOnceTypes>
 type Lesson = CoachLesson<ExactlyOnceTypes>
 
-const KEY = 'c2-1'
-
 // Till
 
 const BANK = 'B'
-const clientArrives: Step = { request: { kind: 'pay', client: 2, purchaseNumber: 1, item: 'coat', bank: BANK } }
-const bankConfirms: Step = { from: BANK, message: { kind: 'booked', key: KEY } }
-const confirmation: Step[] = [{ afterMs: 3_000 }, bankConfirms]
-
-const BOOKED: Story = { kind: 'booked', entries: entriesOf([KEY], 'booked') }
-const SILENCE = silenceStories([KEY])
+const keyOf = (purchaseNumber: number): string => purchaseId({ client: 2, purchaseNumber })
+const clientArrives = (purchaseNumber: number): Step => ({
+  request: { kind: 'pay', client: 2, purchaseNumber, item: 'coat', bank: BANK },
+})
+const bankConfirms = (purchaseNumber: number): Step => ({
+  from: BANK,
+  message: { kind: 'booked', key: keyOf(purchaseNumber) },
+})
 
 /** Marks the stories in which the reply "paid" or "not charged" would be false. */
 const contradicting = (isPaid: boolean, stories: readonly Story[]): Story[] =>
@@ -48,7 +48,9 @@ const tillRisk =
       case 'reply-not-charged':
         return draw(t.pictures.notCharged, contradicting(false, stories))
       case 'retry':
-        return draw(t.pictures.extraLoad, [{ kind: 'queued', entries: BOOKED.entries }])
+        return draw(t.pictures.extraLoad, [
+          { kind: 'queued', entries: entriesOf([purchaseId(request.operation)], 'booked') },
+        ])
       default:
         return draw(t.pictures.keptWaiting, stories.slice(0, 2))
     }
@@ -56,29 +58,29 @@ const tillRisk =
 
 export const createTillLessons = (t: PlayText): Lesson[] => [
   {
-    script: [clientArrives, { afterMs: 7_000 }, bankConfirms],
+    script: [clientArrives(2), { afterMs: 7_000 }, bankConfirms(2)],
     rightOption: 'reply-paid',
     sequel: [],
     ...t.coach.confirm,
-    drawRisk: tillRisk([BOOKED], t),
+    drawRisk: tillRisk([{ kind: 'booked', entries: entriesOf([keyOf(2)], 'booked') }], t),
   },
   {
-    script: [clientArrives, { afterMs: 13_000 }],
+    script: [clientArrives(3), { afterMs: 13_000 }],
     rightOption: 'retry',
-    sequel: confirmation,
+    sequel: [{ afterMs: 3_000 }, bankConfirms(3)],
     ...t.coach.sameKey,
-    drawRisk: tillRisk(SILENCE, t),
+    drawRisk: tillRisk(silenceStories([keyOf(3)]), t),
   },
   {
-    script: [clientArrives, { afterMs: 8_000 }],
+    script: [clientArrives(4), { afterMs: 8_000 }],
     rightOption: 'wait',
-    sequel: confirmation,
+    sequel: [{ afterMs: 3_000 }, bankConfirms(4)],
     success: t.coach.patience.success,
     otherOptions: {
       ...t.coach.patience.otherOptions,
       retry: { ...t.coach.patience.otherOptions.retry, isDetour: true },
     },
-    drawRisk: tillRisk(SILENCE, t),
+    drawRisk: tillRisk(silenceStories([keyOf(4)]), t),
   },
 ]
 

@@ -94,7 +94,7 @@ function describeDecision(self: Self, action: Action, t: DebriefText['botLog']):
     return head === undefined
       ? null
       : t[action.kind]({ key: head.key, similarKey: similarEntry(self, head)?.key ?? null })
-  if (!('request' in action)) return null
+  if (!('request' in action) || action.kind === 'send-statement') return null
   const attempts = self.memory.attempts[action.request]
   const purchase = purchaseId(requestOf(self, action.request).operation)
   const situation =
@@ -123,7 +123,8 @@ export function createView({
   evidence,
   invariants,
 }: ExactlyOnceText): ViewDefinition<ExactlyOnceTypes> {
-  const command = ({ item }: Operation): string => t.command({ item: t.items[item], amount: ITEM_PRICES[item] })
+  const command = ({ kind, item }: Operation): string =>
+    kind === 'get-statement' ? t.getStatement : t.command({ item: t.items[item], amount: ITEM_PRICES[item] })
   return {
     student: self => studentView(self, t),
     describeMessage: (self, message) => describeMessage(self, message, t),

@@ -203,6 +203,7 @@ const BENEFITS: { readonly [Kind in Action['kind']]?: Consequence } = {
   'ack-duplicate': 'duplicateCaught',
   enqueue: 'hadRoom',
   reject: 'shedLoad',
+  'send-statement': 'showedLedger',
   'set-queue-capacity': 'goodCapacity',
 }
 

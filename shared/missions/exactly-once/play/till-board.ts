@@ -1,5 +1,6 @@
 // The board of a till: the purchase, every story that fits what the till has received, and its timeouts. The student
-// can try out what a retry with either key would do to each story.
+// can try out what a retry with either key would do to each story. After the guided stage, the board shows only what
+// was sent and received.
 
 import type { PlayText } from '#text/missions/exactly-once'
 import type { PendingRequest } from '../../../sim/model/types.ts'
@@ -10,6 +11,7 @@ import { centredRect, circle, client, mark, polygon, rect, strong, text } from '
 import { requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { bankId, confirmedKeys, freshKey, purchaseId, retryTimeoutMs } from '../protocol.ts'
+import type { Payment } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ChargeAttempts, ExactlyOnceTypes, Operation, Self } from '../state.ts'
 import { drawStories, storyLayout } from './stories.ts'
@@ -185,7 +187,27 @@ export function drawPayment(
   const board = drawPurchase(self, request, { ...knowledge, stories }, frame, t)
   const attempts = self.memory.attempts[request.n]
   if (attempts?.confirmedKey !== null) return board
-  return { ...board, marks: [...board.marks, ...timeoutMarks(self, attempts, frame, t)] }
+  return withTimeouts(board, self, attempts, frame, t)
+}
+
+const withTimeouts = (
+  board: Board,
+  self: Self,
+  attempts: ChargeAttempts,
+  frame: PictureContext,
+  t: PlayText,
+): Board => ({
+  summary: `${board.summary} ${t.board.timeoutSummary({ timeoutMs: retryTimeoutMs(self.disk, attempts) })}`,
+  marks: [...board.marks, ...timeoutMarks(self, attempts, frame, t)],
+})
+
+/** Draws an unconfirmed payment without the stories that could explain it. */
+function drawSilence(self: Self, { request, attempts }: Payment, frame: PictureContext, t: PlayText): Board {
+  const { isRejected, timerStartedAtMs } = attempts
+  const elapsedMs = Math.floor((self.clockMs - timerStartedAtMs) / 1_000) * 1_000
+  const headline = (isRejected ? t.board.busySince : t.board.silentFor)({ elapsedMs })
+  const stories: Story[] = [{ kind: isRejected ? 'busy' : 'sent', entries: null }]
+  return withTimeouts(drawPurchase(self, request, { headline, stories }, frame, t), self, attempts, frame, t)
 }
 
 /** Draws the given stories about a request, next to its client. */
@@ -203,6 +225,8 @@ export function drawPurchase(
 export function drawTill(self: Self, context: Context, t: PlayText): Board {
   const request = self.requests.find(({ n }) => n === requestOnCard(context.situation)?.n) ?? self.requests[0]
   const attempts = request === undefined ? undefined : self.memory.attempts[request.n]
+  if (context.isUnguided === true && request !== undefined && attempts?.confirmedKey === null)
+    return drawSilence(self, { request, attempts }, context, t)
   if (request === undefined || attempts?.confirmedKey !== null || knowledgeAbout(self, request, t).stories.length === 1)
     return drawPayment(self, request, context, t)
   const triedKeys: { readonly [tried: number]: string | undefined } = {

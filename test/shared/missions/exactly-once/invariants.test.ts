@@ -21,6 +21,7 @@ const reply = (kind: Reply['kind'], confirmedKey: string | null = null): Reply =
   kind,
   client: 1,
   purchaseNumber: 1,
+  keys: [],
   confirmedKey,
 })
 const violations = ({ verdicts: violations }: InvariantHarness) =>

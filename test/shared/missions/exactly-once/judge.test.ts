@@ -50,7 +50,7 @@ describe('judge', () => {
   })
 
   test.each([
-    ['newKey', till(timeout), { kind: 'charge-with-new-key', request: 1 }, { purchase: 'c2-1', isRetry: true }],
+    ['newKey', till(timeout), { kind: 'charge-with-new-key', request: 1 }, { purchase: 'c2-1', nextStep: 'retry' }],
     ['assumedSuccess', till(), sayPaid, { nextStep: 'wait' }],
     ['assumedFailure', till(timeout), { kind: 'reply-not-charged', request: 1 }, { nextStep: 'retry' }],
     ['missedDuplicate', bank(['c2-1']), { kind: 'book' }, {}],

@@ -58,11 +58,27 @@ describe('a till', () => {
     expect(due![0]!.revision).not.toBe(halfway![0]!.revision)
   })
 
-  test('has no card until the first response is late', () => {
-    const counts = [0, 7_000, 8_000].map(
-      afterMs => situationsOf(mission, 'L2', run('till', [coat, { afterMs }])).length,
+  test('has no card until the first response is late, which is sooner if it has never heard from the bank', () => {
+    const countAfter = (afterMs: number, ...earlier: ScriptStep[]): number =>
+      situationsOf(mission, 'L2', run('till', [...earlier, coat, { afterMs }])).length
+    const response = { from: 'B', message: { kind: 'booked', key: 'c1-1' } }
+    expect([7_000, 8_000].map(afterMs => countAfter(afterMs, response))).toEqual([0, 1])
+    expect([2_000, 3_000].map(afterMs => countAfter(afterMs))).toEqual([0, 1])
+  })
+
+  test('has the same options before its timeout, after it, and after a confirmation', () => {
+    const confirmed = [...timedOut, { from: 'B', message: { kind: 'booked', key: 'c2-1' } }]
+    const [early, ...later] = [[coat, { afterMs: 8_000 }], timedOut, confirmed].map(
+      steps => situationsOf(mission, 'L2', run('till', steps))[0]!.options,
     )
-    expect(counts).toEqual([0, 0, 1])
+    expect(later).toEqual([early, early])
+  })
+
+  test('sees its silence and its timeout, but no stories, after the guided stage', () => {
+    const context = { size: WIDE_BOARD, situation: null, isUnguided: true, explored: {}, names: {} }
+    const board = play.board(run('till', [coat, { afterMs: 9_500 }]), context)
+    expect(board.summary).toMatch(/No response for 9\ss.*timeout is 12\ss/)
+    expect([totalsOf(board), board.marks.some(({ handle }) => handle !== undefined)]).toEqual([null, false])
   })
 
   test('may retry early, once, if its timeout would outlast the client', () => {
@@ -85,7 +101,7 @@ describe('a till', () => {
           self,
           situation: null,
           action: { kind: 'charge-with-new-key', request: 1 },
-          mistake: unsafe('newKey', { purchase: 'c2-1', isRetry: true }),
+          mistake: unsafe('newKey', { purchase: 'c2-1', nextStep: 'retry' }),
           violation,
           truth: { nodes: [self, bank].map(node => ({ self: node, state: 'ok' })), link: () => 'open' },
         },

@@ -254,7 +254,7 @@ describe('a write that was decided within the lease', () => {
 
   test('leaves late if a correct bot is paused after its check, and only the fencing token stops it', () => {
     // With some seeds, the rejection of an earlier duplicate reaches the bot first, and its write never leaves.
-    for (const seed of [2, 3]) {
+    for (const seed of [3, 4]) {
       const violated: string[] = []
       const steps: { [node: string]: string } = {}
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' } as const

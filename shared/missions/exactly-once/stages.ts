@@ -1,0 +1,63 @@
+// The stages of `exactly-once`. A lone student is first a till, which retries, and then the bank, which deduplicates.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import type { SimMs } from '../../sim/model/types.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients } from './adversary.ts'
+import { hasKey, isBank, nextStepOf, readyCharge } from './protocol.ts'
+import type { ExactlyOnceTypes } from './state.ts'
+
+const TO_BANK = { from: ['all'], to: ['bank'] }
+
+/** The first charges arrive three times, and a few of the later ones twice. */
+const duplicates: MissionStep[] = [
+  faultBetween(0, 1_000, 'duplicate', { ...TO_BANK, share: 100 }),
+  faultBetween(0, 1_000, 'duplicate', { ...TO_BANK, share: 100 }),
+  faultBetween(40_000, LAP_MS, 'duplicate', { ...TO_BANK, share: 10 }),
+]
+
+/** Charges and their retries are held back, and then reach the bank all at once. */
+const burstAt = (atMs: SimMs) => faultBetween(atMs - 20_000, atMs, 'hold', TO_BANK)
+const bankCrashAt = (atMs: SimMs) => faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] })
+
+export const stages: StagesDefinition<ExactlyOnceTypes> = {
+  guided: {
+    clients,
+    role: 'till',
+    plans: [
+      adversaryAround(partitionBetween(110_000, 135_000, 'student'), burstAt(240_000)),
+      adversaryAround(burstAt(85_000), partitionBetween(145_000, 170_000, 'student')),
+    ],
+  },
+  unguided: {
+    clients,
+    role: 'bank',
+    plans: [
+      [...duplicates, ...adversaryAround(bankCrashAt(80_000), partitionBetween(130_000, 160_000, 'any-till'))],
+      [...duplicates, ...adversaryAround(partitionBetween(60_000, 90_000, 'any-till'), bankCrashAt(140_000))],
+      [...duplicates, ...adversaryAround(burstAt(120_000), partitionBetween(200_000, 230_000, 'any-till'))],
+    ],
+  },
+  // A response takes longer than the default timeout, so every charge is sent twice. A long timeout delays lost ones.
+  challenge: {
+    clients: { ...clients, clientCount: () => 4 },
+    role: 'till',
+    level: 'L3',
+    minutes: 2,
+    plans: [100_000, 220_000].map(atMs => [adversaryBetween(0, LAP_MS), bankCrashAt(atMs)]),
+    goal: { charges: { atMost: 1.6 }, 'mean-pay-time': { atMost: 27_000 } },
+    solution: {
+      settings: self => (isBank(self) ? [] : [{ kind: 'set-backoff', initialTimeoutMs: 22_000, backoffMultiplier: 2 }]),
+    },
+  },
+  // A till has timed out, or the bank has a duplicate.
+  isCentralDecision(self, situation) {
+    const request = requestOnCard(situation)
+    if (request !== undefined) return nextStepOf(self, request.n) === 'retry'
+    const head = readyCharge(self)
+    return situation.event.on === 'timer' && head !== undefined && hasKey(self.disk.ledger, head.key)
+  },
+}
