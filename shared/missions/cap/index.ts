@@ -10,6 +10,7 @@ import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -19,6 +20,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { DEFAULT_PRICES, timings } from './state.ts'
 import type { CapTypes, Prices } from './state.ts'
 import { workload } from './workload.ts'
@@ -52,7 +54,7 @@ const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
 export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
   defineMission<CapTypes, Mistake>(t, kit, {
     id: 'cap',
-    version: 3,
+    version: 4,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -64,8 +66,9 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     },
     protocol,
     workload,
+    stages,
     // Only a node's clock decides when it gossips, so a clock fault could delay convergence.
-    faults: { plan: faultPlan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: false },
+    faults: { plan: faultPlan, adversary, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: false },
     scoring: {
       invariants,
       metrics,

@@ -8,6 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { CrdtTypes } from './state.ts'
 import { faultPlan, workload } from './workload.ts'
@@ -25,7 +27,7 @@ import { faultPlan, workload } from './workload.ts'
 export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
   defineMission<CrdtTypes, Mistake>(t, kit, {
     id: 'crdt',
-    version: 2,
+    version: 3,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -33,8 +35,9 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     },
     protocol,
     workload,
+    stages,
     // A correct merge never reads a clock.
-    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

@@ -39,6 +39,21 @@ const divergence = defineMetric<DivergenceState, CrdtTypes>({
   objective: null,
 })
 
+/** The largest share of the replicas that hold the same tags. A replica that has never changed counts as different. */
+const agreement = defineMetric<Pick<DivergenceState, 'contents'>, CrdtTypes>({
+  unit: 'percent',
+  init: ({ nodes }) => ({ contents: Object.fromEntries(nodes.map(id => [id, null])) }),
+  fold({ contents }, fact) {
+    if (fact.kind === 'stored') contents[fact.node] = contentOf(fact.disk)
+  },
+  value({ contents }) {
+    const all = Object.values(contents)
+    const counts = all.flatMap(content => (content === null ? [] : all.filter(other => other === content).length))
+    return counts.length === 0 ? null : Math.floor((100 * Math.max(...counts)) / all.length)
+  },
+  objective: null,
+})
+
 const messages = countMetric(fact => fact.kind === 'sent')
 
 export const metrics = {
@@ -52,4 +67,5 @@ export const metrics = {
       { percent: 100, atMost: 45_000 },
     ],
   ),
+  agreement,
 }

@@ -147,7 +147,7 @@ const actions: ActionDefinitions<CrdtTypes> = {
       const { kind, item } = request.operation
       if (kind === 'add') return out.reply(request, { kind: 'added', item, tag: applyAdd(self, item, out) })
       applyUpdate(self, item, remove(stateOf(self.disk, item), self.clockMs), out)
-      out.reply(request, { kind: 'removed', item })
+      out.reply(request, { kind: 'removed', item, seen: stateOf(self.disk, item).seen })
     },
   },
   reply: { fields: { request: field.request() }, refusal: onlyFor('read'), perform: replyWithValue },

@@ -84,8 +84,8 @@ export interface CrdtFactTypes extends CrdtTypes {
 export type OwnAdd = { item: Item; tag: Tag }
 
 export type Operation =
-  /** The client retains `previous` in case this add is not acknowledged. */
-  | { kind: 'add'; item: Item; previous: OwnAdd }
+  /** The client retains `previous` in case this add is not acknowledged. An item's owner is its only writer. */
+  | { kind: 'add'; item: Item; previous: OwnAdd; isOwner?: true }
   | { kind: 'remove'; item: Item }
   | { kind: 'read'; item: Item }
   | ({ kind: 'read-own' } & OwnAdd)
@@ -95,7 +95,8 @@ export type Request = PendingRequest<Operation>
 
 export type Reply =
   | ({ kind: 'added' } & OwnAdd)
-  | { kind: 'removed'; item: Item }
+  /** `seen` holds the adds that the remove observed. */
+  | { kind: 'removed'; item: Item; seen: ItemState['seen'] }
   | { kind: 'value'; item: Item; state: ItemState }
   /** `seen` holds the earlier bookings that the node had seen. */
   | { kind: 'booked'; tag: Tag; seen: ItemState['seen'] }

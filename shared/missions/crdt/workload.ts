@@ -1,6 +1,7 @@
-// The clients and the faults of `crdt`. Both follow one schedule, so that each partition has an add on one side and a
-// later remove of the same item on the other. The side that removes always gets to decide about that add, whereas bots
-// may merge it before the adding side hears of the remove. So the sides take turns, and A, the solo seat, begins.
+// What the clients of `crdt` complain about, and the clients and faults of a round without a stage. Those follow one
+// schedule, so that each partition has an add on one side and a later remove of the same item on the other. The side
+// that removes always gets to decide about that add, whereas bots may merge it before the adding side hears of the
+// remove. So the sides take turns.
 //
 // There are three kinds of client:
 //   - A shopper adds an item, and then reads it at other replicas. A read finds that add missing, present, or removed.
@@ -10,11 +11,15 @@
 // A replica has nothing to decide about its own updates, so the shoppers' reads go where the merges leave a gap.
 
 import { fail } from '../../sim/model/assert.ts'
+import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
+import { covers, isSameVector, tagName } from './or-set.ts'
+import type { ItemState, Tag } from './or-set.ts'
 import { GROCERIES } from './state.ts'
 import type { CrdtTypes, Item, Operation, OwnAdd } from './state.ts'
 
@@ -97,7 +102,7 @@ const REMOVES: readonly { item: Item; visit: Visit }[] = [
 /** Shorter than any message takes. */
 const FOLLOW_UP_MS = 500
 const READ_INTERVAL_MS = 15_000
-/** In the position `heal`, each node gets one shopper from this time on, so that the first card is about the milk. */
+/** In a start position, each node gets one shopper from this time on, so that the first card is about the milk. */
 const HEAL_READS_FROM_MS = 45_000
 
 /** Returns the entry of a schedule for a client's next request, with its time and node. The schedule repeats. */
@@ -113,17 +118,20 @@ function nextOf<Entry extends { visit: Visit }>(schedule: readonly Entry[], { n,
   }
 }
 
-/** Returns the shopper's latest acknowledged add. Its first was at B, before the round. */
+/** Every client's first add was at B, before the round. */
+export const FIRST_ADD: Tag = { origin: 'B', count: 1 }
+
+/** Returns the shopper's latest acknowledged add. */
 function ownAddOf({ previous }: Context, item: Item): OwnAdd {
   if (previous?.reply?.kind === 'added') return { item, tag: previous.reply.tag }
   if (previous?.operation.kind === 'add') return previous.operation.previous
-  return { item, tag: previous?.operation.kind === 'read-own' ? previous.operation.tag : { origin: 'B', count: 1 } }
+  return { item, tag: previous?.operation.kind === 'read-own' ? previous.operation.tag : FIRST_ADD }
 }
 
 function nextOfShopper(context: Context, { item, add, reads }: (typeof SHOPPERS)[number]): NextRequest {
   const ownAdd = ownAddOf(context, item)
   const read: Operation = { kind: 'read-own', ...ownAdd }
-  if (context.position === 'heal') {
+  if (context.position !== undefined) {
     const { client, n, nodes } = context
     const node = nodes[client]
     return node === undefined || n > 1 ? null : { atMs: HEAL_READS_FROM_MS + 1_000 * client, node, operation: read }
@@ -164,10 +172,8 @@ function nextOfTraveller({ client, n, nodes }: Context): NextRequest {
     : { atMs, node: home, operation: { kind: 'book', item: 'booking' } }
 }
 
-export const workload: Workload<CrdtTypes> = {
+export const scheduledClients: StageClients<CrdtTypes> = {
   clientCount: nodes => SHOPPERS.length + nodes + 1,
-  deadlineMs: 30_000,
-  detectsCrashes: true,
   script(context) {
     const { client, nodes, position } = context
     const shopper = SHOPPERS[client]
@@ -176,5 +182,51 @@ export const workload: Workload<CrdtTypes> = {
     const home = nodes[client - SHOPPERS.length]
     return home === undefined ? nextOfRemover(context) : nextOfReader(context, home)
   },
+}
+
+// Complaints
+
+type Finished = FinishedRequest<CrdtTypes>
+/** What a read contradicts: one of the client's own updates. */
+type Finding = Pick<Anomaly, 'code' | 'invariant'> & { update: Finished; tag: Tag }
+
+/** Checks a read that lacks the item against the client's latest add. */
+function findMissingAdd(history: readonly Finished[], { seen }: ItemState): Finding | null {
+  const update = history.findLast(({ reply }) => reply?.kind === 'added')
+  if (update?.reply?.kind !== 'added') return null
+  const { tag } = update.reply
+  if (!covers(seen, tag)) return { code: 'addNotSeen', invariant: 'read-your-writes', update, tag }
+  const mayBeRemoved = history.some(
+    ({ operation, reply }) => operation.kind === 'remove' && (reply?.kind !== 'removed' || covers(reply.seen, tag)),
+  )
+  return 'isOwner' in update.operation && !mayBeRemoved ? { code: 'addLost', invariant: 'add-wins', update, tag } : null
+}
+
+/** Checks a read that shows the item against the client's latest remove. Another replica may merely be stale. */
+function findRemovedTag(history: readonly Finished[], node: NodeId, tag: Tag, { seen }: ItemState): Finding | null {
+  const update = history.findLast(({ reply }) => reply?.kind === 'removed')
+  if (update?.reply?.kind !== 'removed' || !covers(update.reply.seen, tag)) return null
+  const isCertain = update.node === node && isSameVector(seen, update.reply.seen)
+  return { code: 'removeLost', invariant: isCertain ? 'add-wins' : null, update, tag }
+}
+
+function findAnomaly(history: readonly Finished[]): Anomaly<CrdtTypes> | null {
+  const harmed = history.at(-1)
+  if (harmed?.reply?.kind !== 'value') return null
+  const { item, state } = harmed.reply
+  const [shown] = state.tags
+  const found =
+    shown === undefined ? findMissingAdd(history, state) : findRemovedTag(history, harmed.node, shown, state)
+  if (found === null) return null
+  const { code, invariant, update, tag } = found
+  const values = { item, tag: tagName(tag), origin: update.node, node: harmed.node }
+  return { code, values, invariant, harmed, evidence: [update] }
+}
+
+export const workload: Workload<CrdtTypes> = {
+  ...scheduledClients,
+  deadlineMs: 30_000,
+  detectsCrashes: true,
+  findAnomaly,
   guarantee: { name: 'strong eventual consistency', invariants: ['add-wins', 'read-your-writes', 'convergence'] },
 }

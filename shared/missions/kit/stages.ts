@@ -78,3 +78,10 @@ export function leastBusyOf<S extends MissionTypes>(
   const tied = candidates.filter(id => loadOf(id) === lowest)
   return tied[rng.between('least busy', String(n), 0, tied.length - 1)] ?? fail('a client needs a node to contact')
 }
+
+/** Draws one of `items` for a client's next request. Undefined if there are none. */
+export const pickOne = <T>(
+  { rng, n }: Pick<ScriptContext, 'rng' | 'n'>,
+  purpose: string,
+  items: readonly T[],
+): T | undefined => items[rng.between(purpose, String(n), 0, Math.max(0, items.length - 1))]

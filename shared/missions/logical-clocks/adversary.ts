@@ -7,7 +7,7 @@ import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { delayBy, observeNode } from '../kit/stages.ts'
+import { delayBy, observeNode, pickOne } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, missingCount } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'
 import type { Entry, LogicalClocksTypes, Verb } from './state.ts'
@@ -58,9 +58,6 @@ const UNACKNOWLEDGED_MAX = 18
 /** The share of operations that a client sends without waiting for its previous one to spread. */
 const RACING_PERCENT = 40
 
-const pick = <T>({ rng, n }: Context, purpose: string, items: readonly T[]): T | undefined =>
-  items[rng.between(purpose, String(n), 0, Math.max(0, items.length - 1))]
-
 const pollAgain = ({ nowMs }: Context): NextStep => ({ decideAtMs: nowMs + POLL_MS })
 
 const place = (atMs: number, node: NodeId, verb: Verb, order: number, after?: Entry): NextStep => ({
@@ -76,9 +73,9 @@ function continueOrder(context: Context, home: NodeId, order: readonly Entry[], 
   const isImpatient = nowMs - (previous?.endedMs ?? 0) >= PATIENCE_MS / 2
   const races = n <= 2 || unused.length === 0 || isImpatient || rng.between('race', String(n), 1, 100) <= RACING_PERCENT
   const verb = last.verb === 'create' ? 'pay' : races ? 'cancel' : 'ship'
-  if (races) return place(nowMs, pick(context, 'node', unused) ?? home, verb, last.order)
+  if (races) return place(nowMs, pickOne(context, 'node', unused) ?? home, verb, last.order)
   const informed = unused.filter(id => hasApplied(observeNode(cluster, id).self, last.id))
-  const node = pick(context, 'node', informed)
+  const node = pickOne(context, 'node', informed)
   return node === undefined ? pollAgain(context) : place(nowMs, node, verb, last.order, last)
 }
 
@@ -99,7 +96,7 @@ function openQuestions({ history }: Context, entries: readonly Entry[]): [string
 /** Opens an order, asks `home` about each pair of its operations, and starts again. */
 function placeAndCompare(context: Context, home: NodeId): NextStep {
   const { nowMs, previous, history, cluster, level, rng, n, reachableFrom } = context
-  const create = (node: NodeId) => place(nowMs, node, 'create', pick(context, 'order', PURCHASE_ORDERS) ?? 1)
+  const create = (node: NodeId) => place(nowMs, node, 'create', pickOne(context, 'order', PURCHASE_ORDERS) ?? 1)
   const isManual = handlesMessagesManually(level)
   const startMs = isManual ? Math.floor((MANUAL_REST_MS * context.client) / cluster.nodes.length) : 0
   if (previous === null) return nowMs < startMs ? { decideAtMs: startMs } : create(home)
@@ -120,7 +117,7 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   const isCongested = cluster.nodes.reduce((sum, node) => sum + node.self.disk.outbox.length, 0) >= UNACKNOWLEDGED_MAX
   // If the new order is slow to arrive, the client asks about an older one.
   const pair =
-    pick(context, 'pair', questions.filter(isAnswerable)) ??
+    pickOne(context, 'pair', questions.filter(isAnswerable)) ??
     ((isCongested || !hasJustAsked) && idleMs >= PATIENCE_MS / 2
       ? openQuestions(context, placed).findLast(isAnswerable)
       : undefined)
@@ -129,7 +126,7 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
     return continueOrder(context, home, order, last)
   const pauseMs = hasJustAsked && questions.length === 0 ? POLL_MS : PATIENCE_MS
   if (isCongested || idleMs < (isManual ? MANUAL_REST_MS : pauseMs)) return pollAgain(context)
-  return create(pick(context, 'node', [home, ...reachableFrom(home)]) ?? home)
+  return create(pickOne(context, 'node', [home, ...reachableFrom(home)]) ?? home)
 }
 
 /** Reads the log of a node that has just delivered an operation without its cause. */
@@ -165,9 +162,9 @@ export const steadyClient: Clients = {
     const students = nodes.filter(id => observeNode(cluster, id).playedBy !== 'bot')
     return place(
       nowMs + rng.between('rest', String(n), ...STEADY_REST_MS),
-      pick(context, 'node', students.length > 0 ? students : nodes) ?? 'A',
-      pick(context, 'verb', VERBS) ?? 'create',
-      pick(context, 'order', PURCHASE_ORDERS) ?? 1,
+      pickOne(context, 'node', students.length > 0 ? students : nodes) ?? 'A',
+      pickOne(context, 'verb', VERBS) ?? 'create',
+      pickOne(context, 'order', PURCHASE_ORDERS) ?? 1,
     )
   },
 }

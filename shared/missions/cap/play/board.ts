@@ -32,6 +32,7 @@ import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../kit/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import type { ThreadItem } from '../protocol.ts'
+import { COIN_VALUE } from '../state.ts'
 import { THREAD_LENGTH } from '../workload.ts'
 import { borrowAction } from './picture.ts'
 import type { Confirmation, Picture, Share } from './picture.ts'
@@ -76,8 +77,6 @@ const COMPACT_LAYOUT: Layout = {
 }
 type Layout = typeof WIDE_LAYOUT
 
-/** The value of one coin. Every amount in the mission is a multiple of it. */
-const COIN_VALUE = 5
 /** A stack shows no more coins than this. Its label is always exact. */
 const COINS_MAX = 30
 
@@ -119,7 +118,7 @@ function stackMarks(frame: Frame, picture: Picture, { id, amount, state }: Share
   const x = columnX(frame, column)
   const count = coinCount(amount)
   const debt = picture.isFault === true ? coinCount(-amount) : 0
-  const wanted = state === 'own' ? coinCount(picture.withdrawal ?? 0) : 0
+  const wanted = state === 'own' && picture.isUnguided !== true ? coinCount(picture.withdrawal ?? 0) : 0
   const lacking = debt > 0 ? 'debt' : 'missing'
   const coins = Array.from({ length: Math.max(count, wanted, debt) }, (_, n) =>
     mark(`coin ${id} ${n}`, [x, heightY(frame, n)], coinShapes(frame, COIN_PAINT[n < count ? state : lacking])),
@@ -330,14 +329,19 @@ function partitionMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter 
   ]
 }
 
-function summaryOf({ shares, balance, thread }: Picture, t: PlayText['board']): string {
+function summaryOf({ shares, balance, thread, note }: Picture, t: PlayText['board']): string {
   const posts = thread.map(({ post }) =>
     post === null ? t.missingSummary : t.postSummary({ post: t.topics[post.topic]?.[post.depth] ?? '' }),
   )
   const stacks = shares.map(({ id, amount, state }) =>
     (state === 'silent' ? t.silentSummary : t.shareSummary)({ node: id, amount }),
   )
-  return [...posts, t.balanceSummary({ label: balance }), ...stacks].join(' ')
+  const answers = shares.flatMap(({ id, confirmation }) =>
+    confirmation ? t.answerSummary[confirmation]({ node: id }) : [],
+  )
+  return [...posts, t.balanceSummary({ label: balance }), ...stacks, ...answers, ...(note ? [`${note}.`] : [])].join(
+    ' ',
+  )
 }
 
 export function drawPicture(picture: Picture, context: PictureContext, { board: t }: PlayText): Board {

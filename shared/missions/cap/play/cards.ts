@@ -23,10 +23,10 @@ import {
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { RequestStep } from '../protocol.ts'
-import { markingAdvantage } from '../state.ts'
+import { markingAdvantage, pricesFromParameters } from '../state.ts'
 import type { CapTypes, Operation, Request, Self } from '../state.ts'
 
-type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'rule' | 'options'>
+type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'subject' | 'rule' | 'options'>
 type CardText = PlayText['cards']
 
 const option = (kind: RequestStep, { n }: Request, label: string): DecisionOption<CapTypes> => ({
@@ -66,6 +66,7 @@ function withdrawalCard(self: Self, request: Request, amount: number, t: CardTex
       lastAsked === undefined
         ? t.withdrawal({ client: request.n, amount, share })
         : `${t.sameWithdrawal({ client: request.n, amount, share })} ${loanFacts(self, request, lastAsked, t)}`,
+    subject: t.subject.withdrawal({ client: request.n, amount }),
     rule: t.withdrawalRule,
     options: [
       option('pay', request, t.pay({ amount })),
@@ -80,16 +81,19 @@ function withdrawalCard(self: Self, request: Request, amount: number, t: CardTex
   }
 }
 
-function balanceCard(self: Self, request: Request, t: CardText): Card {
+function balanceCard(self: Self, request: Request, price: number | undefined, t: CardText): Card {
   const balance = balanceToReport(self, request)
   const confirmedCount = self.peers.length - unconfirmedPeers(self, request).length
   const isComplete = confirmedCount === self.peers.length
   const hasTimedOut = !isComplete && !isWaiting(self, request)
   const hasSilentPeer = unansweredPeers(self, request).some(peer => isSilent(self, peer))
+  const describe = hasTimedOut ? t.balanceTimedOut : hasSilentPeer ? t.balanceWithSilence : t.balance
   return {
-    // A single confirmation is no revision, or a student who waits would be asked again for every peer.
-    revision: `${queryFor(self, request)?.collect?.attempt} ${isComplete} ${hasTimedOut} ${hasSilentPeer}`,
-    facts: (hasTimedOut ? t.balanceTimedOut : t.balance)({ count: confirmedCount, peers: self.peers.length }),
+    // Neither one confirmation nor another attempt is a revision: a student who waits would only have to wait again.
+    revision: `${isComplete} ${hasTimedOut} ${hasSilentPeer}`,
+    facts: describe({ count: confirmedCount, peers: self.peers.length }),
+    subject:
+      price === undefined ? t.subject.balance(pricesFromParameters(self.timings)) : t.subject.purchase({ price }),
     rule: markingAdvantage(self.timings) >= 0 ? t.balanceRule : t.balanceRuleWithRefusal,
     options: [
       {
@@ -106,6 +110,7 @@ function balanceCard(self: Self, request: Request, t: CardText): Card {
 const readCard = (request: Request, t: CardText): Card => ({
   revision: '',
   facts: t.read,
+  subject: t.read,
   rule: t.readRule,
   options: [option('show-all', request, t.showReply), option('hold-back', request, t.holdReply)],
 })
@@ -117,10 +122,11 @@ function cardFor(self: Self, request: Request, t: CardText): Card | null {
     case 'withdraw':
       return withdrawalCard(self, request, operation.amount, t)
     case 'balance':
-      return nextRequestStep(self, request) === 'query-peers' ? null : balanceCard(self, request, t)
+      return nextRequestStep(self, request) === 'query-peers' ? null : balanceCard(self, request, operation.price, t)
     case 'read':
       return currentThread(self).length > 1 ? readCard(request, t) : null
     case 'deposit':
+    case 'statement':
     case 'post':
       return null
   }
@@ -146,6 +152,7 @@ const loanSituations = (self: Self, t: CardText): Situation<CapTypes>[] =>
       sinceMs: atMs,
       deadlineMs: null,
       facts: t.loan({ peer: from, asked: body.amount, spare: loanAmount(self, { ...message, body }) }),
+      subject: t.subject.loan({ peer: from, asked: body.amount }),
       rule: t.loanRule,
       options: [
         { id: 'lend-without-debit', label: t.lendAndKeep, choice: { kind: 'lend-without-debit', message: n } },
@@ -178,6 +185,7 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
     isOffered: (self, request) => shortfall(self, request) > 0,
   },
   deposit: { label: t.deposit, isOffered: offeredFor('deposit') },
+  statement: { label: t.statement, isOffered: offeredFor('statement') },
   'reply-consistent': {
     label: t.replyConsistent,
     isOffered: offeredFor('balance'),

@@ -194,6 +194,7 @@ function adviceFor({ self, request, action, situation }: Decision): Advice {
   }
   const isWithdrawal = request.operation.kind === 'withdraw'
   const step = nextRequestStep(self, request)
+  if (step === 'reply-marked' && 'price' in request.operation) return 'weigh-price'
   switch (step) {
     case null:
       return isWithdrawal ? 'await-loan' : 'await-confirmations'
@@ -205,6 +206,7 @@ function adviceFor({ self, request, action, situation }: Decision): Advice {
       // A node with credit would pay here, but only from other nodes' shares.
       return shortfall(self, request) > 0 ? 'refuse-withdrawal' : 'pay'
     case 'deposit':
+    case 'statement':
     case 'post':
     case 'show-thread':
       return 'serve'

@@ -12,10 +12,12 @@ import {
   balanceToReport,
   changedPeers,
   currentThread,
+  heardAndSilentShares,
   isSilent,
   localShare,
   pendingLender,
   postsToHold,
+  queryExpiresAtMs,
   queryFor,
   shareOf,
   unansweredPeers,
@@ -56,7 +58,9 @@ export interface Picture {
   ticksShownPosts?: boolean
   /** Whether no card is shown, which leaves room for the words of the chat. */
   isIdle?: boolean
-  /** One line about what has just happened. */
+  /** Whether to leave out the coins that a withdrawal lacks. */
+  isUnguided?: boolean
+  /** One line about the request in focus, or about what has just happened. */
   note?: string
   /** Marks `balance` and any debts or, in the chat, the missing post as what went wrong. */
   isFault?: boolean
@@ -143,21 +147,37 @@ function withSilentSharesSpent(picture: Picture, { board: t }: PlayText): Pictur
   }
 }
 
+/** Says how the query for a request stands. For a purchase, it says how much of the balance is in doubt. */
+function describeQuery(self: Self, request: Request, { board: t }: PlayText): string | undefined {
+  if ('price' in request.operation) return t.split(heardAndSilentShares(self))
+  const query = queryFor(self, request)
+  if (query === undefined) return undefined
+  const expiresAtMs = queryExpiresAtMs(self, request)
+  if (expiresAtMs === null) return t.alreadyAsked({ peers: query.asked })
+  return t.timeLeft({ seconds: Math.max(0, Math.ceil((expiresAtMs - self.clockMs) / 1_000)) })
+}
+
 /** Returns the picture of a round: what the node knows, what it has just done, and what the student can touch. */
-export function livePicture(self: Self, { situation, explored }: BoardContext<CapTypes>, t: PlayText): Picture {
+export function livePicture(
+  self: Self,
+  { situation, explored, isUnguided = false }: BoardContext<CapTypes>,
+  t: PlayText,
+): Picture {
   // A request on which the student waits has no card, but its answers should be seen to arrive.
   const request = requestOnCard(situation) ?? self.requests.find(pending => queryFor(self, pending) !== undefined)
   const known = knownPicture(self, request, t)
   const { lastOutcome } = self.memory
   const outcome = lastOutcome !== null && self.clockMs - lastOutcome.atMs < OUTCOME_VISIBLE_MS ? lastOutcome : null
   const isAboutChat = situation === null && (outcome?.kind === 'shown' || outcome?.kind === 'held')
+  const note = (request && describeQuery(self, request, t)) ?? (outcome && formatByKind(t.board.outcomes, outcome))
   const assumesSpent = explored['spent'] === 1
   return {
     ...(assumesSpent ? withSilentSharesSpent(known, t) : known),
     assumesSpent,
     isIdle: situation === null,
     ...(request?.operation.kind === 'withdraw' && { borrowsFor: request.n }),
-    ...(outcome !== null && { note: formatByKind(t.board.outcomes, outcome) }),
+    isUnguided,
+    ...(note !== null && { note }),
     ...(isAboutChat && { subject: 'read', heldIds: outcome.kind === 'held' ? heldIdsOf(known.thread) : [] }),
   }
 }

@@ -21,7 +21,7 @@ import { drawProbeArrow, drawState, middleY } from './state-picture.ts'
 import type { ExploreHandle, Grid, StatePicture } from './state-picture.ts'
 
 /** Only a board that the student can touch has `explored`. The debrief's pictures do not, and cover nothing. */
-type Context = PictureContext & Partial<Pick<BoardContext<CrdtTypes>, 'explored' | 'situation'>>
+type Context = PictureContext & Partial<Pick<BoardContext<CrdtTypes>, 'explored' | 'situation' | 'isUnguided'>>
 
 const WIDE = { lefts: [84, 432, 780], width: 290 } as const
 const COMPACT = { lefts: [6, 206], width: 178 } as const
@@ -38,7 +38,12 @@ const lookUpHandle = (tag: Tag, index: number, t: PlayText): ExploreHandle => ({
   values: { tag: index },
 })
 
-const isCovered = ({ explored }: Context): boolean => explored !== undefined && explored['tag'] === undefined
+/** After the guided stage, the cover stays on. */
+const isCovered = ({ explored, isUnguided = false }: Context): boolean =>
+  isUnguided || (explored !== undefined && explored['tag'] === undefined)
+
+const coverWith = (handle: ExploreHandle, { isUnguided }: Context): StatePicture['cover'] =>
+  isUnguided ? 'fixed' : handle
 
 /** Returns the arguments of a state's summary. */
 function summaryOf(item: Item, state: ItemState, t: PlayText) {
@@ -106,8 +111,8 @@ export function drawMerge(
     tags: state.tags,
     seen: state.seen,
     subtitle: describeOrder(state, counterpart, t),
-    handleOf,
-    cover: isCovered(context) && !includesTag(state.tags, probe) ? handleOf(probe) : undefined,
+    ...(!context.isUnguided && { handleOf }),
+    cover: isCovered(context) && !includesTag(state.tags, probe) ? coverWith(handleOf(probe), context) : undefined,
   })
   const left: StatePicture = {
     ...pictureOf(own, other),
@@ -142,7 +147,7 @@ export function drawMerge(
       includesTag(own.tags, probe)
         ? drawProbeArrow(grid, probe, left, right)
         : drawProbeArrow(grid, probe, right, left),
-      ...drawLegend(size, isCovered(context), t),
+      ...drawLegend(size, isCovered(context) && !context.isUnguided, t),
       ...drawNodes(self, context, t),
     ],
   }
@@ -185,7 +190,8 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
   const { size } = context
   const items = itemsOf(self.disk)
   const latest = focus === undefined ? self.memory.verdicts.at(-1) : undefined
-  const cover = focus?.tag !== undefined && isCovered(context) ? lookUpHandle(focus.tag, 0, t) : undefined
+  const cover =
+    focus?.tag !== undefined && isCovered(context) ? coverWith(lookUpHandle(focus.tag, 0, t), context) : undefined
   const draw = (item: Item, left: number): BoardMark[] => {
     const { tags, seen } = stateOf(self.disk, item)
     const probe = item === focus?.item ? focus.tag : undefined
@@ -223,7 +229,11 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
       ]
   return {
     summary: items.map(item => t.summary.own(summaryOf(item, stateOf(self.disk, item), t))).join(' '),
-    marks: [...pictures, ...drawLegend(size, cover !== undefined, t), ...drawNodes(self, context, t)],
+    marks: [
+      ...pictures,
+      ...drawLegend(size, cover !== undefined && !context.isUnguided, t),
+      ...drawNodes(self, context, t),
+    ],
   }
 }
 

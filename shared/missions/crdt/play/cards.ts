@@ -24,6 +24,7 @@ function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTy
       key: `tag ${questionKey(question)}`,
       revision: '',
       group: 'merge',
+      unblocks: self.requests.some(request => request.operation.kind === 'read-own' && !isReadable(self, request)),
       event:
         message === undefined
           ? { on: 'timer', name: 'merge', dueMs: self.memory.stepAtMs }
@@ -33,6 +34,7 @@ function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTy
       facts: isRemovedHere
         ? t.afterRemove({ ...items[item], from, tag: tagName(tag) })
         : t.onlyIn[holder]({ ...items[item], tag: tagName(tag), from, hasOtherTag: lacking.tags.length > 0 }),
+      subject: t.subject.merging({ ...items[item], from, tag: tagName(tag) }),
       rule: t.mergeRule,
       options: (['keep', 'drop'] as const).map(verdict => ({
         id: verdict,
@@ -59,13 +61,14 @@ function requestCards(self: Self, request: Request, { cards: t, items }: PlayTex
   } as const
   if (operation.kind === 'book') {
     const options = [option('sell', t.sell), option('refuse-sale', t.refuseSale)]
-    return [{ ...common, facts: t.booking, rule: t.bookingRule, options }]
+    return [{ ...common, facts: t.booking, subject: t.booking, rule: t.bookingRule, options }]
   }
   if (operation.kind !== 'read-own') return []
   const options = [option('answer', t.answer), waitOption(t.wait)]
   const { item, tag } = operation
   const facts = t.reading({ ...items[item], tag: tagName(tag), isListed: stateOf(self.disk, item).tags.length > 0 })
-  return [{ ...common, facts, rule: t.readRule, options }]
+  const subject = t.subject.reading({ ...items[item], tag: tagName(tag) })
+  return [{ ...common, facts, subject, rule: t.readRule, options }]
 }
 
 export const listSituations = (self: Self, t: PlayText): Situation<CrdtTypes>[] => [

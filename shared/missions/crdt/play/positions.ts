@@ -6,10 +6,11 @@ import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-po
 import type { NodeId } from '../../../sim/model/types.ts'
 import { contentOf } from '../metrics.ts'
 import { tagName } from '../or-set.ts'
+import { diskAfterOutage, fiveLists } from '../positions/five-lists.ts'
 import { diskOf, heal, HEAL_AT_MS, NODES } from '../positions/heal.ts'
 import { lastSeat, SEAT_HEAL_AT_MS } from '../positions/last-seat.ts'
 import { stateOf } from '../state.ts'
-import type { CrdtFactTypes, CrdtTypes, Item } from '../state.ts'
+import type { CrdtFactTypes, CrdtTypes, Disk, Item } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
 
 /** The columns of the closing picture. Milk is last, because a row can be struck out only from some column on. */
@@ -42,8 +43,7 @@ function watchHeal(t: PositionsText['heal']): ReturnType<ClosingQuestion['watch'
   }
 }
 
-const rowOf = (id: NodeId): string[] =>
-  PICTURED_ITEMS.map(item => stateOf(diskOf(id), item).tags.map(tagName).join() || '–')
+const rowOf = (disk: Disk): string[] => PICTURED_ITEMS.map(item => stateOf(disk, item).tags.map(tagName).join() || '–')
 
 const createHeal = (t: PositionsText['heal']): StartPosition<CrdtTypes> => ({
   ...heal,
@@ -55,7 +55,7 @@ const createHeal = (t: PositionsText['heal']): StartPosition<CrdtTypes> => ({
   ],
   closing: {
     ...t.closing,
-    picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(id)])) },
+    picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(diskOf(id))])) },
     watch: () => watchHeal(t),
   },
 })
@@ -100,7 +100,42 @@ const createLastSeat = (t: PositionsText['lastSeat']): StartPosition<CrdtTypes> 
   },
 })
 
+function watchFiveLists(t: PositionsText['fiveLists']): ReturnType<ClosingQuestion['watch']> {
+  const disks = new Map(fiveLists.seats.map(id => [id, diskAfterOutage(id)]))
+  return {
+    onFact(fact: Fact<CrdtTypes>) {
+      if (fact.kind === 'stored') disks.set(fact.node, fact.disk)
+    },
+    outcome() {
+      const replicas = [...disks.values()]
+      const count = replicas.filter(disk => stateOf(disk, 'bread').tags.length > 0).length
+      return {
+        verdict: new Set(replicas.map(contentOf)).size === 1 ? t.verdicts.converged : t.verdicts.different,
+        story: t.holders({ count, total: replicas.length }),
+        lostFrom: {},
+      }
+    },
+  }
+}
+
+const createFiveLists = ({ fiveLists: t, heal: { picture } }: PositionsText): StartPosition<CrdtTypes> => ({
+  ...fiveLists,
+  title: t.title,
+  brief: t.brief,
+  runbook: [{ cue: t.cue, atMs: 0 }],
+  closing: {
+    ...t.closing,
+    picture: {
+      ...picture,
+      lost: '',
+      rows: Object.fromEntries(fiveLists.seats.map(id => [id, rowOf(diskAfterOutage(id))])),
+    },
+    watch: () => watchFiveLists(t),
+  },
+})
+
 export const createPositions = (t: PositionsText) => ({
   heal: createHeal(t.heal),
   'last-seat': createLastSeat(t.lastSeat),
+  'five-lists': createFiveLists(t),
 })

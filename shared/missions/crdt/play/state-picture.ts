@@ -52,8 +52,8 @@ export interface StatePicture extends Pick<ItemState, 'tags' | 'seen'> {
   /** A tag to outline, because the student has just decided on it. */
   decided?: Tag | undefined
   handleOf?(tag: Tag): ExploreHandle
-  /** Covers the column of the grid's probe. Touching the cover sets these values. */
-  cover?: ExploreHandle | undefined
+  /** Covers the column of the grid's probe. Touching the cover sets these values, unless it is fixed. */
+  cover?: ExploreHandle | 'fixed' | undefined
 }
 
 /** Returns the number of a node's adds that lie below the first row. */
@@ -164,7 +164,7 @@ function drawTag(grid: Grid, picture: StatePicture, tag: Tag): BoardMark {
 }
 
 /** Draws a button at the probe's place, on a cover that reaches down to the vector's numbers. */
-function drawCover(grid: Grid, { key, left }: StatePicture, probe: Tag, handle: ExploreHandle): BoardMark {
+function drawCover(grid: Grid, { key, left }: StatePicture, probe: Tag, handle: ExploreHandle | 'fixed'): BoardMark {
   const { baseY, rowHeight } = layoutOf(grid.size)
   const size = tagSizeOf(grid)
   const at = centreOf(grid, left, probe)
@@ -172,9 +172,14 @@ function drawCover(grid: Grid, { key, left }: StatePicture, probe: Tag, handle: 
   const height = baseY - at[1] + rowHeight / 2 + 4
   const shapes = [
     rect([-width / 2, -rowHeight / 2 - 2], width, height, { fill: 'raised', stroke: 'ink-3', strokeWidth: 1 }),
-    ...checkButton(size),
+    ...(handle === 'fixed' ? [text([0, 0], '?', strong(size.fontPx, 'ink-2'))] : checkButton(size)),
   ]
-  return mark(`${key} cover`, at, shapes, { ...handle, size: [size.width, size.height] })
+  return mark(
+    `${key} cover`,
+    at,
+    shapes,
+    handle === 'fixed' ? undefined : { ...handle, size: [size.width, size.height] },
+  )
 }
 
 function drawNote({ size, width }: Grid, { key, left, note }: StatePicture): BoardMark[] {

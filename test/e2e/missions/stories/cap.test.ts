@@ -6,7 +6,7 @@ import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../
 import { advanceToOption, skipCoach, waitForDebrief } from '../../student/steps.ts'
 import { briefStory, reviewRank, SOUND_RANK } from './story.ts'
 
-/** With this seed, A's first client wants to withdraw more than A holds, and B's asks for the balance. */
+/** With any seed, A's first client wants to withdraw more than A holds, and B's asks for the balance. */
 const SEED = 39
 
 describe.skipIf(isMissing('chromium'))('cap', () => {

@@ -55,6 +55,7 @@ describe('no-overdraft', () => {
 describe('fresh-or-marked', () => {
   const balance = (amount: number, isConsistent = true): Reply => ({
     kind: 'balance',
+    ledgers: {},
     amount,
     netChange: amount - 60,
     isConsistent,

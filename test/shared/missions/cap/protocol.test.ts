@@ -78,7 +78,7 @@ describe('the bank', () => {
     gossip(c, a)
     expect(nextRequestStep(a.self, request)).toBe('reply-consistent')
     a.perform({ kind: 'reply-consistent', request: request.n })
-    expect(a.replies).toEqual([{ kind: 'balance', amount: 55, netChange: -5, isConsistent: true }])
+    expect(a.replies).toMatchObject([{ kind: 'balance', amount: 55, netChange: -5, isConsistent: true }])
   })
 
   test.each([

@@ -226,7 +226,7 @@ test('a client sends its last placed operation and its timestamp, even after com
         }
         if (fact.kind !== 'requested') return
         const operation = fact.operation as Operation
-        if (operation.kind === 'compare') {
+        if (operation.kind !== 'place') {
           seen.questions++
           return
         }

@@ -1,0 +1,64 @@
+// The stages of `cap`. The adversary has the time between the partitions.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients, shoppingClients } from './adversary.ts'
+import { heardAndSilentShares, nextRequestStep } from './protocol.ts'
+import type { CapTypes } from './state.ts'
+
+export const stages: StagesDefinition<CapTypes> = {
+  guided: {
+    clients,
+    plans: [
+      adversaryAround(
+        partitionBetween(12_000, 55_000, 'students-minority'),
+        partitionBetween(145_000, 185_000, 'student'),
+        partitionBetween(230_000, 270_000, 'half'),
+      ),
+      adversaryAround(
+        partitionBetween(30_000, 75_000, 'students-majority'),
+        partitionBetween(145_000, 185_000, 'students-peer'),
+        partitionBetween(230_000, 270_000, 'half'),
+      ),
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 1,
+    plans: [
+      adversaryAround(partitionBetween(55_000, 125_000, 'student'), partitionBetween(210_000, 260_000, 'half')),
+      adversaryAround(
+        faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }),
+        partitionBetween(110_000, 180_000, 'students-minority'),
+      ),
+      adversaryAround(
+        partitionBetween(0, 60_000, 'students-majority'),
+        partitionBetween(135_000, 185_000, 'students-minority'),
+      ),
+    ],
+  },
+  // The prices are equal, so neither a refusal nor "maybe stale" is a wrong move. Only the outcome tells them apart.
+  challenge: {
+    clients: shoppingClients,
+    minutes: 3,
+    parameters: { refusalPrice: 1, markedBalancePrice: 1 },
+    plans: [[partitionBetween(0, LAP_MS, 'students-minority')], [partitionBetween(0, LAP_MS, 'students-majority')]],
+    goal: { answered: { atLeast: 40 }, misled: { atMost: 12 } },
+    solution: {
+      choose(self, situation) {
+        const operation = requestOnCard(situation)?.operation
+        if (operation?.kind !== 'balance') return undefined
+        const { heard, silent } = heardAndSilentShares(self)
+        return (operation.price ?? 0) > heard + silent / 3 ? 'refuse' : undefined
+      },
+    },
+  },
+  // A client wants a balance that the node cannot confirm.
+  isCentralDecision(self, situation) {
+    const request = requestOnCard(situation)
+    const step = request?.operation.kind === 'balance' ? nextRequestStep(self, request) : null
+    return step === 'reply-marked' || step === 'refuse'
+  },
+}

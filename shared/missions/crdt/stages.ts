@@ -1,0 +1,56 @@
+// The stages of `crdt`. The adversary has the time between the other faults. A partition begins just before an
+// owner's turn, so that it seldom separates a waiting client from its add.
+
+import { ALL_LINKS } from '../../faults/common.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients } from './adversary.ts'
+import { covers, latestAdds } from './or-set.ts'
+import { openQuestion } from './protocol.ts'
+import { stateOf } from './state.ts'
+import type { CrdtTypes } from './state.ts'
+
+export const stages: StagesDefinition<CrdtTypes> = {
+  guided: {
+    clients,
+    plans: [
+      adversaryAround(
+        partitionBetween(11_000, 52_000, 'students-minority'),
+        partitionBetween(119_000, 150_000, 'students-majority'),
+      ),
+      adversaryAround(
+        partitionBetween(23_000, 55_000, 'students-majority'),
+        partitionBetween(119_000, 145_000, 'students-minority'),
+      ),
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    plans: [
+      adversaryAround(
+        partitionBetween(47_000, 115_000, 'students-minority'),
+        partitionBetween(200_000, 245_000, 'half'),
+      ),
+      adversaryAround(
+        faultBetween(30_000, 60_000, 'crash', { nodes: ['students-peer'] }),
+        partitionBetween(95_000, 140_000, 'students-majority'),
+      ),
+      adversaryAround(
+        partitionBetween(35_000, 80_000, 'students-majority'),
+        faultBetween(105_000, 150_000, 'reorder', { ...ALL_LINKS, share: 40, gap: 2 }),
+      ),
+    ],
+  },
+  // A merge has one right result, so there is nothing to trade.
+  challenge: { position: 'five-lists', plans: [], goal: { agreement: { atLeast: 100 } }, solution: {} },
+  // An add meets a concurrent remove: neither replica has seen the other's update.
+  isCentralDecision(self, { group }) {
+    const question = group === 'merge' ? openQuestion(self) : undefined
+    const [received] = self.memory.queue
+    if (question === undefined || received === undefined || question.isSeen) return false
+    const own = stateOf(self.disk, question.item)
+    const [adding, removing] = question.holder === 'own' ? [own, received.state] : [received.state, own]
+    return latestAdds(removing.observedByRemoves).some(tag => !covers(adding.observedByRemoves, tag))
+  },
+}
