@@ -147,7 +147,7 @@ describe('a fan-out', () => {
       self.clockMs = clockMs
       return (['hedge', 'reply-partial', 'reply-complete'] as const).filter(kind => allows({ kind, request: 1 }))
     }
-    expect([7_999, 8_000, 29_999, 30_000].map(allowedAt)).toEqual([
+    expect([10_999, 11_000, 29_999, 30_000].map(allowedAt)).toEqual([
       [],
       ['hedge'],
       ['hedge'],
@@ -175,11 +175,11 @@ describe('the lesson', () => {
 })
 
 describe('the screen', () => {
-  test('asks about the last part while waiting is right, and again when it is late', () => {
+  test('asks about a part while waiting is right, and again when it is late', () => {
     const { self, act, deliver } = nodeAt(0)
     const at = (clockMs: number): Self => ({ ...self, clockMs })
     act({ kind: 'fan-out', request: 1 })
-    expect(rightOptionsOf(at(5_000))).toEqual([])
+    expect([3_000, 5_000].map(ms => rightOptionsOf(at(ms)))).toEqual([[], [['wait']]])
     deliver('B', 'part', 'picture')
     deliver('C', 'part', 'text')
     expect([7_000, 12_000].flatMap(ms => rightOptionsOf(at(ms)))).toEqual([['wait'], ['hedge']])
