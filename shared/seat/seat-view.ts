@@ -12,7 +12,7 @@ import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
 import { addToTally, EMPTY_TALLY } from './client-tally.ts'
 import type { ClientTally } from './client-tally.ts'
 import { diffJson } from './json-patch.ts'
-import type { LiveBets } from './live-bets.ts'
+import type { BetResult } from './bet.ts'
 import { visibleTo, withoutHiddenFields } from './visibility.ts'
 import type { VisibleFact } from './visibility.ts'
 import type { SeatMessages, SelfSnapshot } from './messages.ts'
@@ -23,8 +23,8 @@ export interface LiveCluster {
   readonly header: { readonly round: number; readonly missionId: string }
   readonly mission: Mission
   readonly sim: Simulation
-  /** Absent in a replay, which shows no bets. */
-  readonly bets?: LiveBets
+  /** The cluster's `LiveBets`. Absent in a replay, which shows no bets. */
+  readonly bets?: { knownAt(seat: number): readonly BetResult[] }
 }
 /** The recipient of a seat's updates. */
 export interface SeatUpdateSink {

@@ -58,12 +58,12 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     await page.getByText('Your instructor asks').waitFor()
   })
 
-  /** Opens the debrief of a solo round of `heartbeat` in which the student made mistakes. */
   /** The number of screens depends on whether the student placed a bet. */
   async function continueToClosing(page: Page): Promise<void> {
     while ((await page.locator('.debrief-closing').count()) === 0) await press(page, 'Continue')
   }
 
+  /** Opens the debrief of a solo round of `heartbeat` in which the student made mistakes. */
   async function openSoloDebrief(): Promise<Page> {
     const mission = missions['heartbeat']!
     const page = await app.visit('/solo')

@@ -6,15 +6,15 @@
 // node arrives before it has restarted. The debrief settles the bets that remain.
 
 import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
-import { groundTruthOf, snapshotLinks } from '../debrief/truth.ts'
+import { groundTruthOf, snapshotLinks } from './truth.ts'
 import type { Fact, FactKind } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Bet, GlobalNodeState, GlobalState } from '../sim/model/view/screen.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { decidingMsOf, findBet } from './bet.ts'
-import type { BetResult } from './bet.ts'
+import { decidingMsOf, findBet } from '../seat/bet.ts'
+import type { BetResult } from '../seat/bet.ts'
 
 type BetInput = Extract<Input, { kind: 'bet' }>
 
