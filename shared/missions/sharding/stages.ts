@@ -1,6 +1,5 @@
 // The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
 
-import { ALL_LINKS } from '../../faults/common.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { messageOnCard } from '../kit/play.ts'
 import { isMessage } from '../kit/protocol.ts'
@@ -10,7 +9,7 @@ import { hasNewEpoch } from './protocol.ts'
 import type { ShardingTypes } from './state.ts'
 
 const peerCrashesAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] })
-const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { ...ALL_LINKS, share: 20 })
+const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { from: ['all'], to: ['all'], share: 20 })
 
 export const stages: StagesDefinition<ShardingTypes> = {
   guided: {

@@ -50,7 +50,7 @@ afterAll(async () => {
   delete registry['planted']
 })
 
-/** Plays until A has synchronised its clock and committed a write. Returns the frames of A and of the instructor. */
+/** Plays until A has synchronised its clock and committed two writes. Returns the frames of A and of the instructor. */
 async function playRound(offsetMs: number, fault: PlannedFault) {
   registry['planted'] = withTrueTime('planted', offsetMs, fault)
   const { instructor, students } = await createTestClass(server.url, 1)
@@ -65,11 +65,12 @@ async function playRound(offsetMs: number, fault: PlannedFault) {
       .all('step')
       .flatMap(({ visibleFacts }) => visibleFacts)
       .filter(fact => fact.kind === 'delivered' && fact.body.kind === 'time-reply').length
-  const hasCommitted = (): boolean =>
+  const commitCount = (): number =>
     student
       .all('step')
-      .some(step => step.visibleFacts.some(fact => fact.kind === 'replied' && fact.reply.kind === 'committed'))
-  while (replyCount() < MASTERS.length || !hasCommitted())
+      .flatMap(({ visibleFacts }) => visibleFacts)
+      .filter(fact => fact.kind === 'replied' && fact.reply.kind === 'committed').length
+  while (replyCount() < MASTERS.length || commitCount() < 2)
     await expectOk(instructor.command({ kind: 'step', cluster: null }))
   await until(
     'the instructor’s facts',
@@ -82,14 +83,15 @@ async function playRound(offsetMs: number, fault: PlannedFault) {
 }
 
 /**
- * Returns the snapshot and the steps of the student's node, up to its first commit. It omits the frames about the
+ * Returns the snapshot and the steps of the student's node, up to its second commit. It omits the frames about the
  * class, and the bare clock reading after each of the instructor's single steps, which a running round does not send.
  */
 function nodeFrames(frames: readonly Uint8Array[]): string[] {
   // In MessagePack, 0x90 is the empty array.
   const isAboutNode = (text: string): boolean => text.includes('tally') || /visibleFacts[^\x90]/.test(text)
   const texts = frames.map(frame => framesToText([frame])).filter(isAboutNode)
-  return texts.slice(0, texts.findIndex(text => /replied.*committed/s.test(text)) + 1)
+  const [, end = 0] = texts.flatMap((text, index) => (/replied.*committed/s.test(text) ? index + 1 : []))
+  return texts.slice(0, end)
 }
 
 const containsNumber = (frames: readonly Uint8Array[], encoded: readonly number[]): boolean =>
