@@ -10,4 +10,4 @@ export const findEnglishWord = (text: string): string | null =>
 
 /** Returns the distinct node ids and numbers in a sentence, sorted. Treats a decimal comma as a point. */
 export const extractInterpolatedValues = (text: string): string[] =>
-  [...new Set(text.replace(/(\d),(\d)/g, '$1.$2').match(/\b[B-I]\b|\d+(?:\.\d+)?/g) ?? [])].toSorted()
+  [...new Set(text.replace(/(\d),(\d)/g, '$1.$2').match(/\b[B-H]\b|\d+(?:\.\d+)?/g) ?? [])].toSorted()

@@ -74,12 +74,12 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 4, 105)],
-      [...adversaryAround(partitionBetween(140_000, 172_000, 'student')), ...stopsAt('crash', 45)],
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 4, 88, 135)],
+      [...adversaryAround(partitionBetween(130_000, 164_000, 'student')), ...stopsAt('crash', 80)],
       [
         adversaryBetween(0, LAP_MS),
         faultBetween(5_000, 38_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
-        ...stopsAt('crash', 120),
+        ...stopsAt('crash', 82, 128),
       ],
     ].map(plan => [duplicates, ...plan]),
   },

@@ -19,7 +19,8 @@ export const longestTimeoutMs = (self: Self): number => Math.max(...self.peers.m
 
 /** Returns the longest recent gap after which a peer turned out to be alive, rounded up. */
 function longestGapS(self: Self, peer: NodeId): number {
-  const gapsMs = peerState(self, peer).longGaps.map(({ gapMs }) => gapMs)
+  const { longGaps, gapsMs: recentMs } = peerState(self, peer)
+  const gapsMs = [...longGaps.map(({ gapMs }) => gapMs), ...recentMs.filter(ms => ms < self.timings.normalGapMs)]
   return Math.ceil(Math.max(self.timings.heartbeatIntervalMs, ...gapsMs) / 1_000)
 }
 

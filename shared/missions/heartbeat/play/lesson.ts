@@ -8,7 +8,7 @@ export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => 
     { ...runbook[0], atMs: 0 },
     { ...runbook[1], atMs: 51_000, faultType: 'crash' },
     { ...runbook[2], atMs: 101_000, faultType: 'pause' },
-    { ...runbook[3], atMs: 135_000, faultType: 'partition' },
+    { ...runbook[3], atMs: 131_000, faultType: 'partition' },
     { ...runbook[4], atMs: 282_000 },
   ],
   questions: [
