@@ -5,6 +5,8 @@ import type { SimMs } from '../../sim/model/types.ts'
 
 /** A student is idle once cards have needed an answer for this long in all since their last press on one. */
 export const IDLE_AFTER_MS = 20_000
+/** Half of that is enough for a student who has pressed nothing for this long, and has not come back. */
+const GONE_AFTER_MS = 60_000
 
 /** The time for which a seat was a student's, and the part of it for which they were away. */
 export interface Attendance {
@@ -42,14 +44,18 @@ export class AttendanceTracker {
 
   /** Records a press on a card. */
   endSilence(): void {
-    this.#awayMs = this.result().awayMs
+    this.#awayMs += this.#idleMs(IDLE_AFTER_MS)
     this.#silentMs = null
     this.#neededMs = 0
   }
 
   /** Returns the attendance so far. An idle student has been away since the first card that they left unanswered. */
   result(): Attendance {
-    const idleMs = this.#neededMs >= IDLE_AFTER_MS ? (this.#silentMs ?? 0) : 0
-    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + idleMs }
+    const neededMsMin = (this.#silentMs ?? 0) >= GONE_AFTER_MS ? IDLE_AFTER_MS / 2 : IDLE_AFTER_MS
+    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + this.#idleMs(neededMsMin) }
+  }
+
+  #idleMs(neededMsMin: number): number {
+    return this.#neededMs >= neededMsMin ? (this.#silentMs ?? 0) : 0
   }
 }

@@ -23,15 +23,15 @@ import { sampledMissions } from '../../../missions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 
-const rounds: [string, Level][] = [
+const rounds: [string, Level, role?: string][] = [
   ...Object.keys(sampledMissions).map((id): [string, Level] => [id, 'L2']),
   // These cover typed timestamps and parameter changes.
   ['logical-clocks', 'L0'],
-  ['exactly-once', 'L3'],
+  ['exactly-once', 'L3', 'till'],
 ]
 
-describe.each(rounds)('the homework code for %s at %s', (id, level) => {
-  const task = taskOf(id, { level })
+describe.each(rounds)('the homework code for %s at %s', (id, level, role = undefined) => {
+  const task = taskOf(id, { level, role })
   const { solution, recording, digest } = solve(task)
   const code = encodeSolution(task, solution)
 
