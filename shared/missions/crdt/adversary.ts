@@ -7,7 +7,7 @@ import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { observeNode, pickOne } from '../kit/stages.ts'
+import { observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { findSurvivingAdd } from './invariants.ts'
 import { covers } from './or-set.ts'
 import { GROCERIES, stateOf } from './state.ts'
@@ -50,7 +50,7 @@ const isListedAt = ({ cluster }: Context, node: NodeId, item: Item): boolean =>
 
 /** Returns the replica at which a turn is aimed: that of each student in turn. */
 function targetOf({ cluster, nodes }: Context, turn: number): NodeId {
-  const students = nodes.filter(id => observeNode(cluster, id).playedBy === 'student')
+  const students = studentNodes(cluster)
   const targets = students.length > 0 ? students : nodes
   return targets[turn % targets.length] ?? 'A'
 }

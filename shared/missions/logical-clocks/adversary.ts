@@ -3,6 +3,7 @@
 // are related, which it can check against its own receipts. One more client reads any log that has a gap.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
+import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
 import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
@@ -53,7 +54,7 @@ const BOT_REST_MS = 12_000
 const PATIENCE_MS = 8_000
 /** Students who deliver every operation by hand get this long to catch up before a client opens another order. */
 const MANUAL_REST_MS = 60_000
-/** No order is opened while this many operations are unacknowledged. Their retransmissions would overflow the inboxes. */
+/** No order is opened while this many operations are unacknowledged. Their retransmissions would overflow inboxes. */
 const UNACKNOWLEDGED_MAX = 18
 /** The share of operations that a client sends without waiting for its previous one to spread. */
 const RACING_PERCENT = 40
@@ -102,7 +103,8 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   if (previous === null) return nowMs < startMs ? { decideAtMs: startMs } : create(home)
   const { self, isUp, playedBy } = observeNode(cluster, home)
   if (!isUp) return pollAgain(context)
-  const placed = placedEntries(history)
+  // The client asks only about receipts that it will still remember when the answer comes.
+  const placed = placedEntries(history.slice(1 - CLIENT_HISTORY_MAX))
   const order = placed.slice(placed.findLastIndex(({ verb }) => verb === 'create'))
   const last = order.at(-1)
   const hasJustAsked = previous.operation.kind === 'compare'
