@@ -1,7 +1,6 @@
 // The stages of `crdt`. The adversary has the time between the other faults. A partition begins just before an
 // owner's turn, so that it seldom separates a waiting client from its add.
 
-import { ALL_LINKS } from '../../faults/common.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
@@ -38,7 +37,7 @@ export const stages: StagesDefinition<CrdtTypes> = {
       ),
       adversaryAround(
         partitionBetween(35_000, 80_000, 'students-majority'),
-        faultBetween(105_000, 150_000, 'reorder', { ...ALL_LINKS, share: 40, gap: 2 }),
+        faultBetween(105_000, 150_000, 'reorder', { from: ['all'], to: ['all'], share: 40, gap: 2 }),
       ),
     ],
   },

@@ -1,6 +1,5 @@
 // The stages of `logical-clocks`. A partition has a stretch of its own, in which the adversary rests.
 
-import { ALL_LINKS } from '../../faults/common.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
@@ -20,7 +19,7 @@ const aroundPartition = (fromMs: number, toMs: number, side: string): MissionSte
 ]
 
 const lossBetween = (fromMs: number, toMs: number, share: number): MissionStep =>
-  faultBetween(fromMs, toMs, 'loss', { ...ALL_LINKS, share })
+  faultBetween(fromMs, toMs, 'loss', { from: ['all'], to: ['all'], share })
 
 export const stages: StagesDefinition<LogicalClocksTypes> = {
   guided: {
