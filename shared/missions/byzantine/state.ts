@@ -88,7 +88,7 @@ export const PAST_BATTLES_MAX = 5
 /** The state that a crash erases. */
 interface Memory {
   past: PastBattle[]
-  /** Shifts the lies that are suggested to this general as a traitor, so that they hit others than in the last round. */
+  /** Shifts the lies that are suggested to a traitor, so that they hit others than in the last round. */
   suggestionShift?: number
   notes: Notes
   lastHeard: LastHeard

@@ -1,7 +1,6 @@
 // The stages of `heartbeat`. The adversary supplies the silences that a node should wait out, and the plans those
 // after which it should suspect a peer. In every stage, a timeout moves only when the student moves it.
 
-import { ALL_LINKS } from '../../faults/common.ts'
 import type { Rng } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
@@ -21,7 +20,7 @@ const PAST_HEARTBEATS = 6
 const timings = { jobMs: 8_000 }
 
 /** Gives the adversary more old heartbeats with which to tempt a node. */
-const duplicates = faultBetween(0, LAP_MS, 'duplicate', { ...ALL_LINKS, share: 15 })
+const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['all'], share: 15 })
 
 /** Stops a peer of a student at each of the given seconds. */
 const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =>
