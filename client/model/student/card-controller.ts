@@ -143,6 +143,8 @@ export function createDecisionCardController({
   const waitedKeys = new Set<string>()
   /** The ids of the options that each pending situation has had, in the order of their number keys. */
   const keyOrders = new Map<string, string[]>()
+  /** The option that the student chose last in each pending situation. */
+  const chosenIds = new Map<string, string>()
   const ruleUses = new Map<string, number>()
   /** An option that was chosen and then left the current card. It keeps its slot, so that the others keep theirs. */
   let vanished: { option: DecisionOption; index: number; slotCount: number } | null = null
@@ -245,6 +247,7 @@ export function createDecisionCardController({
     else if (option !== undefined) vanished = { option, index, slotCount: options.length }
     if (card !== null && action.kind !== WAIT_KIND)
       ruleUses.set(card.situation.rule, (ruleUses.get(card.situation.rule) ?? 0) + 1)
+    if (card !== null) chosenIds.set(card.situation.key, card.optionId)
     if (card !== null) waitedKeys[isWait(action) ? 'add' : 'delete'](card.situation.key)
     lastPress = press
     detour = warned = refusal = revised = null
@@ -314,7 +317,12 @@ export function createDecisionCardController({
   function viewOptions(situation: Situation | null, lingering: Press['card']): OptionView[] {
     const isOnCard = situation !== null && detour === null
     const earlier = isOnCard ? keyOrders.get(situation.key) : undefined
-    const { keyed, order } = assignKeys(lingering?.options ?? visibleOptions(), earlier)
+    const options = lingering?.options ?? visibleOptions()
+    // Once the student's own move has replaced the option that they chose, the card asks a new question.
+    const isNewQuestion = earlier?.some(
+      id => id === chosenIds.get(situation?.key ?? '') && options.every(option => option.id !== id),
+    )
+    const { keyed, order } = assignKeys(options, isNewQuestion ? undefined : earlier)
     if (isOnCard) keyOrders.set(situation.key, order)
     const views = keyed.map(({ option, shortcut }): OptionView => {
       const { id, label, note } = option
@@ -374,6 +382,7 @@ export function createDecisionCardController({
       for (const key of keyOrders.keys()) {
         if (key === situation?.key || situations.some(other => other.key === key)) continue
         keyOrders.delete(key)
+        chosenIds.delete(key)
         waitedKeys.delete(key)
       }
       const options = viewOptions(situation, lingering)

@@ -1,6 +1,5 @@
 // Helpers for a mission's `stages.ts`, `adversary.ts` and `workload.ts`.
 
-import { ALL_LINKS } from '../../faults/common.ts'
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -19,7 +18,7 @@ export const faultBetween = (
 
 /** Returns a plan step that gives all links to the adversary. */
 export const adversaryBetween = (fromMs: SimMs, toMs: SimMs): MissionStep =>
-  faultBetween(fromMs, toMs, 'adversary', ALL_LINKS)
+  faultBetween(fromMs, toMs, 'adversary', { from: ['all'], to: ['all'] })
 
 /** Returns a plan step that partitions `side`, a node selector, from the other nodes. */
 export const partitionBetween = (fromMs: SimMs, toMs: SimMs, side: string): PlannedFault =>

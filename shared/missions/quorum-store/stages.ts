@@ -5,7 +5,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { probingClients as clients } from './adversary.ts'
+import { writers, writersAndWatcher } from './adversary.ts'
 import { activeRequests, preconditions, replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
@@ -22,29 +22,29 @@ const rollingMaintenance = (periodMs: number): MissionStep[] => [
 
 export const stages: StagesDefinition<QuorumStoreTypes> = {
   guided: {
-    clients,
+    clients: writersAndWatcher,
     plans: [
-      adversaryAround(partitionBetween(115_000, 150_000, 'students-majority')),
-      adversaryAround(partitionBetween(130_000, 160_000, 'students-minority')),
+      adversaryAround(partitionBetween(115_000, 140_000, 'students-majority')),
+      adversaryAround(partitionBetween(125_000, 150_000, 'students-minority')),
     ],
   },
   unguided: {
-    clients,
+    clients: writersAndWatcher,
     plans: [
-      adversaryAround(partitionBetween(75_000, 105_000, 'students-minority')),
+      adversaryAround(partitionBetween(75_000, 100_000, 'students-minority')),
       [
-        ...adversaryAround(partitionBetween(140_000, 170_000, 'student')),
+        ...adversaryAround(partitionBetween(125_000, 145_000, 'student')),
         faultBetween(50_000, 80_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
-        ...adversaryAround(partitionBetween(125_000, 155_000, 'students-minority')),
+        ...adversaryAround(partitionBetween(125_000, 150_000, 'students-minority')),
         faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }),
       ],
     ],
   },
   // A third copy is slow, which calls for W = 2 at most. A node is often down, which rules out R = N.
   challenge: {
-    clients,
+    clients: writers,
     level: 'L3',
     minutes: 2,
     plans: [rollingMaintenance(30_000), rollingMaintenance(37_500)],

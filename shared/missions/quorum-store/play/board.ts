@@ -54,6 +54,7 @@ export function gatheredQuorum(
     gaps: ids.flatMap((id, column) => (members.includes(id) ? [] : column)),
     color: 'accent',
     label: (isUnguided ? t.board.uncounted : t.board)[isStoring ? 'stored' : 'replied']({
+      key: request.operation.key,
       count: members.length,
       size,
     }),

@@ -63,18 +63,17 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
 export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] =>
   activeRequests(self).map(active => {
     const { request, coordination } = active
+    const card = cardFor(active, t)
+    const { key } = request.operation
+    const isOverdue = isPastHalfOfTimeout(self, request)
     return {
       key: `request ${request.n}`,
-      revision: [
-        coordination.phase,
-        responseCount(coordination),
-        upToDateCount(coordination),
-        isPastHalfOfTimeout(self, request),
-      ].join(' '),
+      revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),
       event: { on: 'request', request },
       sinceMs: request.atMs,
       deadlineMs: request.deadlineAtMs,
-      ...cardFor(active, t),
+      ...card,
+      ...(isOverdue && { subject: t.cards.subject.overdue({ key, kind: request.operation.kind }) }),
     }
   })
 

@@ -62,7 +62,7 @@ export const createLessons = (t: PlayText): Lesson[] => [
   {
     script: [...readWithTwoResponses, ...responds('C', NEW)],
     rightOption: 'write-back',
-    sequel: [...acknowledges('B'), ...acknowledges('C'), PAUSE, { act: { kind: 'reply-value', request: 1 } }],
+    sequel: [...acknowledges('B'), ...acknowledges('C')],
     ...t.coach.writeBack,
     drawRisk: (self, context) =>
       drawQuorums(
@@ -88,7 +88,7 @@ export const createLessons = (t: PlayText): Lesson[] => [
       ...acknowledges('B'),
     ],
     rightOption: 'wait',
-    sequel: [...acknowledges('C'), PAUSE, { act: { kind: 'reply-ok', request: 1 } }],
+    sequel: acknowledges('C'),
     ...t.coach.writeQuorum,
     drawRisk: riskOf(
       t,

@@ -179,6 +179,13 @@ function completedValueOf({ active, newest, subject }: Review): VersionedValue {
 function advicePanel(review: Review, t: PlayText): Panel {
   const { self, active, sizes } = review
   const safe = safeQuorumSizes(self, sizes)
+  const step = active === undefined ? 'overlap' : nextStepOf(active)
+  const caption = formatText(t.debrief.advice[step], safe)
+  if (step === 'await-responses') {
+    const { replicas } = review.actual
+    const label = t.board.readQuorum({ size: safe.readQuorum })
+    return { replicas, quorums: [{ ...nextReadOf(replicas, safe.readQuorum, 'accent', t), label }], caption }
+  }
   const stored = completedValueOf(review)
   const replicas = knownReplicas(self, active, t).map(({ id }, column) => ({
     id,
@@ -187,7 +194,7 @@ function advicePanel(review: Review, t: PlayText): Panel {
   return {
     replicas,
     quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(replicas, safe.readQuorum, 'ink', t)],
-    caption: formatText(t.debrief.advice[active === undefined ? 'overlap' : nextStepOf(active)], safe),
+    caption,
   }
 }
 
