@@ -6,14 +6,14 @@ import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversa
 import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import { delayBy, leastBusyOf, observeNode } from '../kit/stages.ts'
-import { bankId, chargedKeys, pendingPayments } from './protocol.ts'
+import { awaitsAdmission, bankId, chargedKeys, pendingPayments } from './protocol.ts'
 import type { ExactlyOnceTypes, Operation } from './state.ts'
 import { chooseItem, findDiscrepancy, workload } from './workload.ts'
 
 type Arrival = AdversaryContext<ExactlyOnceTypes>
 type Context = ScriptContext<ExactlyOnceTypes>
 
-/** With more charges than this, the bank is behind. It then gets no new purchases, and no messages are lost. */
+/** With more charges than this, the bank is behind. It then gets no new purchases, and no first attempt fails. */
 const BANK_LOAD_MAX = 2
 
 const bankOf = ({ cluster }: Arrival | Context) => observeNode(cluster, bankId(cluster.nodes[0]?.self.roles))
@@ -32,10 +32,14 @@ const SLOW_RESPONSE_MS = 3_000
 const DISTANT_BANK_MS = 8_000
 const PURCHASES_PER_LOSS = 3
 
-/** Loses or delays the first attempt for some purchases. Retries get through. */
+/** Loses or delays the first attempt for some purchases. */
 export function adversary(arrival: Arrival): AdversaryVerdict {
   const { from, to, body, copy, cluster, stage, rng } = arrival
   if (stage === 'challenge' && body.kind !== 'charge') return delayBy(arrival, DISTANT_BANK_MS)
+  // Another charge with this key would replace the one that a student is deciding whether to queue.
+  const { self: bank } = bankOf(arrival)
+  if (to === bank.id && bank.inbox.some(message => message.body.key === body.key && awaitsAdmission(bank, message)))
+    return 'drop'
   const till = observeNode(cluster, body.kind === 'charge' ? from : to)
   const first = (till.isUp ? pendingPayments(till.self) : []).find(
     ({ attempts: { keys } }) => keys.length === 1 && keys[0] === body.key,

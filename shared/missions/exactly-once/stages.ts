@@ -38,7 +38,13 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
     plans: [
       [...duplicates, ...adversaryAround(bankCrashAt(80_000), partitionBetween(130_000, 160_000, 'any-till'))],
       [...duplicates, ...adversaryAround(partitionBetween(60_000, 90_000, 'any-till'), bankCrashAt(140_000))],
-      [...duplicates, ...adversaryAround(burstAt(120_000), partitionBetween(200_000, 230_000, 'any-till'))],
+      [
+        ...duplicates,
+        ...adversaryAround(
+          faultBetween(100_000, 112_000, 'one-way', { from: ['bank'], to: ['all'] }),
+          partitionBetween(200_000, 230_000, 'any-till'),
+        ),
+      ],
     ],
   },
   // A response takes longer than the default timeout, so every charge is sent twice. A long timeout delays lost ones.

@@ -4,7 +4,18 @@ import { fail } from '../../sim/model/assert.ts'
 import type { ClockMs } from '../../sim/model/types.ts'
 import { isMessage } from '../kit/protocol.ts'
 import { driftMarginMs } from './state.ts'
-import type { FileAccess, Batch, Grant, HeldLease, Message, ReceivedMessage, Self, Waiter, WriteId } from './state.ts'
+import type {
+  FileAccess,
+  Batch,
+  Grant,
+  HeldLease,
+  Message,
+  ReceivedMessage,
+  Reply,
+  Self,
+  Waiter,
+  WriteId,
+} from './state.ts'
 
 /** A waiter loses its place in the queue after this many retry intervals without an ACQUIRE. */
 const MISSED_RETRIES_MAX = 3
@@ -27,6 +38,17 @@ export const needsHandling = ({ inbox }: Self, { n, from, body, handled }: Recei
       later.body.kind === body.kind &&
       (body.kind === 'acquire' || subject(later.body) === subject(body)),
   )
+
+// Clients
+
+/** Returns a node's answer to a client's query: the file's count, the latest grant, or a worker's valid lease. */
+export function queryResult(self: Self): Reply {
+  const { count, grant } = self.disk
+  if (self.role === 'file') return { kind: 'count', count }
+  if (grant !== null) return { kind: 'holder', node: grant.node, token: grant.token }
+  if (leaseRemainingMs(self) <= 0) return { kind: 'no-holder' }
+  return { kind: 'holder', node: self.id, token: heldLease(self).token }
+}
 
 // Worker
 

@@ -53,7 +53,7 @@ function paymentFacts(self: Self, payment: Payment, t: CardText): string {
 }
 
 /**
- * The options stay the same for as long as a purchase is pending. A card has room for only one of the two moves that are
+ * The options stay the same for as long as a purchase is pending. A card has room for one of the two moves that are
  * never right, so they alternate between a client's purchases.
  */
 function paymentCard(self: Self, payment: Payment, t: CardText): Card {
@@ -66,7 +66,9 @@ function paymentCard(self: Self, payment: Payment, t: CardText): Card {
   const retryRule = isLeaving ? t.lastChanceRule : t.retryRule
   return {
     key: `request ${request.n}`,
-    revision: isConfirmed ? 'confirmed' : `${keys.length} ${timerStartedAtMs} ${hasTimedOut} ${isLeaving}`,
+    revision: isConfirmed
+      ? `confirmed ${keys.length}`
+      : `${keys.length} ${timerStartedAtMs} ${hasTimedOut} ${isLeaving}`,
     event: { on: 'request', request },
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
@@ -89,7 +91,6 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
   return {
     key: `head ${dueMs}`,
     revision: '',
-    unblocks: true,
     event: { on: 'timer', name: 'service', dueMs },
     sinceMs: dueMs,
     deadlineMs: null,

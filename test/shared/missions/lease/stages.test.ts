@@ -10,7 +10,7 @@ import { spanishMissions } from '../spanish-missions.ts'
 
 const mission = missions['lease']!
 
-/** Returns the complaints in a class that takes this action whenever it can. A is the lock service, C the file server. */
+/** Returns the complaints in a class that always takes this action. A is the lock service, C the file server. */
 function complaintsAfter(kind: string): FactOf<'complained'>[] {
   const complaints: FactOf<'complained'>[] = []
   runDecisionCards(mission, {
