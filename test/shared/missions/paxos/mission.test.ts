@@ -157,7 +157,9 @@ test.each([
 
 test('a promise that a power failure erased is traced to the promise, not to the later acceptance', () => {
   const strategyOf = (): string => 'ack-before-disk'
-  const causes = playPacedClass(mission, { seed: 99, paceMs: 3_000, strategyOf }).watcher.causes()
+  const powerCut = { do: 'fault', type: 'power-cut', params: { nodes: ['half'] }, durationMs: 1_000 } as const
+  const faultSteps = Array.from({ length: 7 }, (_, n) => ({ ...powerCut, atMs: 12_000 + n * 30_000 }))
+  const causes = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf, faultSteps }).watcher.causes()
   expect(causes.find(({ effect }) => effect.invariant === 'promise-kept')).toMatchObject({
     decision: { move: { action: { kind: 'promise', durable: false } } },
     fault: { type: 'power-cut' },
