@@ -3,10 +3,12 @@
 
 import type { SimMs } from '../../sim/model/types.ts'
 
-/** A student is idle once cards have needed an answer for this long in all since their last press on one. */
-export const IDLE_AFTER_MS = 20_000
-/** Half of that is enough for a student who has pressed nothing for this long, and has not come back. */
-const GONE_AFTER_MS = 60_000
+/** A shorter time without a press is thinking. */
+const SILENCE_MS_MIN = 30_000
+/** A card that stays on screen for longer has been ignored. A slow student may miss one that leaves sooner. */
+const READING_MS_MAX = 16_000
+/** For how long cards must have needed an answer during a silence, with and without an ignored card. */
+const NEEDED_MS_MIN = { ignored: 10_000, otherwise: 40_000 }
 
 /** The time for which a seat was a student's, and the part of it for which they were away. */
 export interface Attendance {
@@ -24,6 +26,8 @@ export class AttendanceTracker {
   #silentMs: number | null = null
   /** The part of that time in which a card needed an answer. */
   #neededMs = 0
+  #shown: { key: string; forMs: number } | null = null
+  #hasIgnoredCard = false
 
   /** Accounts for the time up to `nowMs`. `player` has the seat from then on. */
   advance(nowMs: SimMs, player: 'student' | 'stand-in' | 'bot'): void {
@@ -36,26 +40,27 @@ export class AttendanceTracker {
     this.#player = player
   }
 
-  /** Records that a card awaits the student at `atMs`, and that an answer has been needed for another `neededMs`. */
-  onCard(atMs: SimMs, neededMs: number): void {
+  /** Records that the card `key` is on screen from `atMs` for `forMs`, and whether any card needs an answer. */
+  onCard(key: string, atMs: SimMs, forMs: number, isAnswerNeeded: boolean): void {
     this.#silentMs ??= this.#nowMs - atMs
-    this.#neededMs += neededMs
+    if (isAnswerNeeded) this.#neededMs += forMs
+    this.#shown = { key, forMs: forMs + (this.#shown?.key === key ? this.#shown.forMs : 0) }
+    this.#hasIgnoredCard ||= this.#shown.forMs > READING_MS_MAX
   }
 
   /** Records a press on a card. */
   endSilence(): void {
-    this.#awayMs += this.#idleMs(IDLE_AFTER_MS)
-    this.#silentMs = null
+    this.#awayMs = this.result().awayMs
+    this.#silentMs = this.#shown = null
+    this.#hasIgnoredCard = false
     this.#neededMs = 0
   }
 
   /** Returns the attendance so far. An idle student has been away since the first card that they left unanswered. */
   result(): Attendance {
-    const neededMsMin = (this.#silentMs ?? 0) >= GONE_AFTER_MS ? IDLE_AFTER_MS / 2 : IDLE_AFTER_MS
-    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + this.#idleMs(neededMsMin) }
-  }
-
-  #idleMs(neededMsMin: number): number {
-    return this.#neededMs >= neededMsMin ? (this.#silentMs ?? 0) : 0
+    const silentMs = this.#silentMs ?? 0
+    const isIdle =
+      silentMs >= SILENCE_MS_MIN && this.#neededMs >= NEEDED_MS_MIN[this.#hasIgnoredCard ? 'ignored' : 'otherwise']
+    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + (isIdle ? silentMs : 0) }
   }
 }

@@ -154,10 +154,10 @@ export class SeatDecisions {
     for (const key of this.#cards.keys()) if (situations.every(other => other.key !== key)) this.#cards.delete(key)
     this.#shown = chooseCard(situations, this.#shown, this.#isWaitedOn)
     const open = situations.filter(situation => !this.#isWaitedOn(situation))
-    if (open.length === 0) return
+    if (this.#shown === null || open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
     const isAnswerNeeded = open.some(situation => this.#needsAnswer(self, situation))
-    this.attendance.onCard(atMs, isAnswerNeeded ? LOOK_INTERVAL_MS : 0)
+    this.attendance.onCard(this.#shown.key, atMs, LOOK_INTERVAL_MS, isAnswerNeeded)
   }
 
   /** Adds one look to a card's age, and records the delay if it is overdue. Time in the queue is not the student's. */

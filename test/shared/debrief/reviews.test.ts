@@ -16,8 +16,8 @@ import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
-const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
-  playDecisionCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
+const play = (strategy: Strategy, seed = 1, seats = [0], paceMs?: number): Recording =>
+  playDecisionCards(quorumStore, { seed, seats, durationMs: 180_000, strategy, ...(paceMs && { paceMs }) })
 
 describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
   test('opens on the one mistake of a student who otherwise plays correctly', { tags: 'slow' }, () => {
@@ -96,19 +96,18 @@ describe('the reviewed decision', () => {
   })
 
   test('is a lost client rather than an earlier harmless mistake, which stays available', () => {
-    const planned = [
-      ['reply-value', 'write-back'],
-      ['store', 'reply-fail'],
-    ]
     const { reviews } = debriefOf(
-      play(turn => {
-        const right = answerCorrectly(turn)
-        const [rightKind, wrongKind] = planned[0] ?? []
-        const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === wrongKind)
-        if (right?.kind !== rightKind || mistake === undefined) return right
-        planned.shift()
-        return mistake
-      }),
+      play(
+        turn => {
+          const right = answerCorrectly(turn)
+          const [rightKind, wrongKind] = turn.atMs < 120_000 ? ['reply-value', 'write-back'] : ['store', 'reply-fail']
+          const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === wrongKind)
+          return right?.kind === rightKind ? (mistake ?? right) : right
+        },
+        1,
+        [0],
+        8_000,
+      ),
     )
     expect(reviews).toMatchObject([{ rank: 'lost-client' }, { rank: 'unsound' }])
     expect(reviews[1]!.atMs).toBeLessThan(reviews[0]!.atMs)

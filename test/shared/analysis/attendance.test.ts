@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { AttendanceTracker } from '#shared/analysis/decisions/attendance.ts'
+
+test.each([
+  ['one card that took 25 s', [25], true, 25, 0],
+  ['one ignored card', [25], true, 90, 90],
+  ['two cards that left before a slow student had answered', [14, 14], true, 90, 0],
+  ['many such cards', [14, 14, 14], true, 90, 90],
+  ['a card on which waiting was right', [60], false, 90, 0],
+])('AttendanceTracker counts the time away after %s', (_title, cardsS, isAnswerNeeded, silentS, awayS) => {
+  const tracker = new AttendanceTracker()
+  tracker.advance(0, 'student')
+  for (const [index, shownS] of cardsS.entries()) tracker.onCard(String(index), 0, 1_000 * shownS, isAnswerNeeded)
+  tracker.advance(1_000 * silentS, 'student')
+  tracker.endSilence()
+  expect(tracker.result().awayMs).toBe(1_000 * awayS)
+})
