@@ -120,7 +120,7 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng }: Context): Quor
   return stage === 'unguided' && toleratesCrash ? shifted : sizes
 }
 
-/** A writer writes its own key, reads it at once, and rests. */
+/** A writer writes its own key, reads it twice, and rests. */
 function writer(context: Context): NextStep {
   const { client, n, nowMs, previous, nodes, timings } = context
   const key = keyInEpoch(currentEpoch(timings), client)
@@ -128,8 +128,7 @@ function writer(context: Context): NextStep {
   if (previous === null) return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation }
   const isAcrossPartition = (node: NodeId): boolean =>
     node !== previous.node && !context.reachableFrom(previous.node).includes(node)
-  if (previous.operation.kind === 'write')
-    return readAt(context, stalestNode(context, key, isAcrossPartition), operation)
+  if (n % 3 !== 1) return readAt(context, stalestNode(context, key, isAcrossPartition), operation)
   if (nowMs === previous.endedMs)
     return { decideAtMs: nowMs + context.rng.between('rest', String(n), ...WRITER_REST_MS) }
   // A version that is chosen too early repeats the last counter. The coordinator's name breaks the tie.

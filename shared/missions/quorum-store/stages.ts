@@ -4,10 +4,17 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { requestOnCard } from '../kit/play.ts'
-import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { writers, writersAndWatcher } from './adversary.ts'
 import { activeRequests, preconditions, replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
+
+/** The adversary stops just after the partition begins. What it has held would otherwise reach both sides. */
+const withPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
+  adversaryBetween(0, fromMs + 1_000),
+  partitionBetween(fromMs, toMs, side),
+  adversaryBetween(toMs, LAP_MS),
+]
 
 const DOWN_MS = 30_000
 
@@ -23,21 +30,18 @@ const rollingMaintenance = (periodMs: number): MissionStep[] => [
 export const stages: StagesDefinition<QuorumStoreTypes> = {
   guided: {
     clients: writersAndWatcher,
-    plans: [
-      adversaryAround(partitionBetween(115_000, 140_000, 'students-majority')),
-      adversaryAround(partitionBetween(125_000, 150_000, 'students-minority')),
-    ],
+    plans: [withPartition(115_000, 140_000, 'students-majority'), withPartition(125_000, 150_000, 'students-minority')],
   },
   unguided: {
     clients: writersAndWatcher,
     plans: [
-      adversaryAround(partitionBetween(75_000, 100_000, 'students-minority')),
+      withPartition(75_000, 100_000, 'students-minority'),
       [
-        ...adversaryAround(partitionBetween(125_000, 145_000, 'student')),
+        ...withPartition(125_000, 145_000, 'student'),
         faultBetween(50_000, 80_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
-        ...adversaryAround(partitionBetween(125_000, 150_000, 'students-minority')),
+        ...withPartition(125_000, 150_000, 'students-minority'),
         faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }),
       ],
     ],
