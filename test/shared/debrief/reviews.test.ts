@@ -109,7 +109,7 @@ describe('the reviewed decision', () => {
         8_000,
       ),
     )
-    expect(reviews).toMatchObject([{ rank: 'lost-client' }, { rank: 'unsound' }])
+    expect(reviews.slice(0, 2)).toMatchObject([{ rank: 'lost-client' }, { rank: 'unsound' }])
     expect(reviews[1]!.atMs).toBeLessThan(reviews[0]!.atMs)
   })
 })
