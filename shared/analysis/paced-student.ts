@@ -3,9 +3,9 @@
 // moment. The demo class and the tests of how missions play are made of such students.
 
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission, Rng, Rule } from '../sim/model/mission.ts'
+import type { Mission, Rule } from '../sim/model/mission.ts'
 import { triggerOf } from '../sim/model/types.ts'
-import type { Level, MissionTypes, NodeEvent, Self, SimMs } from '../sim/model/types.ts'
+import type { Level, MissionTypes, NodeEvent, Rng, Self, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { messageKey, nodeEventOf } from './decisions/events.ts'
 import { pendingRules } from './decisions/pending-rules.ts'

@@ -1,7 +1,7 @@
 import { texts } from '#text/export-errors'
 import { sameJson } from '../consistency/json.ts'
-import type { HistorySpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
+import type { HistorySpec } from '../sim/model/workload.ts'
 import { invocationsIn } from './calls.ts'
 import { toEdn } from './edn.ts'
 import { ednLines } from './edn-history.ts'

@@ -2,8 +2,8 @@ import type { History, Operation } from '../consistency/history.ts'
 import { completionOf } from '../invariants/replication/calls.ts'
 import type { PendingCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { HistorySpec } from '../sim/model/mission.ts'
-import type { RequestId, MissionTypes } from '../sim/model/types.ts'
+import type { MissionTypes, RequestId } from '../sim/model/types.ts'
+import type { HistorySpec } from '../sim/model/workload.ts'
 import { callEventOf } from './calls.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { OperationStatus } from '../../consistency/history.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
-import type { HistorySpec } from '../../sim/model/mission.ts'
-import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
+import type { Json, MissionTypes, RequestId } from '../../sim/model/types.ts'
+import type { HistorySpec } from '../../sim/model/workload.ts'
 
 /**
  * The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `asked`.

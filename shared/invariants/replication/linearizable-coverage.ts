@@ -1,7 +1,7 @@
 import type { Model } from '../../consistency/model.ts'
 import type { InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
-import type { HistorySpec } from '../../sim/model/mission.ts'
+import type { HistorySpec } from '../../sim/model/workload.ts'
 import type { MissionTypes } from '../../sim/model/types.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'

@@ -3,9 +3,9 @@
 // scout there, and so finds out.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { observeNode } from '../kit/stages.ts'
 import { isTraitor, opposite, recipientsOf, SCHEDULE } from './state.ts'
 import type { ByzantineTypes, Reply } from './state.ts'

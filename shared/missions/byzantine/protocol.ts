@@ -14,11 +14,11 @@
 // general persists what it sends, so that a restart cannot make it equivocate. And a lieutenant may decide before the
 // deadline, as soon as the votes that are due cannot change the result.
 
-import type { Effects, Rng } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission.ts'
 import { DELAY, NEEDLESS, unsafe, wasteful } from '../../sim/model/mistake.ts'
 import type { MistakeOf } from '../../sim/model/mistake.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { NodeEvent, NodeId } from '../../sim/model/types.ts'
+import type { NodeEvent, NodeId, Rng } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
 import { field, ruleBuilder } from '../kit/protocol.ts'
 import type { ActionDefinitions } from '../kit/protocol.ts'

@@ -1,7 +1,7 @@
 // The clients of `byzantine`.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { opposite, SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 

@@ -3,9 +3,9 @@
 // its share, further clients withdraw what the other nodes hold, so that the account is in fact overdrawn.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { observeNode, pickOne } from '../kit/stages.ts'
 import { heardAndSilentShares, INITIAL_SHARE, ledgerOf, localShare, shareOf } from './protocol.ts'
 import { COIN_VALUE } from './state.ts'

@@ -2,8 +2,8 @@
 // node to node, and one reader who stays at each node, so that no node is without requests for long.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { HistorySpec, Workload, Rng } from '../../sim/model/mission.ts'
-import type { Json } from '../../sim/model/types.ts'
+import type { Json, Rng } from '../../sim/model/types.ts'
+import type { HistorySpec, Workload } from '../../sim/model/workload.ts'
 import { containsOrphan } from './invariants.ts'
 import { balanceOf, ledgerOf, shareOf } from './protocol.ts'
 import type { CapTypes, Ledgers, Operation, Post, Reply } from './state.ts'

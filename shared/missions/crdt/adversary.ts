@@ -3,9 +3,9 @@
 // concurrently at two replicas. In between, they read any replica that has gone wrong.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { findSurvivingAdd } from './invariants.ts'

@@ -1,8 +1,7 @@
 // The types of the replicated shopping list, and a node's initial state.
 
-import type { Rng } from '../../sim/model/mission.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { ClockMs, Level, NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
+import type { ClockMs, Level, NodeId, PendingRequest, Rng, Self as NodeSelf } from '../../sim/model/types.ts'
 import type { LastHeard } from '../kit/view.ts'
 import type { Difference, ItemState, Tag, Verdict } from './or-set.ts'
 

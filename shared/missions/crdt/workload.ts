@@ -12,11 +12,11 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { covers, isSameVector, tagName } from './or-set.ts'
 import type { ItemState, Tag } from './or-set.ts'

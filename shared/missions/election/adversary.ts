@@ -4,9 +4,9 @@
 // all this last, and a client that one node has served goes straight to any other that believes that it leads.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
 import { delayBy, leastBusyOf, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'

@@ -3,8 +3,8 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 
-import type { Workload } from '../../sim/model/mission.ts'
 import type { Level } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import type { ElectionTypes } from './state.ts'
 
 /** The time between two scheduled requests at one node. */

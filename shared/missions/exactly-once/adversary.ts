@@ -3,7 +3,7 @@
 // the key tells a duplicate, and they ask the bank for a statement just when it contradicts what they were told.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import { delayBy, leastBusyOf, observeNode } from '../kit/stages.ts'
 import { awaitsAdmission, bankId, chargedKeys, pendingPayments } from './protocol.ts'

@@ -3,7 +3,8 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload, Rng } from '../../sim/model/mission.ts'
+import type { Rng } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { bankId, nodesWithRole, purchaseId } from './protocol.ts'
 import { CLIENT_COUNT_MAX, CLIENT_DEADLINE_MS, ITEM_PRICES } from './state.ts'

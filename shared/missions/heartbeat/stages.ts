@@ -1,11 +1,10 @@
 // The stages of `heartbeat`. The adversary supplies the silences that a node should wait out, and the plans those
 // after which it should suspect a peer. In every stage, a timeout moves only when the student moves it.
 
-import type { Rng } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import type { NodeId, Stage } from '../../sim/model/types.ts'
+import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { busyClients as clients, usualStallMs } from './adversary.ts'
 import { peerOfTimer, peerState, silenceLimitMs, silenceMs } from './protocol.ts'

@@ -1,7 +1,7 @@
 // The clients of `heartbeat`, and what they complain about. The clients of the stages are in adversary.ts.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { DEADLINE_MS } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 

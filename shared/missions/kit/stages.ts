@@ -3,10 +3,10 @@
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { MissionTypes, NodeId, Self, SimMs } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 
 /** Returns a plan step for a fault that lasts from `fromMs` to `toMs`. */
 export const faultBetween = (

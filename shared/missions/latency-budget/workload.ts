@@ -1,8 +1,8 @@
 // The clients of `latency-budget`, and what they complain about.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Rng, Workload } from '../../sim/model/mission.ts'
-import type { Level } from '../../sim/model/types.ts'
+import type { Level, Rng } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS, PAGE_PARTS } from './state.ts'
 import type { ClusterPolicy, LatencyBudgetTypes } from './state.ts'

@@ -3,9 +3,9 @@
 // up after the next holder's, and a client asks for the count or the holder just when the answer would be wrong.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { delayBy, observeNode } from '../kit/stages.ts'
 import { activeWaiters } from './queries.ts'
 import { fileServerId, lockServiceId } from './state.ts'

@@ -2,8 +2,8 @@
 // adversary.ts.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
 import type { Roles } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { fileServerId, INITIAL_COUNT, lockServiceId, nodesWithRole } from './state.ts'
 import type { LeaseTypes, Operation } from './state.ts'
 

@@ -4,9 +4,9 @@
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, missingCount } from './protocol.ts'

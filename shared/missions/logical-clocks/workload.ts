@@ -1,9 +1,9 @@
 // The clients of `logical-clocks`.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Json } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { dependsOn, earlierFirst, relationByVectors } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'

@@ -4,9 +4,9 @@
 // then arrives where a single broken promise would get it chosen.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
 import { delayBy, leastBusyOf, observeNode } from '../kit/stages.ts'

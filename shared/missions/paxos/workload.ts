@@ -1,8 +1,8 @@
 // The clients of `paxos` in a run without a stage, and what all its clients complain about.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
 import type { Level } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { GATES, parseGate } from './state.ts'
 import type { PaxosTypes } from './state.ts'

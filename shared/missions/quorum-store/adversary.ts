@@ -5,9 +5,9 @@
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
-import type { ScriptContext, ScriptedRequest } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, leastBusyOf, observeNode, studentNodes } from '../kit/stages.ts'
 import { activeRequests, localValue } from './protocol.ts'

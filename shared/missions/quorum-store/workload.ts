@@ -2,8 +2,8 @@
 // which tests the protocol under conflicts. The clients of the stages are in adversary.ts.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/mission.ts'
 import type { Level } from '../../sim/model/types.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { registerCall } from '../kit/checks.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { historySpec } from './invariants.ts'

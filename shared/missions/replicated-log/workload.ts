@@ -1,6 +1,6 @@
 // The clients of `replicated-log`.
 
-import type { Workload } from '../../sim/model/mission.ts'
+import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { historySpec } from './invariants.ts'
 import type { ReplicatedLogTypes } from './state.ts'

@@ -4,9 +4,9 @@
 // every move, and reads from any copy that lacks the write.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
-import type { ScriptContext } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { ScriptContext } from '../../sim/model/workload.ts'
 import { delayBy, observeNode } from '../kit/stages.ts'
 import { hasNewEpoch, heldShard, hotShardId, ownerOnMap, servedShard, storesShard, unackedShardId } from './protocol.ts'
 import { SHARD_IDS, shardIdOf } from './state.ts'

@@ -1,7 +1,7 @@
 // The clients of `sharding` in a run without a stage, and what all its clients complain about.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload, HistorySpec } from '../../sim/model/mission.ts'
+import type { Workload, HistorySpec } from '../../sim/model/workload.ts'
 import { registerCall } from '../kit/checks.ts'
 import { SHARD_IDS, shardIdOf } from './state.ts'
 import type { ShardingTypes } from './state.ts'

@@ -1,8 +1,7 @@
 // The types of the protocol, the layout of the cluster, and a node's initial state.
 
-import type { Rng } from '../../sim/model/mission.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { ClockMs, Level, NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
+import type { ClockMs, Level, NodeId, PendingRequest, Rng, Self as NodeSelf } from '../../sim/model/types.ts'
 import type { MessageRef } from '../kit/protocol.ts'
 import type { LastHeard } from '../kit/view.ts'
 import { INITIAL_UNCERTAINTY_MS, initialBounds } from './clock.ts'

@@ -6,9 +6,9 @@
 // wrong snapshot reads it again.
 
 import { clockAt } from '../../sim/engine/clock.ts'
-import type { HistorySpec, ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import type { HistorySpec, ScriptContext, ScriptedRequest, Workload } from '../../sim/model/workload.ts'
 import { observeNode } from '../kit/stages.ts'
 import { approximateTime, middleOf } from './clock.ts'
 import type { Timestamp } from './clock.ts'

@@ -1,7 +1,6 @@
 import { drawHashed, scaleToRange } from './random.ts'
-import type { Seed } from '../model/types.ts'
+import type { Rng, Seed } from '../model/types.ts'
 import { hashOneOffText, hashText } from './hash.ts'
-import type { Rng } from '../model/mission.ts'
 
 /** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
 export const ALWAYS_MIN_RNG: Rng = { between: (_purpose, _key, min) => min }

@@ -4,8 +4,7 @@
 // and a correct protocol therefore stays safe under any strategy.
 
 import type { FinishedRequest } from './clients.ts'
-import type { Rng } from './mission.ts'
-import type { MissionTypes, NodeId, PlayedBy, Self, SimMs, Stage } from './types.ts'
+import type { MissionTypes, NodeId, PlayedBy, Rng, Self, SimMs, Stage } from './types.ts'
 import type { Clock } from './world.ts'
 
 /** The true state of a cluster, at which the adversary and scripted clients aim. It must not be modified. */

@@ -1,9 +1,9 @@
 import type { World } from './world.ts'
-import type { Rule, Mission, Effects, Rng } from './mission.ts'
+import type { Rule, Mission, Effects } from './mission.ts'
 import type { Fact } from './facts.ts'
 import type { Invariant, InvariantContext, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
-import type { Seed, SimMs, FactNo, LatencyDistribution, NodeId, MissionTypes } from './types.ts'
+import type { FactNo, LatencyDistribution, MissionTypes, NodeId, Rng, Seed, SimMs } from './types.ts'
 
 /**
  * The parameters of the random draws that a fault makes once a second on one link, for burst loss or correlated

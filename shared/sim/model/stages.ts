@@ -6,9 +6,9 @@
 //   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
 
 import type { Metric } from './metric.ts'
-import type { Mission, Rng, ScriptedClients, Workload } from './mission.ts'
 import type { MissionStep } from './plan.ts'
-import type { Level, MissionTypes, Self, Settings, Stage, Timings } from './types.ts'
+import type { Level, MissionTypes, Rng, Self, Settings, Stage, Timings } from './types.ts'
+import type { ScriptedClients, Workload } from './workload.ts'
 import type { PartialAction } from './view/board.ts'
 import type { Situation } from './view/play.ts'
 
@@ -90,7 +90,7 @@ export const isGuided = (stage: Stage | undefined): boolean => stage === undefin
  * the mission's workload, and keeps it.
  */
 export const clientsOfStage = (
-  { stages, workload }: Mission,
+  { stages, workload }: { stages: Stages; workload: Workload<MissionTypes> },
   { stage, position }: Pick<Settings, 'stage' | 'position'>,
 ) =>
   stage === undefined || (position !== undefined && position !== stages[stage].position)

@@ -168,3 +168,11 @@ export interface RoundStart {
   seed: Seed
   settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'chosen' | 'turn'> & Partial<Pick<Settings, 'playedBy'>>
 }
+
+/**
+ * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
+ */
+export interface Rng {
+  /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
+  between(purpose: string, key: string, min: number, max: number): number
+}

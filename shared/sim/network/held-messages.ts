@@ -3,14 +3,13 @@
 // later ones have passed.
 
 import type { AdversaryVerdict } from '../model/adversary.ts'
-import type { Rng } from '../model/mission.ts'
 import { ADVERSARY_HOLD_MS_MAX, BACKLOG_MAX, REORDER_WAIT_MS_MAX, LINK_BUFFER_MAX } from '../model/limits.ts'
 import { fail } from '../model/assert.ts'
 import { linkAt } from './links.ts'
 import { emit, nodeAt, schedule } from '../engine/context.ts'
 import type { Run } from '../model/run.ts'
 import type { Fact } from '../model/facts.ts'
-import type { FactNo, NodeId } from '../model/types.ts'
+import type { FactNo, NodeId, Rng } from '../model/types.ts'
 import type { Packet, HeldMessage } from '../model/world.ts'
 
 /** Emits the fact that a message copy was lost. */

@@ -1,10 +1,9 @@
 import { emit, schedule } from '../engine/context.ts'
 import { createRng } from '../engine/rng.ts'
 import { fail } from '../model/assert.ts'
-import type { Rng } from '../model/mission.ts'
 import type { Run } from '../model/run.ts'
 import type { SecretRoleDraw } from '../model/secret-roles.ts'
-import type { NodeId } from '../model/types.ts'
+import type { NodeId, Rng } from '../model/types.ts'
 
 /** How much the weight of a student who has not had a turn grows in each period. */
 const WEIGHT_STEP = 4

@@ -5,8 +5,7 @@ import { dropPacket } from '../network/held-messages.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
-import type { Rng } from '../model/mission.ts'
-import type { FactNo, Json } from '../model/types.ts'
+import type { FactNo, Json, Rng } from '../model/types.ts'
 import { drainBacklog, dispatchToNode } from './dispatch.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { HistorySpec } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
+import type { HistorySpec } from '#shared/sim/model/workload.ts'
 import { example, replaceStep } from '../example.ts'
 import type { Step } from '../scripted-run.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { REDIRECTS_MAX } from '#shared/sim/model/limits.ts'
-import type { ScriptContext, ScriptedRequest } from '#shared/sim/model/mission.ts'
+import type { ScriptContext, ScriptedRequest } from '#shared/sim/model/workload.ts'
 import { createHarness } from '../probe.ts'
 import type { Harness } from '../probe.ts'
 
