@@ -9,7 +9,7 @@ import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
-import { delayBy, leastBusyOf, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
+import { delayBy, leastBusyOf, observeNode, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
 import {
   electionTimeoutMs,
   holdsLease,
@@ -48,7 +48,12 @@ function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term
   const bots = others.filter(id => !students.includes(id))
   // A lone student votes in the first contested election, and stands in the later ones.
   const isVoting = students.length === 1 && leader.term === 1
-  const order = isVoting ? bots : [...others.filter(id => students.includes(id)), ...bots]
+  const hasLed = (id: NodeId): boolean => {
+    const { isUp, self } = observeNode(cluster, id)
+    return !isUp || self.memory.leaderHistory.some(known => known.id === id && known.term < leader.term)
+  }
+  const inTurn = others.filter(id => students.includes(id)).toSorted((a, b) => Number(hasLed(a)) - Number(hasLed(b)))
+  const order = isVoting ? bots : [...inTurn, ...bots]
   return order.filter((_, rank) => rank === 0 || (rank === 2 && seats.length >= 5))
 }
 
@@ -172,7 +177,8 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
   const withoutLease = nodes.find(
     node =>
       students.includes(node.id) &&
-      node.clockMs > (leaseExpiresAtMs(node) ?? Infinity) + LAPSE_MS &&
+      isLeader(node) &&
+      node.clockMs > (leaseExpiresAtMs(node) ?? -Infinity) + LAPSE_MS &&
       node.requests.length === 0,
   )
   if (withoutLease !== undefined) return withoutLease.id

@@ -11,8 +11,6 @@ import type { ElectionTypes } from './state.ts'
 
 const timings = { timeoutMarginMs: 5_000, votingTimeMs: 15_000 }
 
-const powerFailureAt = (atMs: number) => faultBetween(atMs, atMs + 3_000, 'power-cut', { nodes: ['all'] })
-
 /** The leader crashes, and its successor is cut off twice for `outageMs`. */
 const crashAndOutages = (outageMs: number): MissionStep[] => [
   onceLeaderExists(
@@ -29,7 +27,7 @@ export const stages: StagesDefinition<ElectionTypes> = {
     clients,
     timings,
     plans: [
-      [...adversaryAround(partitionBetween(155_000, 180_000, 'leader')), powerFailureAt(260_000)],
+      adversaryAround(partitionBetween(160_000, 185_000, 'leader')),
       adversaryAround(partitionBetween(40_000, 60_000, 'leader')),
     ],
   },
@@ -40,7 +38,10 @@ export const stages: StagesDefinition<ElectionTypes> = {
     favoursPeer: true,
     plans: [
       adversaryAround(partitionBetween(265_000, 300_000, 'leaders-minority')),
-      [...adversaryAround(partitionBetween(270_000, 300_000, 'leader')), powerFailureAt(32_000)],
+      [
+        ...adversaryAround(partitionBetween(270_000, 300_000, 'leader')),
+        faultBetween(32_000, 35_000, 'power-cut', { nodes: ['all'] }),
+      ],
       adversaryAround(partitionBetween(150_000, 175_000, 'leaders-minority')),
     ],
   },

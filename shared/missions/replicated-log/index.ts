@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -19,7 +20,8 @@ import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
-import { timings } from './state.ts'
+import { stages } from './stages.ts'
+import { giveHeadStart, timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 import { workload } from './workload.ts'
 
@@ -62,16 +64,24 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
-    version: 3,
+    version: 4,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
+      giveHeadStart,
       positions: createPositions(t.positions),
     },
     protocol,
     workload,
+    stages,
     // Reads go through the log, so safety does not depend on clocks.
-    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true, leaderTracker },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: FAULT_LIMITS_WITH_CLOCKS,
+      allowsClockFaults: true,
+      leaderTracker,
+    },
     scoring: {
       invariants,
       metrics,

@@ -9,7 +9,8 @@ import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/s
 import { messageOnCard } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import { findConflict, hasEntry, lastNewIndex, termAt } from '../log.ts'
-import { heartbeatIntervalMs, isCandidate, isLeader, replicaCount } from '../protocol.ts'
+import { isCandidate, isLeader, replicaCount } from '../protocol.ts'
+import { heartbeatIntervalMs } from '../timeouts.ts'
 import type { AppendMessage, Message, ReplicatedLogTypes, Self } from '../state.ts'
 import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './cards.ts'
 import { cellsOf, drawGrid, OWN_LOG_KEY } from './grid.ts'
@@ -54,7 +55,7 @@ function peerRow(self: Self, id: NodeId, focus: Focus, t: PlayText): Row {
     id,
     style: { state: memory.lastMessage[id]?.term === disk.term || id === focus?.from ? 'known' : 'unknown' },
     isLeader: id === memory.leader,
-    hasOwnVote: id === disk.votedFor && memory.leader === null,
+    hasOwnVote: id === disk.votedFor && (memory.leader === null || focus?.body.kind === 'request-vote'),
     cellAt,
     note,
   })
@@ -171,14 +172,20 @@ export function knownLogs(self: Self, focus: Focus, t: PlayText): LogGrid {
 }
 
 /** Returns a bar that fills until the leader's next heartbeat, or else until the election timeout. */
-function timerMark(self: Self, { width, isCompact, fontPxMin }: BoardSize, t: PlayText): BoardMark {
+function timerMark(
+  self: Self,
+  { width, isCompact, fontPxMin }: BoardSize,
+  hasNumbers: boolean,
+  t: PlayText,
+): BoardMark {
   const sinceHeartbeatMs = Math.max(0, self.clockMs - self.memory.broadcastAtMs)
   const { elapsed, timeout: total } = isLeader(self)
     ? { elapsed: Math.floor(sinceHeartbeatMs / 1_000), timeout: heartbeatIntervalMs(self) / 1_000 }
     : electionTimerSeconds(self)
   const [barWidth, barHeight, margin, y] = isCompact ? [64, 10, 6, 16] : [260, 16, 100, 34]
   const filledWidth = barWidth * Math.min(1, elapsed / total)
-  const label = isLeader(self) ? t.board.heartbeat : t.board.timeout
+  const name = isLeader(self) ? t.board.heartbeat : t.board.timeout
+  const label = hasNumbers ? t.board.timer({ elapsed, total }) : name
   return mark(
     'timer',
     [width - margin - barWidth / 2, y],
@@ -215,11 +222,18 @@ function captionMarks(self: Self, note: string | null, size: BoardSize, t: PlayT
 }
 
 export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {
-  const { summary, marks } = drawGrid(knownLogs(self, messageOnCard(context.situation), t), context, t)
-  const { size } = context
+  const { size, situation, isUnguided = false } = context
+  const logs = knownLogs(self, messageOnCard(situation), t)
+  // Without guidance, the student counts the replicas and reads the timer here.
+  const { summary, marks } = drawGrid(isUnguided ? { ...logs, footerAt: () => null } : logs, context, t)
+  const showsTimer = isUnguided && !isLeader(self) && situation?.event.on === 'timer'
   const note = leadershipNote(self, t)
   return {
-    summary: note === null ? summary : `${summary} ${note}.`,
-    marks: [...marks, ...captionMarks(self, note, size, t), timerMark(self, size, t)],
+    summary: [
+      summary,
+      ...(note === null ? [] : [`${note}.`]),
+      ...(showsTimer ? [t.cards.timer(electionTimerSeconds(self))] : []),
+    ].join(' '),
+    marks: [...marks, ...captionMarks(self, note, size, t), timerMark(self, size, showsTimer, t)],
   }
 }

@@ -13,11 +13,8 @@ import type { ActionButtons } from '../../kit/view.ts'
 import { lastNewIndex } from '../log.ts'
 import {
   appliedResult,
-  electionDueAtMs,
-  electionTimeoutMs,
   hasUnappliedEntries,
   hasWonElection,
-  heartbeatIntervalMs,
   isCandidate,
   isInLog,
   isLeader,
@@ -25,19 +22,21 @@ import {
   needsCatchUp,
   needsDecision,
   replicaCount,
-  timeoutMinMs,
   voteCount,
   wouldTruncate,
 } from '../protocol.ts'
+import { electionDueAtMs, electionTimeoutMs, heartbeatIntervalMs, isAtHumanPace, timeoutMinMs } from '../timeouts.ts'
 import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
 import { entriesAfter } from './describe.ts'
 
 type LogSituation = Situation<ReplicatedLogTypes>
 type Option = DecisionOption<ReplicatedLogTypes>
-type Card = Pick<LogSituation, 'facts' | 'rule' | 'options'>
+type Card = Pick<LogSituation, 'facts' | 'subject' | 'unblocks' | 'rule' | 'options'>
 type CardText = PlayText['cards']
 
 const COMMIT_OPTIONS_MAX = 3
+/** In a stage, a node is asked about an election at most this long before its timeout. */
+const TIMEOUT_NOTICE_MS = 6_000
 /** A node counts as silent after this many heartbeat intervals, which is before an election timeout expires. */
 export const SILENT_HEARTBEATS = 2
 
@@ -64,8 +63,13 @@ function appendCard({ disk }: Self, { n, from, body }: AppendMessage, t: CardTex
   })
   const options = [option('accept', t.accept, { message: n }), option('reject', t.reject, { message: n })]
   return wouldTruncate(disk.log, body)
-    ? { facts, rule: t.truncateRule, options: [...options, option('truncate-and-accept', t.truncate, { message: n })] }
-    : { facts, rule: t.appendRule, options }
+    ? {
+        facts,
+        subject: facts,
+        rule: t.truncateRule,
+        options: [...options, option('truncate-and-accept', t.truncate, { message: n })],
+      }
+    : { facts, subject: facts, rule: t.appendRule, options }
 }
 
 function voteCard(self: Self, message: InboxMessage<RequestVote>, t: CardText): Card {
@@ -78,6 +82,8 @@ function voteCard(self: Self, message: InboxMessage<RequestVote>, t: CardText): 
   if (body.term < self.disk.term) sentences.push(t.ownTerm({ term: self.disk.term }))
   return {
     facts: sentences.join(' '),
+    subject: t.requestVote({ node: from, term: body.term }),
+    unblocks: winner === null,
     rule: t.voteRule,
     options: [option('grant-vote', t.grant, { message: n }), option('deny-vote', t.deny, { message: n })],
   }
@@ -113,18 +119,26 @@ export function commitCandidates(self: Self): number[] {
   return Array.from({ length: Math.min(COMMIT_OPTIONS_MAX, last - first + 1) }, (_, n) => first + n)
 }
 
+/** Returns whether no peer has acknowledged the entry yet, but a majority is in touch and so soon will. */
+function awaitsFirstAck(self: Self, index: number): boolean {
+  const sinceMs = self.clockMs - SILENT_HEARTBEATS * heartbeatIntervalMs(self)
+  const inTouch = Object.values(self.memory.lastMessage).filter(({ atMs }) => atMs > sinceMs)
+  return replicaCount(self, index) === 1 && inTouch.length + 1 >= majority(self)
+}
+
 function commitSituation(self: Self, t: CardText): LogSituation[] {
   const indexes = commitCandidates(self)
   const [first] = indexes
-  if (first === undefined) return []
+  if (first === undefined || (isAtHumanPace(self) && awaitsFirstAck(self, first))) return []
   const { disk, memory } = self
+  const lastIndex = isAtHumanPace(self) ? Math.max(...Object.values(memory.nextIndex)) - 1 : indexes.at(-1)
   const deadlines = self.requests.filter(request => isInLog(self, request)).map(({ deadlineAtMs }) => deadlineAtMs)
   const deadlineMs = deadlines.length === 0 ? null : Math.min(...deadlines)
   return [
     {
       key: `commit ${disk.term} ${memory.commitIndex}`,
-      // The card returns after an acknowledgement, when it has a new option, and when a client has given up.
-      revision: [replicaCount(self, first), majorityMatchIndex(self), indexes.at(-1), deadlineMs].join(),
+      // The card returns after an acknowledgement, when another entry has been sent, and when a client has given up.
+      revision: [replicaCount(self, first), majorityMatchIndex(self), lastIndex, deadlineMs].join(),
       event: { on: 'timer', name: 'commit', dueMs: memory.majorityMatchAdvancedAtMs },
       sinceMs: memory.commitAdvancedAtMs,
       deadlineMs,
@@ -134,6 +148,7 @@ function commitSituation(self: Self, t: CardText): LogSituation[] {
         replicas: replicaCount(self, first),
         nodes: self.peers.length + 1,
       }),
+      subject: t.commitSubject,
       rule: t.commitRule,
       options: [
         ...indexes.map(index => ({ ...option('commit', t.commit({ index }), { index }), id: `commit ${index}` })),
@@ -146,7 +161,8 @@ function commitSituation(self: Self, t: CardText): LogSituation[] {
 function electionSituation(self: Self, t: CardText): LogSituation[] {
   const { leader, electionTimerStartedAtMs } = self.memory
   const dueMs = electionDueAtMs(self)
-  const sinceMs = Math.min(dueMs, electionTimerStartedAtMs + SILENT_HEARTBEATS * heartbeatIntervalMs(self))
+  const silentAtMs = Math.min(dueMs, electionTimerStartedAtMs + SILENT_HEARTBEATS * heartbeatIntervalMs(self))
+  const sinceMs = isAtHumanPace(self) ? Math.max(silentAtMs, dueMs - TIMEOUT_NOTICE_MS) : silentAtMs
   const isExpired = self.clockMs >= dueMs
   if (isLeader(self) || self.clockMs < sinceMs || (hasWonElection(self) && !isExpired)) return []
   const silence = leader === null ? t.noLeader : t.silentLeader({ node: leader })
@@ -159,6 +175,7 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
       sinceMs,
       deadlineMs: null,
       facts: `${state} ${t.timer(electionTimerSeconds(self))}`,
+      subject: silence,
       rule: t.electionRule,
       options: [option('start-election', t.startElection), waitOption(t.wait)],
     },
@@ -177,7 +194,7 @@ function requestCard(self: Self, request: PendingRequest<Operation>, t: CardText
   const forward = isLeader(self)
     ? option('append', t.append, fields)
     : option('redirect', t.redirect({ node: leader }), { ...fields, to: leader })
-  return { facts, rule: t.requestRule, options: [reply, forward] }
+  return { facts, subject: facts, rule: t.requestRule, options: [reply, forward] }
 }
 
 const requestSituations = (self: Self, t: CardText): LogSituation[] =>

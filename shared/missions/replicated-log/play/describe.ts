@@ -13,7 +13,8 @@ import { majority, messageOf, requestOf } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, lastNewIndex, lengthAfterTruncation, termAt } from '../log.ts'
-import { appliedResult, isLeader, replicaCount, timeoutMinMs } from '../protocol.ts'
+import { appliedResult, isLeader, replicaCount } from '../protocol.ts'
+import { timeoutMinMs } from '../timeouts.ts'
 import type {
   Action,
   ActionInFact,

@@ -25,7 +25,6 @@ import {
 import {
   appliedResult,
   correctResponse,
-  electionDueAtMs,
   hasWonElection,
   isLeader,
   majorityMatchIndex,
@@ -33,6 +32,7 @@ import {
   replicaCount,
   voteCount,
 } from '../protocol.ts'
+import { electionDueAtMs } from '../timeouts.ts'
 import type { Mistake } from '../protocol.ts'
 import type { AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
 import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'

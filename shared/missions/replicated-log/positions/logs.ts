@@ -27,7 +27,7 @@ export function createDisk(entryTerms: readonly number[], currentTerm: number, v
 export function withJitter(memory: Memory, firstTerm: number, percents: readonly number[]): Memory {
   const timeoutJitterPercents = [...memory.timeoutJitterPercents]
   for (const [n, percent] of percents.entries()) timeoutJitterPercents[(firstTerm + n) % JITTER_COUNT] = percent
-  return { ...memory, timeoutJitterPercents }
+  return { ...memory, timeoutJitterPercents, hasFixedJitter: true }
 }
 
 /** Tracks the persisted logs and the elected leaders of a round. */

@@ -1,0 +1,149 @@
+// The network and the clients that look for mistakes in `replicated-log`. Left alone, every entry reaches every log, and
+// an early commit or a skipped check does no harm. Here an entry reaches only a bare majority at first, a commit that
+// no majority backs stays that way, and a client checks its latest request at any node whose log disagrees.
+
+import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
+import type { ScriptContext, ScriptedRequest } from '../../sim/model/mission.ts'
+import type { StageClients } from '../../sim/model/stages.ts'
+import { majority } from '../kit/protocol.ts'
+import { delayBy, runningNodes, studentNodes } from '../kit/stages.ts'
+import { entryIdAt, findOperation, hasEntry, lastEntryId, lastNewIndex } from './log.ts'
+import { isLeader, replicaCount } from './protocol.ts'
+import { electionDueAtMs, electionTimeoutMs } from './timeouts.ts'
+import type { AppendEntries, Operation, ReplicatedLogTypes, Self } from './state.ts'
+import { ownKeyOf } from './workload.ts'
+
+type Arrival = AdversaryContext<ReplicatedLogTypes>
+type Context = ScriptContext<ReplicatedLogTypes>
+
+// The network
+
+/** One missed message in this many arrives after all, once the log has grown beyond it. */
+const MISSED_PER_LATE = 12
+/** The delay of the acknowledgement that completes a lone student's majority. They have time to commit too early. */
+const DECIDING_ACK_DELAY_MS = 5_000
+
+/**
+ * Returns whether the follower should miss these entries. The majority can do without those that are slowest to time
+ * out. A lone student misses half of all entries.
+ */
+function isSpare(arrival: Arrival, follower: Self, { prevLog }: AppendEntries): boolean {
+  const students = studentNodes(arrival.cluster)
+  if (students.length === 1 && !students.includes(arrival.from))
+    return students.includes(follower.id) && arrival.rng.between('missed', String(prevLog.index), 0, 1) === 0
+  // After the guided stage, the majority also counts on followers that must first find their gap.
+  const isCountedOn = (node: Self): boolean =>
+    hasEntry(node.disk.log, prevLog)
+      ? electionTimeoutMs(node) < electionTimeoutMs(follower)
+      : arrival.stage === 'unguided'
+  const others = runningNodes(arrival).filter(node => node.memory.leader === arrival.from && !isLeader(node))
+  return others.filter(isCountedOn).length + 1 >= majority(follower)
+}
+
+function routeAppend(arrival: Arrival, leader: Self, follower: Self, append: AppendEntries): AdversaryVerdict {
+  const { heldMs, cluster, rng } = arrival
+  const { disk, memory, clockMs, timings, inbox } = follower
+  if (heldMs > 0) return disk.log.length > lastNewIndex(append) ? 'deliver' : 'hold'
+  const committed = entryIdAt(leader.disk.log, leader.memory.commitIndex)
+  if (cluster.nodes.filter(({ self }) => hasEntry(self.disk.log, committed)).length < majority(leader)) return 'drop'
+  // A follower is left alone while its log is being repaired, and before it would suspect the leader.
+  const isInRepair = memory.lastRejection !== null || lastEntryId(disk.log).term !== append.term
+  if (isInRepair || electionDueAtMs(follower) - clockMs < 2 * timings.heartbeatIntervalMs) return 'deliver'
+  const hasEntries = append.commands.length > 0
+  if (hasEntry(disk.log, append.prevLog)) {
+    if (!hasEntries || !isSpare(arrival, follower, append)) return 'deliver'
+    return rng.between('late', `${follower.id} ${append.prevLog.index}`, 1, MISSED_PER_LATE) === 1 ? 'hold' : 'drop'
+  }
+  // The gap should show in a message whose entries the follower would apply at once.
+  const isDeciding = inbox.some(
+    ({ body }) => body.kind === 'append-entries' && body.term === append.term && lastNewIndex(body) > disk.log.length,
+  )
+  return isDeciding || (hasEntries && append.leaderCommit > disk.log.length) ? 'deliver' : 'drop'
+}
+
+/** Opens gaps in the followers' logs, and keeps a premature commit from reaching a majority. */
+export function adversary(arrival: Arrival): AdversaryVerdict {
+  const { from, to, body, cluster } = arrival
+  const nodes = runningNodes(arrival)
+  const [sender, receiver] = [from, to].map(id => nodes.find(node => node.id === id))
+  if (sender === undefined || receiver === undefined) return 'deliver'
+  if (body.kind === 'append-entries') return routeAppend(arrival, sender, receiver, body)
+  const students = studentNodes(cluster)
+  if (body.kind !== 'append-accepted' || students.includes(from) || !students.includes(to)) return 'deliver'
+  return delayBy(
+    arrival,
+    replicaCount(receiver, body.matchIndex) === majority(receiver) - 1 ? DECIDING_ACK_DELAY_MS : 0,
+  )
+}
+
+// The clients
+
+const POLL_MS = 1_000
+/** The shortest time between two requests at one leader. */
+const REQUEST_GAP_MS = 8_000
+/** A leader gets no ordinary request while it has this many, so the load follows the students' pace. */
+const PENDING_MAX = { inClass: 1, alone: 2, replaced: 4 }
+const REQUESTS_PER_READ = 4
+
+type Request = Omit<ScriptedRequest<ReplicatedLogTypes>, 'atMs'>
+
+function operationOf({ client, n }: Context, kind: Operation['kind']): Operation {
+  const common = { client: client + 1, seq: n, key: ownKeyOf(client + 1) }
+  return kind === 'read' ? { kind, ...common } : { kind, ...common, value: 1 + ((10 * client + n) % 99) }
+}
+
+/** Returns a request that would contradict the client's last reply, `wait` if there may soon be one, or else null. */
+function checkLastReply(context: Context, nodes: readonly Self[]): Request | 'wait' | null {
+  const { previous, history, cluster } = context
+  if (!previous?.reply || previous.isHarmed || history.at(-2)?.operation.seq === previous.operation.seq) return null
+  const { operation, index } = previous.reply
+  // Any node answers a retry from its own record of the result (Raft, section 8).
+  const dissenter = nodes.find(({ memory }) => {
+    const result = memory.lastResults[operation.client]
+    return result?.operation.seq === operation.seq && (result.index ?? 0) < (index ?? 0)
+  })
+  if (dissenter !== undefined) return { node: dissenter.id, operation }
+  const hasIt = ({ disk }: Self): boolean => findOperation(disk.log, operation) !== null
+  if (index === null && operation.kind === 'read') return null
+  if (2 * cluster.nodes.filter(({ self }) => hasIt(self)).length > cluster.nodes.length) return null
+  const leader = nodes.find(node => isLeader(node) && !hasIt(node))
+  return leader === undefined ? 'wait' : { node: leader.id, operation: operationOf(context, 'read') }
+}
+
+/** Returns a request for a leader that has time for one, or null. A partitioned leader gets only writes. */
+function ordinaryRequest(context: Context, nodes: readonly Self[]): Request | null {
+  const { n, nowMs, previous, cluster, rng, reachableFrom } = context
+  // The client keeps its last reply for a while, in case a slower follower disagrees with it.
+  if (previous !== null && nowMs - previous.endedMs < REQUEST_GAP_MS) return null
+  const isPartitioned = (node: Self): boolean => reachableFrom(node.id).length + 1 < majority(node)
+  const wasJustAsked = ({ id }: Self): boolean =>
+    cluster.clients.some(({ pending, history }) => {
+      const latest = pending === null ? history.at(-1) : { ...pending, node: pending.contacted }
+      return latest?.node === id && nowMs - latest.startedMs < REQUEST_GAP_MS
+    })
+  const usualMax = PENDING_MAX[studentNodes(cluster).length > 1 ? 'inClass' : 'alone']
+  const pendingMax = (node: Self): number =>
+    isPartitioned(node) && nodes.some(other => isLeader(other) && other.disk.term > node.disk.term)
+      ? PENDING_MAX.replaced
+      : usualMax
+  const leader = nodes.find(node => isLeader(node) && node.requests.length < pendingMax(node) && !wasJustAsked(node))
+  if (leader === undefined) return null
+  const isRead = !isPartitioned(leader) && rng.between('read', String(n), 1, REQUESTS_PER_READ) === 1
+  return { node: leader.id, operation: operationOf(context, isRead ? 'read' : 'write') }
+}
+
+/** Each client writes and reads its own key at whichever node believes that it leads. */
+export const probingClients: StageClients<ReplicatedLogTypes> = {
+  clientCount: () => 6,
+  // A request may wait at a partitioned leader until its entry is deleted.
+  deadlineMs: 120_000,
+  script(context) {
+    const { client, nowMs } = context
+    const nodes = runningNodes(context)
+    const request = checkLastReply(context, nodes) ?? ordinaryRequest(context, nodes)
+    // The clients look at different moments, so that each sees the requests of the others.
+    return request === null || request === 'wait'
+      ? { decideAtMs: nowMs + POLL_MS + 10 * client }
+      : { ...request, atMs: nowMs }
+  },
+}

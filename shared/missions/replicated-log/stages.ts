@@ -1,0 +1,54 @@
+// The stages of `replicated-log`. In each plot two leaders in turn are partitioned, and their new entries are deleted
+// when they return. The adversary rests meanwhile.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { messageOnCard } from '../kit/play.ts'
+import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients } from './adversary.ts'
+import { correctResponse } from './protocol.ts'
+import type { ReplicatedLogTypes } from './state.ts'
+
+const timings = { patienceMs: 3_000, votingTimeMs: 18_000 }
+
+/** The adversary lets the followers catch up before a partition, so that any of them can be elected. */
+const CATCH_UP_MS = 8_000
+
+/** The first partition is short, because a lone student is in it. */
+const twoPartitions = (firstAtMs: number, side: string[], secondAtMs: number): MissionStep[] => [
+  adversaryBetween(0, firstAtMs - CATCH_UP_MS),
+  faultBetween(firstAtMs, firstAtMs + 42_000, 'partition', { side }),
+  adversaryBetween(firstAtMs + 42_000, secondAtMs - CATCH_UP_MS),
+  partitionBetween(secondAtMs, secondAtMs + 60_000, 'leader'),
+  adversaryBetween(secondAtMs + 60_000, LAP_MS),
+]
+
+/** A follower misses entries and times out. It returns to ask for votes just after the leader has been partitioned. */
+const outdatedCandidateAt = (atMs: number) => partitionBetween(atMs - 45_000, atMs + 4_000, 'any-other')
+
+export const stages: StagesDefinition<ReplicatedLogTypes> = {
+  guided: {
+    clients,
+    timings,
+    plans: [twoPartitions(64_000, ['leaders-minority'], 210_000), twoPartitions(48_000, ['leader'], 195_000)],
+  },
+  unguided: {
+    clients,
+    timings: { ...timings, patienceMs: 9_000, timeoutOrderShift: 3 },
+    seat: 2,
+    favoursPeer: true,
+    plans: [
+      [...twoPartitions(62_000, ['leader', 'student'], 220_000), ...[62_000, 220_000].map(outdatedCandidateAt)],
+      [...twoPartitions(85_000, ['leader', 'student'], 230_000), outdatedCandidateAt(85_000)],
+    ],
+  },
+  // Raft has no setting that trades safety for anything, so the challenge is its hardest position.
+  challenge: { position: 'figure-8', minutes: 3, plans: [], goal: { repaired: { atLeast: 5 } }, solution: {} },
+  // Whether an entry is permanent: a leader decides to commit it, or a follower to delete it.
+  isCentralDecision(self, situation) {
+    const body = messageOnCard(situation)?.body
+    if (body?.kind === 'append-entries') return correctResponse(self, body) === 'truncate-and-accept'
+    return situation.event.on === 'timer' && situation.event.name === 'commit'
+  },
+}

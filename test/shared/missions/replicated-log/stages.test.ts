@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest'
+import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Operation, Self } from '#shared/missions/replicated-log/state.ts'
+import { workload } from '#shared/missions/replicated-log/workload.ts'
+import { answersOf } from '../card-students.ts'
+import type { Strategy } from '../card-students.ts'
+import { playChallenge } from '../stages.ts'
+
+const mission = missions['replicated-log']!
+
+const served = (node: string, operation: Operation, index: number, value: number | null) =>
+  ({
+    n: operation.seq,
+    node,
+    operation,
+    reply: { kind: 'result', operation, value, index },
+    startedMs: 0,
+    endedMs: 0,
+  }) as const
+
+describe('a client whose write was confirmed as entry 5', () => {
+  const write = { kind: 'write', client: 1, seq: 1, key: 'p', value: 7 } as const
+  const read = { kind: 'read', client: 1, seq: 2, key: 'p' } as const
+
+  test.each([
+    ['accepts its value in a later entry', served('B', read, 6, 7), undefined],
+    ['accepts the same entry for a retry', served('B', write, 5, 7), undefined],
+    ['complains if a read misses it', served('B', read, 6, null), 'writeLost'],
+    ['complains if a later request gets the same entry', served('B', read, 5, 7), 'outOfOrder'],
+    ['complains if a retry finds it in an earlier entry', served('B', write, 4, 7), 'entryMoved'],
+  ])('%s', (_title, next, code) => {
+    expect(workload.findAnomaly?.([served('A', write, 5, 7), next])?.code).toBe(code)
+  })
+})
+
+test('a leader withdraws an acknowledgement that three rejections in a row contradict', () => {
+  const matchIndexAfter = (length: number) => {
+    const acknowledgement = { kind: 'append-accepted', term: 1, matchIndex: 1 }
+    const { self } = runScript(mission, createScriptedNode(mission), [
+      { act: { kind: 'start-election' } },
+      ...['B', 'C'].map(from => ({ from, message: { kind: 'vote', term: 1, granted: true } })),
+      { from: 'B', message: acknowledgement },
+      ...Array.from({ length }, () => ({
+        from: 'B',
+        message: { kind: 'append-rejected', term: 1, prevLogIndex: 1, retryAfterIndex: 0 },
+      })),
+    ])
+    return (self as Self).memory.matchIndex['B']
+  }
+  expect([2, 3].map(matchIndexAfter)).toEqual([1, 0])
+})
+
+test.each([0, 1, -1])('always pressing the option at %i misses the challenge', position => {
+  const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options.at(position)!)[0] ?? null
+  expect(playChallenge(mission, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
+})
