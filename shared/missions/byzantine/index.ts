@@ -37,8 +37,8 @@ const secretRoles: SecretRoles = {
     const { nodes, students, period, stage, pick } = draw
     const commander = commanderIn(nodes, period)
     // The commander weighs as much as all lieutenants together, so it is the traitor in about half of the battles.
-    // The first two stages raise that, because only under a lying commander can the votes overrule an order.
-    const commanderWeight = (nodes.length - 1) * (stage === 'guided' || stage === 'unguided' ? 3 : 1)
+    // The guided stage raises that, because only under a lying commander can the votes overrule an order.
+    const commanderWeight = (nodes.length - 1) * (stage === 'guided' ? 3 : 1)
     const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
     const isPractice = students.length === 1 && period <= PRACTICE_BATTLES
     const candidates = nodes.filter(node => !isPractice || node === commander || !students.includes(node))
