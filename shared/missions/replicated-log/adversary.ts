@@ -1,9 +1,9 @@
-// The network and the clients that look for mistakes in `replicated-log`. Left alone, every entry reaches every log, and
+// The network and the clients that look for mistakes in `replicated-log`. Left alone, every entry reaches all logs, and
 // an early commit or a skipped check does no harm. Here an entry reaches only a bare majority at first, a commit that
 // no majority backs stays that way, and a client checks its latest request at any node whose log disagrees.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
-import type { ScriptContext, ScriptedRequest } from '../../sim/model/mission.ts'
+import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import { majority } from '../kit/protocol.ts'
 import { delayBy, runningNodes, studentNodes } from '../kit/stages.ts'

@@ -9,14 +9,14 @@ import { findBoardErrors } from '../board-errors.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
 describe('what a student is offered', () => {
-  test('warns against committing without a majority, but not against committing an earlier term’s entry', () => {
+  test('warns against committing without a majority, and against committing an earlier term’s entry', () => {
     const a = createNode([1, 2], 3)
     a.winElection()
     a.self.memory.commitIndex = 1
     for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'append-accepted', term: 4, matchIndex: 2 })
     const isWarned = (index: number): boolean =>
       warningFor(mission, a.self, { kind: 'commit', index } as Action) !== null
-    expect([isWarned(2), isWarned(3)]).toEqual([false, true])
+    expect([isWarned(2), isWarned(3)]).toEqual([true, true])
   })
 
   test.each([1, 5, 9])('offers to commit entry %i of nine uncommitted ones once a majority has it', matchIndex => {
