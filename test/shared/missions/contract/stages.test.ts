@@ -158,14 +158,16 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
   })
 
   test('every fault of the challenge can start', () => {
+    const refusals: Fact[] = []
     for (const seed of challenge.plans.keys())
       runDecisionCards(mission, {
         seed,
         stage: 'challenge',
         seats: [],
         durationMs: LAP_MS,
-        onFact: fact => fact.kind === 'fault-refused' && expect.unreachable(JSON.stringify(fact)),
+        onFact: fact => fact.kind === 'fault-refused' && refusals.push(fact),
       })
+    expect(refusals).toEqual([])
   })
 
   test('touching nothing misses the goal of the challenge', () => {
