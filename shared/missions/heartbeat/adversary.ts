@@ -7,7 +7,8 @@ import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversa
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId, Stage } from '../../sim/model/types.ts'
 import { observeNode } from '../kit/stages.ts'
-import { peerState, suspects } from './protocol.ts'
+import { requestAnsweredBy } from './jobs.ts'
+import { peerState, silenceWhenSuspectedMs, suspects, timeoutMsFor } from './protocol.ts'
 import { isNewerHeartbeat } from './state.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 import { jobOf } from './workload.ts'
@@ -55,6 +56,21 @@ function plannedSilenceMs(
   return isOutage ? percentOfTimeout(receiver, OUTAGE_PERCENT) : usualMs
 }
 
+/**
+ * Returns whether a silence that outlasted both the timeout and a usual stall also loses the cancelled jobs' results,
+ * so that restarting them was useful. A node's first false suspicion is exempt, to show that a timeout can err.
+ */
+function losesCancelledResults(receiver: Self, peer: NodeId, stage: Stage = 'guided'): boolean {
+  const earlierErrors = receiver.memory.falseSuspicionCount - (hasBeenHeardAgain(receiver, peer) ? 1 : 0)
+  const longMs = Math.max(timeoutMsFor(receiver, peer), percentOfTimeout(receiver, STALLS[stage].near))
+  return stage !== 'challenge' && earlierErrors > 0 && silenceWhenSuspectedMs(receiver, peer) >= longMs
+}
+
+function hasBeenHeardAgain(receiver: Self, peer: NodeId): boolean {
+  const { newest, whenSuspected } = peerState(receiver, peer)
+  return newest !== null && isNewerHeartbeat(newest, whenSuspected?.newest)
+}
+
 /** An overtaken heartbeat is dropped after this long, before the engine would deliver it. */
 const OVERTAKEN_HOLD_MS = 58_000
 
@@ -63,7 +79,12 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
   const { from, to, body, cluster, nowMs, heldMs, stage } = arrival
   const sender = observeNode(cluster, from)
   const { self: receiver, isUp, clock } = observeNode(cluster, to)
-  if (!isUp || body.kind === 'job' || (body.kind === 'result' && body.attempt > 1)) return 'deliver'
+  if (!isUp || body.kind === 'job') return 'deliver'
+  if (body.kind === 'result') {
+    const isCancelled = requestAnsweredBy(receiver, from, body) === undefined
+    if (isCancelled && losesCancelledResults(receiver, from, stage)) return 'drop'
+    if (body.attempt > 1) return 'deliver'
+  }
   const { lastHeardAtMs, newest } = peerState(receiver, from)
   if (lastHeardAtMs === null) return 'deliver'
   const silentMs = clockAt(clock, nowMs) - lastHeardAtMs

@@ -13,7 +13,7 @@ import type { HeartbeatTypes, Self } from './state.ts'
 const STOP_MS = 30_000
 const TIMEOUT_MARGIN_MS = 2_000
 const FIRST_CARD_MS = 2_000
-const PAST_HEARTBEATS = 6
+const PAST_HEARTBEATS = 7
 
 /** Jobs are short, so that the client of a restarted one comes back while the student remembers the suspicion. */
 const timings = { jobMs: 8_000 }
@@ -39,11 +39,13 @@ const openOnSilence =
     const { peers, clockMs } = self
     const { normalGapMs, heartbeatIntervalMs } = self.timings
     const silent = peers[rng.between('silent peer', '', 0, peers.length - 1)]
+    self.memory.heartbeatSeq = PAST_HEARTBEATS
     for (const peer of peers) {
       const state = peerState(self, peer)
       const silentMs = peer === silent ? normalGapMs - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
       state.lastHeardAtMs = clockMs - silentMs
-      state.gapsMs = Array.from({ length: PAST_HEARTBEATS }, () => heartbeatIntervalMs)
+      state.newest = { seq: PAST_HEARTBEATS }
+      state.gapsMs = Array.from({ length: PAST_HEARTBEATS - 1 }, () => heartbeatIntervalMs)
       self.disk.manualTimeoutsMs[peer] = fittingTimeoutMs(self, peer, stage)
     }
   }

@@ -18,8 +18,11 @@ function findAnomaly(history: readonly FinishedRequest<HeartbeatTypes>[]): Anoma
   const cost = { invariant: null, harmed, evidence: [] }
   const waitedMs = harmed.endedMs - harmed.startedMs
   if (harmed.reply === null) return waitedMs < DEADLINE_MS ? null : { ...cost, code: 'gaveUp', values: { waitedMs } }
-  const { alsoRanAt: worker } = harmed.reply
-  return worker === undefined ? null : { ...cost, code: 'ranTwice', values: { worker, waitedMs } }
+  const { alsoRanAt: worker, hadTimedOut } = harmed.reply
+  if (worker === undefined) return null
+  return hadTimedOut === true
+    ? { ...cost, code: 'timeoutErred', values: { worker } }
+    : { ...cost, code: 'ranTwice', values: { worker, waitedMs } }
 }
 
 /** At each node, a job arrives about every 6 s. At L0 students also forward and answer them, so fewer arrive. */

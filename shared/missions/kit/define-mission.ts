@@ -142,7 +142,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       ...stages,
       challenge: {
         ...stages.challenge,
-        ...(text.challenge ?? { title: text.title, brief: text.title, explanation: text.title }),
+        ...(text.challenge ?? { title: text.title, brief: text.title, explanation: text.title, hints: {} }),
       },
     },
     title: text.title,

@@ -1,7 +1,7 @@
 // Helpers for a mission's decision cards, its pictures and the debrief of a decision.
 
 import type { InboxMessage, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
-import type { BoardContext, ClosingCard, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
 
 /** The part of a board's context that a picture needs if it does not depend on the decision card. */
 export type PictureContext = Pick<BoardContext, 'size' | 'names'>
@@ -52,11 +52,3 @@ export const subjectOfDecision = <S extends MissionTypes>({ self, action, situat
   action === 'nothing'
     ? { message: messageOnCard(situation), request: requestOnCard(situation) }
     : { message: messageOfAction(self, action), request: requestOfAction(self, action) }
-
-type ClosingText = Omit<ClosingCard, 'exam'> & { exam: Omit<ClosingCard['exam'], 'rightIndex'> }
-
-/** Joins the text of a closing card with the index of the right answer to its exam question. */
-export const closingCard = (t: ClosingText, { rightIndex }: { rightIndex: number }): ClosingCard => ({
-  ...t,
-  exam: { ...t.exam, rightIndex },
-})

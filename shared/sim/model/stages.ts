@@ -39,7 +39,7 @@ export interface StageSetup<S extends MissionTypes = MissionTypes> {
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
   favoursPeer?: true
-  /** Timings that differ from the mission's. The rule card does not know them. */
+  /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
   timings?: Timings
   /** Cluster-wide parameters that differ from their defaults. */
   parameters?: Settings['chosen']
@@ -67,6 +67,11 @@ export interface ChallengeText {
   brief: string
   /** What meets the goal and why, in at most 40 words. Shown after the round. */
   explanation: string
+  /**
+   * Why each metric of the goal is missed, in at most 16 words that do not give the solution away. `violations` does
+   * the same for safety, if a student can violate it.
+   */
+  hints: { readonly [metric: string]: string }
 }
 
 /** A mission's stages, without their text. */

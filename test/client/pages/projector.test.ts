@@ -82,7 +82,7 @@ test.each([
   ['unsafe', 'move', unsafe('secondVote', {}), true],
   ['wasteful', 'wait', NEEDLESS, true],
   ['warned', 'warned', unsafe('secondVote', {}), true],
-  ['uncounted', 'wait', null, false],
+  ['right', 'wait', null, false],
 ])('marks a move as %s', (mark, kind, mistake, isCounted) =>
   expect(markOf({ kind, mistake, isCounted } as NodeDecision)).toBe(mark),
 )

@@ -126,10 +126,12 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     const reason = page.locator('.debrief-reason')
     await page.getByRole('heading', { name: 'Heartbeat failure detector' }).waitFor()
     expect(await reason.innerText()).toBe('')
-    await press(page, 'It can tell a crash from a partition')
-    const rightAnswer = 'Faster detection, more false suspicions'
+    const asked = await page.locator('.debrief-exam > p').first().textContent()
+    const exam = missions['heartbeat']!.play.closing.exams.find(({ question }) => question === asked)!
+    const [rightAnswer = '', wrongAnswer = ''] = exam.answers
+    await press(page, wrongAnswer)
     await page.getByRole('button', { name: rightAnswer }).press('Enter')
-    expect(await reason.innerText()).toContain(`The answer is “${rightAnswer}”. Crashed, slow and partitioned peers`)
+    expect(await reason.innerText()).toContain(`The answer is “${rightAnswer}”. ${exam.reason}`)
     expect(await findAxeViolations(page)).toEqual([])
     await expectLayoutFits(page, [PHONE_VIEWPORT, TABLET_VIEWPORT, SHORT_VIEWPORT])
   })

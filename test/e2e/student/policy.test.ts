@@ -64,7 +64,7 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
     await expectSlidersFit(ada)
     // Her value stays until she returns control to the rule.
     expect(await timeoutSlider.getAttribute('aria-valuetext')).toBe(minText)
-    const handBack = ada.getByRole('button', { name: 'All timeouts: let its rule set it again' })
+    const handBack = ada.getByRole('button', { name: 'All timeouts: automate it again' })
     expect((await handBack.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
     await handBack.click()
     await ada

@@ -8,13 +8,13 @@ export const EMPTY_PLAY = {
   coach: () => [],
   explain: () => fail('a test mission has no debrief'),
   explainCause: () => null,
-  closing: { algorithm: '', origin: '', terms: [], exam: { question: '', answers: [], rightIndex: 0, reason: '' } },
+  closing: { algorithm: '', origin: '', terms: [], exams: [] },
 }
 
 /** The stages of such a mission. */
 export const EMPTY_STAGES = {
   guided: { plans: [] },
   unguided: { plans: [] },
-  challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '' },
+  challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '', hints: {} },
   isCentralDecision: () => false,
 }

@@ -1,13 +1,14 @@
 import { useState } from 'preact/hooks'
-import { shuffleAnswers } from '#shared/debrief/exam.ts'
-import type { Seed } from '#shared/sim/model/types.ts'
+import { examOfRound } from '#shared/debrief/exam.ts'
+import type { ShuffledExam } from '#shared/debrief/exam.ts'
+import type { RoundStart } from '#shared/sim/model/types.ts'
 import type { ClosingCard as Closing } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { texts } from '#text/student-debrief'
 
 /** Asks the exam question. It is not scored, and any answer shows the reason. */
-function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: Pick<Closing, 'exam'>) {
+function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: { exam: ShuffledExam }) {
   const [chosenIndex, setChosenIndex] = useState<number | null>(null)
   const isAnswered = chosenIndex !== null
   return (
@@ -50,7 +51,8 @@ function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: Pick<
 }
 
 /** The last screen of a mission: the algorithm's name, five terms and an exam question. */
-export function ClosingCard({ closing: { algorithm, origin, terms, exam }, seed }: { closing: Closing; seed: Seed }) {
+export function ClosingCard({ closing, round }: { closing: Closing; round: RoundStart }) {
+  const { algorithm, origin, terms, exams } = closing
   return (
     <div class="debrief-closing">
       <section>
@@ -71,7 +73,7 @@ export function ClosingCard({ closing: { algorithm, origin, terms, exam }, seed 
           ))}
         </dl>
       </section>
-      <ExamQuestion exam={shuffleAnswers(exam, seed)} />
+      <ExamQuestion exam={examOfRound(exams, round.seed, round.settings.stage)} />
     </div>
   )
 }

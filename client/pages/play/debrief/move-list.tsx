@@ -7,10 +7,10 @@ import { Icon } from '../../../components/icon.tsx'
 
 const t = texts.moves
 
-/** Returns a decision's mark. A mistake keeps its own even if it does not count. */
-export function markOf({ kind, mistake, isCounted }: NodeDecision): keyof typeof t.marks {
+/** Returns a decision's mark, whether or not it is scored. */
+export function markOf({ kind, mistake }: NodeDecision): keyof typeof t.marks {
   if (kind === 'late' || kind === 'warned') return kind
-  return mistake?.severity ?? (isCounted ? 'right' : 'uncounted')
+  return mistake?.severity ?? 'right'
 }
 
 function Move({ mission, decision }: { mission: Mission; decision: NodeDecision }) {
@@ -26,7 +26,7 @@ function Move({ mission, decision }: { mission: Mission; decision: NodeDecision 
       </span>
       <span class="move-mark">
         {isCounted && <Icon name={mistake === null ? 'check' : 'cross'} />} {t.marks[markOf(decision)]}
-        {!isCounted && mistake !== null && <small>{t.marks.uncounted}</small>}
+        {!isCounted && <small>{t.unscored}</small>}
       </span>
     </li>
   )

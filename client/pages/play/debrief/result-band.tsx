@@ -19,11 +19,12 @@ function describeMoves({ right, wrong }: MoveCounts): [figure: string, words: st
 /** A round that is scored by its outcome shows the number of objectives met, in place of the answers. */
 function describeOwnResult(mission: Mission, { result, moves, metrics }: Debrief): [figure: string, words: string] {
   if (result.scoredBy !== 'outcome') return describeMoves(moves)
-  const verdicts =
-    result.challenge?.objectives.map(({ isMet }) => isMet) ??
-    Object.entries(mission.scoring.metrics)
-      .filter(([id]) => metrics.scoredIds.includes(id))
-      .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === true)
+  const { challenge } = result
+  const verdicts = challenge
+    ? [...challenge.objectives.map(({ isMet }) => isMet), challenge.violations === 0]
+    : Object.entries(mission.scoring.metrics)
+        .filter(([id]) => metrics.scoredIds.includes(id))
+        .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === true)
   if (verdicts.length === 0) return [texts.result.fraction({ count: result.stars, total: 3 }), texts.result.stars]
   return [
     texts.result.fraction({ count: verdicts.filter(Boolean).length, total: verdicts.length }),

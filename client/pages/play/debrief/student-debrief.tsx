@@ -178,7 +178,11 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         {step === 'challenge' && challenge !== undefined && (
           <>
             <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
-            <ChallengeReview mission={mission} outcome={challenge} />
+            <ChallengeReview
+              mission={mission}
+              outcome={challenge}
+              finalSelf={debrief.level === 'L3' ? debrief.finalSelf : null}
+            />
           </>
         )}
         {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
@@ -186,7 +190,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
           <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
         {step === 'bets' && <BetsScreen bets={debrief.bets} />}
-        {step === 'closing' && <ClosingCard closing={play.closing} seed={recording.header.seed} />}
+        {step === 'closing' && <ClosingCard closing={play.closing} round={recording.header} />}
         <footer class="debrief-footer">
           <div class="debrief-buttons">
             {tryAgain !== undefined && (

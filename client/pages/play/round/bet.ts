@@ -45,11 +45,10 @@ export function useBet(
     key: `bet ${promptedAtMs}`,
     question: bet.question(values),
     note: chosen === undefined ? texts.bet.note : texts.bet.placed({ answer: chosen }),
-    options: bet.answers.map((label, index) => ({
-      id: String(index),
-      label,
-      state: label === chosen ? 'spent' : 'rest',
-    })),
+    // A bet is final, and another answer that kept the focus would look like the chosen one.
+    options: bet.answers
+      .map((label, index) => ({ id: String(index), label, state: label === chosen ? 'spent' : 'rest' }) as const)
+      .filter(({ label }) => chosen === undefined || label === chosen),
     place(optionId) {
       if (chosen !== undefined) return
       const answer = Number(optionId)

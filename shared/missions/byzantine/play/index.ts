@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/byzantine'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ByzantineTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -25,5 +24,5 @@ export const createPlay = (t: PlayText): PlayDefinition<ByzantineTypes, Mistake>
   explainCause: cause => explainCause(cause, t.cause),
   unmask: (facts, context) => unmask(facts, context, t.unmask),
   illustrate: (size, position) => illustrateLimits(size, position, t.limits),
-  closing: closingCard(t.closing, { rightIndex: 2 }),
+  closing: t.closing,
 })

@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/cap'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { CapTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
@@ -17,5 +16,5 @@ export const createPlay = (t: PlayText): PlayDefinition<CapTypes, Mistake> => ({
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

@@ -111,8 +111,13 @@ function knownShares(self: Self, request: Request | undefined): Share[] {
   ]
 }
 
-/** Returns what the node knows, with `request` in focus. */
-export function knownPicture(self: Self, request: Request | undefined, { board: t }: PlayText): Picture {
+/** Returns what the node knows, with `request` in focus. If `isUnguided`, even a confirmed balance keeps its "?". */
+export function knownPicture(
+  self: Self,
+  request: Request | undefined,
+  { board: t }: PlayText,
+  isUnguided = false,
+): Picture {
   const base = {
     shares: knownShares(self, request),
     balance: t.unconfirmedBalance({ amount: balanceOf(self.disk.ledgers) }),
@@ -125,7 +130,8 @@ export function knownPicture(self: Self, request: Request | undefined, { board: 
     }
     case 'balance': {
       const isConfirmed = base.shares.slice(1).every(({ confirmation }) => confirmation === 'confirmed')
-      const balance = isConfirmed ? t.balance({ amount: balanceToReport(self, request) }) : base.balance
+      const describe = isUnguided ? t.unconfirmedBalance : t.balance
+      const balance = isConfirmed ? describe({ amount: balanceToReport(self, request) }) : base.balance
       return { ...base, subject: 'balance', balance }
     }
     case 'read':
@@ -165,7 +171,7 @@ export function livePicture(
 ): Picture {
   // A request on which the student waits has no card, but its answers should be seen to arrive.
   const request = requestOnCard(situation) ?? self.requests.find(pending => queryFor(self, pending) !== undefined)
-  const known = knownPicture(self, request, t)
+  const known = knownPicture(self, request, t, isUnguided)
   const { lastOutcome } = self.memory
   const outcome = lastOutcome !== null && self.clockMs - lastOutcome.atMs < OUTCOME_VISIBLE_MS ? lastOutcome : null
   const isAboutChat = situation === null && (outcome?.kind === 'shown' || outcome?.kind === 'held')

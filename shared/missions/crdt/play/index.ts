@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/crdt'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { CrdtTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -19,5 +18,5 @@ export const createPlay = (t: PlayText): PlayDefinition<CrdtTypes, Mistake> => (
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
   explainCause: cause => explainCause(cause, t),
-  closing: closingCard(t.closing, { rightIndex: 2 }),
+  closing: t.closing,
 })

@@ -1,7 +1,6 @@
 import type { PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ElectionTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -17,5 +16,5 @@ export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<ElectionTy
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, { ...t.cause, raft: kit.raft }),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

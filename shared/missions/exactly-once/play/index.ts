@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/exactly-once'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import { isBank } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
@@ -18,5 +17,5 @@ export const createPlay = (t: PlayText): PlayDefinition<ExactlyOnceTypes, Mistak
   coach: role => (role === 'bank' ? createBankLessons(t) : createTillLessons(t)),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
-  closing: closingCard(t.closing, { rightIndex: 3 }),
+  closing: t.closing,
 })

@@ -186,6 +186,7 @@ export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<Heartb
   },
   'set-all-timeouts': {
     label: t.setAllTimeouts,
+    tradeoff: t.allTimeoutsNote,
     fields: { timeoutMs: { label: t.timeoutField } },
     currentValues: self => ({ timeoutMs: Math.max(...self.peers.map(peer => timeoutMsFor(self, peer))) }),
     resetToAuto: self => resetToAdaptive(self, self.peers),

@@ -65,7 +65,7 @@ export function drawCosts(self: Self, layout: Layout, size: BoardSize, { board: 
       ...gaps,
       readout('false suspicions', left, 0, String(count), t.falseSuspicions({ count })),
       readout('redone time', left, 1, t.duration({ seconds: redoneS }), t.redone),
-      readout('detection time', rightX, 0, t.duration({ seconds: timeoutS }), t.toDetect),
+      readout('longest timeout', rightX, 0, t.duration({ seconds: timeoutS }), t.longestTimeout),
       readout('stalled time', rightX, 1, t.duration({ seconds: stalledS }), t.stalled),
     ],
   }

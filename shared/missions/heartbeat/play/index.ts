@@ -1,6 +1,5 @@
 import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -19,5 +18,5 @@ export const createPlay = (t: PlayText, actual: DebriefText['actual']): PlayDefi
   costOf,
   explainCause: cause => explainCause(cause, t),
   discussedLiveness: ['strong-completeness', 'accuracy-returns'],
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

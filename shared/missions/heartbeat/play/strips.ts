@@ -54,7 +54,7 @@ function pill(content: string, sizePx: number, fill: BoardColor, ink: BoardColor
   return [centredRect(width, sizePx * 1.55, paint, stroke ? sizePx : 3), text([0, 0], content, strong(sizePx, ink))]
 }
 
-/** Draws the heartbeats, and labels each gap between them that exceeds the timeout. */
+/** Draws the heartbeats, and labels each gap between them that exceeds the timeout or in which the peer restarted. */
 function drawHeartbeats(
   self: Self,
   peer: NodeId,
@@ -65,23 +65,25 @@ function drawHeartbeats(
   const { spanMs, pxPerMs, labelPx, stripHeight } = layout
   const isVisible = (atMs: ClockMs): boolean => self.clockMs - atMs < spanMs - 1_000
   const placeOf = (atMs: ClockMs): Point => [layout.xOf(self.clockMs - atMs), layout.yOf(peer)]
-  const gaps = peerState(self, peer).longGaps.flatMap(({ endedAtMs: atMs, gapMs }) => {
-    if (!isVisible(atMs) || gapMs <= timeoutMsFor(self, peer)) return []
+  const { longGaps, restartGap } = peerState(self, peer)
+  const tooLong = longGaps.filter(({ gapMs }) => gapMs > timeoutMsFor(self, peer))
+  const gaps = [...tooLong, ...(restartGap ? [restartGap] : [])].flatMap(gap => {
+    const { endedAtMs: atMs, gapMs } = gap
+    if (!isVisible(atMs)) return []
+    const color = gap === restartGap ? 'ink-2' : 'ask-line'
+    const content = gap === restartGap ? t.board.restarted : t.board.duration({ seconds: Math.ceil(gapMs / 1_000) })
     const length = Math.min(gapMs, 1_000 * wholeSeconds(spanMs - (self.clockMs - atMs))) * pxPerMs
     const [x, y] = placeOf(atMs)
     const line = mark(
       `gap ${peer} ${atMs}`,
       [x, y],
-      [polyline(horizontal(-length, 0), { stroke: 'ask-line', strokeWidth: 3 })],
+      [polyline(horizontal(-length, 0), { stroke: color, strokeWidth: 3 })],
     )
-    const label = pill(
-      t.board.duration({ seconds: Math.ceil(gapMs / 1_000) }),
-      labelPx,
-      'ground',
-      'ask-line',
-      'ask-line',
-    )
-    const hasRoom = length >= 4 * labelPx && causes?.[peer] === undefined && heartbeatNumbersOf(self, peer) === null
+    const label = pill(content, labelPx, 'ground', color, color)
+    const hasRoom =
+      length >= estimateTextWidth(content, labelPx) + 2 * labelPx &&
+      causes?.[peer] === undefined &&
+      heartbeatNumbersOf(self, peer) === null
     return hasRoom ? [line, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [line]
   })
   const shapes = size.isCompact

@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { LatencyBudgetTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -17,5 +16,5 @@ export const createPlay = (t: PlayText): PlayDefinition<LatencyBudgetTypes, Mist
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
   discussedLiveness: ['bounded-wait'],
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

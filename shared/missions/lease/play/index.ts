@@ -1,7 +1,6 @@
 import type { PlayText } from '#text/missions/lease'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
@@ -19,5 +18,5 @@ export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => 
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: (cause: TracedCause<LeaseFactTypes, Mistake>) => explainCause(cause, t.cause),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/logical-clocks'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { LogicalClocksTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -16,5 +15,5 @@ export const createPlay = (t: PlayText): PlayDefinition<LogicalClocksTypes, Mist
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

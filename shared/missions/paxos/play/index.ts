@@ -1,7 +1,6 @@
 import type { PlayText } from '#text/missions/paxos'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { PaxosFactTypes, PaxosTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -17,5 +16,5 @@ export const createPlay = (t: PlayText): PlayDefinition<PaxosTypes, Mistake> => 
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: (cause: TracedCause<PaxosFactTypes, Mistake>) => explainCause(cause, t),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

@@ -2,7 +2,6 @@ import type { KitText } from '#text/missions/kit'
 import type { PlayText } from '#text/missions/replicated-log'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -19,5 +18,5 @@ export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<Replicated
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: (cause: TracedCause<ReplicatedLogFactTypes, Mistake>) =>
     explainCause(cause, { ...t.cause, raft: kit.raft }),
-  closing: closingCard(t.closing, { rightIndex: 1 }),
+  closing: t.closing,
 })

@@ -1,6 +1,5 @@
 import type { PlayText } from '#text/missions/truetime'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
-import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { explainBadClock } from './bad-clock.ts'
@@ -22,5 +21,5 @@ export const createPlay = (t: PlayText): PlayDefinition<TrueTimeTypes, Mistake> 
       : explainDecision({ ...decision, violation }, t),
   reviewsBrokenAssumptions: true,
   explainCause: cause => explainCause(cause, t.cause),
-  closing: closingCard(t.closing, { rightIndex: 2 }),
+  closing: t.closing,
 })

@@ -162,6 +162,14 @@ export interface Illustration {
   notes: readonly string[]
 }
 
+export interface Exam {
+  question: string
+  /** Two to four exclusive answers. The first is right, and the screen shuffles them. */
+  answers: readonly string[]
+  /** Shown after any answer. */
+  reason: string
+}
+
 /** The last screen of a mission, which connects it to the textbook. */
 export interface ClosingCard {
   /** The algorithm's name in the literature. */
@@ -170,8 +178,8 @@ export interface ClosingCard {
   origin: string
   /** Five terms. */
   terms: readonly { term: string; definition: string }[]
-  /** An exam question with two to four exclusive answers. `reason` is shown after any answer. */
-  exam: { question: string; answers: readonly string[]; rightIndex: number; reason: string }
+  /** Three questions, of which a round asks one. */
+  exams: readonly Exam[]
 }
 
 export interface MissionPlay<S extends MissionTypes = MissionTypes> {

@@ -207,10 +207,11 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
     expect(SIZES.flatMap(errorsAt)).toEqual([])
   })
 
-  test('the closing card has five terms and an exam question', () => {
-    const { terms, exam } = play.closing
+  test('the closing card has five terms and three exam questions', () => {
+    const { terms, exams } = play.closing
     expect(terms).toHaveLength(5)
-    expect(exam.answers[exam.rightIndex]).toBeDefined()
+    expect(new Set(exams.map(({ question }) => question)).size).toBe(3)
+    for (const { answers } of exams) expect([2, 3, 4]).toContain(new Set(answers).size)
   })
 
   describe.each(mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles))(

@@ -157,6 +157,12 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
     expect(wordCount(challenge.explanation)).toBeLessThanOrEqual(40)
   })
 
+  test('every objective of the challenge has a brief hint', () => {
+    const { violations: _violations, ...hints } = challenge.hints
+    expect(Object.keys(hints).toSorted()).toEqual(Object.keys(challenge.goal).toSorted())
+    for (const hint of Object.values(challenge.hints)) expect(wordCount(hint), hint).toBeLessThanOrEqual(16)
+  })
+
   test('every fault of the challenge can start', () => {
     const refusals: Fact[] = []
     for (const seed of challenge.plans.keys())
