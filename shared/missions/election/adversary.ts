@@ -29,14 +29,14 @@ type Arrival = AdversaryContext<ElectionTypes>
 /** Periods of a leader's tenure, in heartbeat intervals since its election. */
 const TENURE = {
   /** Until then, its predecessor and its rival do not hear it. */
-  hidden: { student: 4, bot: 2 },
+  hidden: { student: 3, bot: 2 },
   /** Its last heartbeat that arrives. A lone student's round is short, and so are their own and the first tenure. */
   last: { inClass: 6, alone: 5, short: 3 },
   /** If nobody has replaced it by then, its tenure starts again. */
   renewed: 16,
 }
-/** The delay of the vote that completes a majority. The candidate has time to lead too early. */
-const DECIDING_VOTE_DELAY_MS = 4_000
+/** The delay of the vote that completes a majority, by voter. The candidate has time to lead too early. */
+const DECIDING_VOTE_DELAY_MS = { bot: 4_000, student: 2_000 }
 
 /** Returns the nodes that should compete to replace `leader`. A cluster of fewer than five cannot afford a rival. */
 function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term: number }): NodeId[] {
@@ -125,7 +125,10 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
   if (body.kind === 'request-vote') return routeVoteRequest(arrival, nodes, sender, receiver)
   const students = studentNodes(cluster)
   const isDeciding = receiver.memory.votes.length === majority(receiver) - 1
-  return delayBy(arrival, isDeciding && students.includes(to) ? DECIDING_VOTE_DELAY_MS : 0)
+  return delayBy(
+    arrival,
+    isDeciding && students.includes(to) ? DECIDING_VOTE_DELAY_MS[observeNode(cluster, from).playedBy] : 0,
+  )
 }
 
 // The clients
@@ -199,7 +202,7 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
 
 /** Each client asks whichever node could give it a reply that contradicts its last one. */
 export const probingClients: StageClients<ElectionTypes> = {
-  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : nodes + 3),
+  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : nodes + 2),
   // A request may wait at a deposed leader until it hears of the next.
   deadlineMs: 100_000,
   script(context) {

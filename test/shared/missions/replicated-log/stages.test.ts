@@ -34,10 +34,11 @@ describe('a client whose write was confirmed as entry 5', () => {
   })
 })
 
-test('a leader withdraws an acknowledgement that three rejections in a row contradict', () => {
+test('in a stage, a leader withdraws an acknowledgement that three rejections in a row contradict', () => {
   const matchIndexAfter = (length: number) => {
     const acknowledgement = { kind: 'append-accepted', term: 1, matchIndex: 1 }
     const { self } = runScript(mission, createScriptedNode(mission), [
+      { set: node => void (node.timings = { ...node.timings, ...mission.stages.guided.timings }) },
       { act: { kind: 'start-election' } },
       ...['B', 'C'].map(from => ({ from, message: { kind: 'vote', term: 1, granted: true } })),
       { from: 'B', message: acknowledgement },
