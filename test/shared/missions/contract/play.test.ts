@@ -171,9 +171,13 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
           const message = self.inbox.find(({ n }) => n === action.message)
           return message === undefined ? action : { ...action, message: latest.get(messageKey(mission, message))!.n }
         })
-      return pendingTasks(mission, level, { ...self, inbox }).flatMap(({ action }) =>
-        action === null || offered.some(other => isSameMove(other, action)) ? [] : [`${action.kind} at ${level}`],
-      )
+      // Removing a duplicate can enable a rule that was waiting for it, which the real node would not run.
+      const realKeys = pendingTasks(mission, level, self).map(({ key }) => key)
+      return pendingTasks(mission, level, { ...self, inbox })
+        .filter(({ key }) => realKeys.includes(key))
+        .flatMap(({ action }) =>
+          action === null || offered.some(other => isSameMove(other, action)) ? [] : [`${action.kind} at ${level}`],
+        )
     })
     expect(unique(missing)).toEqual([])
   })
