@@ -70,7 +70,7 @@ const faultPlan: readonly MissionStep[] = [
     params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
     durationMs: 30_000,
   },
-  { ...pauseHolder, atMs: 170_000 },
+  { ...pauseHolder, atMs: 170_000, durationMs: 36_000 },
 ]
 
 interface LockTrackerState {

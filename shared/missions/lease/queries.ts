@@ -166,8 +166,9 @@ function acquireStatus(
   return activeWaiters(self).some(({ node }) => node === from) ? 'queued' : 'new'
 }
 
+/** The last ACQUIRE of a worker that has stopped retrying needs no answer. */
 export const isNewAcquire = (self: Self, message: ReceivedMessage<'acquire'>): boolean =>
-  acquireStatus(self, message) === 'new'
+  acquireStatus(self, message) === 'new' && self.clockMs - message.atMs <= MISSED_RETRIES_MAX * self.timings.retryMs
 export const isGrantedAcquire = (self: Self, message: ReceivedMessage<'acquire'>): boolean =>
   acquireStatus(self, message) === 'granted'
 export const releasesLatestGrant = ({ disk: { grant } }: Self, { body }: ReceivedMessage<'release'>): boolean =>
