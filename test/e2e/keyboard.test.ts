@@ -110,7 +110,8 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Escape')
       await page.locator('.drawer').waitFor({ state: 'detached' })
       await chooseByKey(page, 'redirect')
-      await chooseByKey(page, 'B')
+      // A node that has not heard a leader yet asks where to.
+      if (await page.locator('[data-option="B"]').isVisible()) await chooseByKey(page, 'B')
       await page.locator('.tally-line.is-declined[data-count="1"]').waitFor()
       await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
       await expectOk(

@@ -23,6 +23,9 @@ const CLEARANCE_PX = 26
 /** How many packets of each kind carry their name. By then the student knows the shape, and names would be clutter. */
 const LABELLED_PER_KIND_MAX = 12
 
+/** The opacity of a packet over a node, through which the node's letter stays readable. */
+const OVER_NODE_ALPHA = 0.15
+
 export interface PacketLayer {
   /** Draws the packets at a time on their own time axis. Returns how many are visible. */
   draw(packets: readonly StagePacket[], board: Board, nowMs: number, isReducedMotion: boolean): number
@@ -51,6 +54,12 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
   function pointAt(from: Point, to: Point, fraction: number): Point {
     const [x, y] = pointOnArc(from, to, fraction, size)
     return [x * scale, y * scale]
+  }
+
+  /** Returns the opacity of a packet or label at a point in CSS pixels. It falls as the point nears a node. */
+  function alphaNearNodes(marks: Board['marks'], x: number, y: number): number {
+    const distances = marks.flatMap(({ node, at }) => (node ? Math.hypot(at[0] * scale - x, at[1] * scale - y) : []))
+    return Math.min(1, Math.max(OVER_NODE_ALPHA, (2 * Math.min(...distances)) / packetPx - 1.5))
   }
 
   /** Draws a line over the part of the arc that a packet has covered, and dots over the rest. */
@@ -91,14 +100,16 @@ export function createPacketLayer(surface: Surface, size: BoardSize, scale: numb
         const shape = show(`packet ${family} ${hollow} ${angle}`, packetPx * 1.6, context =>
           paintPacket(context, packet, angle, packetPx, palette),
         )
-        shape.setAlpha(alpha).setPosition(x, y)
+        shape.setAlpha(alpha * alphaNearNodes(marks, x, y)).setPosition(x, y)
         visibleCount++
         if (!hasLabel && claimLabel(packet)) {
           hasLabel = true
           const name = show(`packet label ${label}`, labelSpritePx(label), context =>
             paintPacketLabel(context, label, palette),
           )
-          name.setAlpha(alpha).setPosition(x, y - packetPx)
+          const marginPx = labelSpritePx(label) / 2
+          const labelX = Math.min(size.width * scale - marginPx, Math.max(marginPx, x))
+          name.setAlpha(alpha * alphaNearNodes(marks, x, y - packetPx)).setPosition(labelX, y - packetPx)
         }
         // Heartbeats are so frequent that their trails would cover the board.
         if (packet.fate === 'fades' && packet.family !== 'beat') drawTrail(packet, from, to, fraction, alpha)

@@ -11,6 +11,7 @@ import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
 import { delayBy, leastBusyOf, observeNode, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
 import {
+  electionDueAtMs,
   electionTimeoutMs,
   holdsLease,
   isCandidate,
@@ -24,14 +25,16 @@ import { requestOf } from './workload.ts'
 
 type Arrival = AdversaryContext<ElectionTypes>
 
+const hasWonAndLeads = (node: Self): boolean => isLeader(node) && node.memory.votes.length >= majority(node)
+
 // The network
 
 /** Periods of a leader's tenure, in heartbeat intervals since its election. */
 const TENURE = {
   /** Until then, its predecessor and its rival do not hear it. */
-  hidden: { student: 3, bot: 2 },
+  hidden: { student: 3, bot: 2, loneStudent: 1, fromLoneStudent: 3 },
   /** Its last heartbeat that arrives. A lone student's round is short, and so are their own and the first tenure. */
-  last: { inClass: 6, alone: 5, short: 3 },
+  last: { usual: 6, first: 4, loneStudent: 3 },
   /** If nobody has replaced it by then, its tenure starts again. */
   renewed: 16,
 }
@@ -46,15 +49,17 @@ function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term
   const others = [...ring.slice(ring.indexOf(leader.id) + 1), ...ring.slice(0, ring.indexOf(leader.id))]
   const students = studentNodes(cluster)
   const bots = others.filter(id => !students.includes(id))
-  // A lone student votes in the first contested election, and stands in the later ones.
-  const isVoting = students.length === 1 && leader.term === 1
   const hasLed = (id: NodeId): boolean => {
     const { isUp, self } = observeNode(cluster, id)
     return !isUp || self.memory.leaderHistory.some(known => known.id === id && known.term < leader.term)
   }
   const inTurn = others.filter(id => students.includes(id)).toSorted((a, b) => Number(hasLed(a)) - Number(hasLed(b)))
-  const order = isVoting ? bots : [...inTurn, ...bots]
-  return order.filter((_, rank) => rank === 0 || (rank === 2 && seats.length >= 5))
+  const isAlone = students.length === 1
+  // In the guided stage, a lone student has led the first term, and votes in the next contested election.
+  const order = isAlone && stage === 'guided' && leader.term <= 2 ? bots : [...inTurn, ...bots]
+  // A split vote would leave a deposed lone student with nothing to do.
+  const hasRival = seats.length >= 5 && !(isAlone && students.includes(leader.id))
+  return order.filter((_, rank) => rank === 0 || (rank === 2 && hasRival))
 }
 
 function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: number): AdversaryVerdict {
@@ -65,15 +70,19 @@ function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: num
   const isFollower = receiver.memory.role === 'follower'
   const mayBackRival = receiver.disk.term === disk.term && receiver.disk.votedFor === null && !knowsLeader(receiver)
   const students = studentNodes(arrival.cluster)
-  const isHidden = tenure < TENURE.hidden[students.includes(id) ? 'student' : 'bot']
+  const isAlone = students.length === 1
+  const botKind = isAlone && disk.term > 1 ? 'fromLoneStudent' : 'bot'
+  // The clients that wait at the predecessor should reach a lone student while their lease lasts.
+  const studentKind = isAlone && hasWonAndLeads(leader) ? 'loneStudent' : 'student'
+  const isHidden = tenure < TENURE.hidden[students.includes(id) ? studentKind : botKind]
   if (isHidden && (!isFollower || mayBackRival)) return 'drop'
   if (!isFollower && receiver.disk.term <= disk.term) return 'deliver'
-  const lastIfAlone = TENURE.last[disk.term === 1 || students.includes(id) ? 'short' : 'alone']
-  const last = students.length === 1 ? lastIfAlone : TENURE.last.inClass
+  const kindIfAlone = students.includes(id) ? 'loneStudent' : disk.term === 1 ? 'first' : 'usual'
+  const last = TENURE.last[isAlone ? kindIfAlone : 'usual']
   const remainingMs = (last - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
   if (remainingMs < 0) return 'drop'
   // A contender should time out just before the others may vote. A student needs time to notice.
-  const noticeMs = students.includes(receiver.id) ? timings.heartbeatIntervalMs : 0
+  const noticeMs = students.includes(receiver.id) ? (isAlone ? 2 : 1) * timings.heartbeatIntervalMs : 0
   const isContender = contendersAfter(arrival, { id, term: disk.term }).includes(receiver.id)
   const wouldBeLate = electionTimeoutMs(receiver) + noticeMs > remainingMs + timings.voteDelayMs
   return isContender && wouldBeLate && receiver.memory.leader?.term === disk.term ? 'drop' : 'deliver'
@@ -89,8 +98,9 @@ function favouriteOf(arrival: Arrival, nodes: readonly Self[], term: number): No
 }
 
 function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: Self, voter: Self): AdversaryVerdict {
-  const { body, heldMs, stage } = arrival
-  const isAlone = studentNodes(arrival.cluster).length === 1
+  const { body, heldMs } = arrival
+  const students = studentNodes(arrival.cluster)
+  const isAlone = students.length === 1
   const isSuperseded = !isCandidate(candidate) || heldMs >= candidate.timings.voteRetryMs
   const isRepeated = voter.inbox.some(
     ({ from, body: { term }, handled }) =>
@@ -104,14 +114,16 @@ function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: S
     if (isFutile && !isAlone) return 'drop'
     return voter.disk.votedFor === null ? 'hold' : 'deliver'
   }
-  if (nodes.some(node => node.memory.role === 'follower' && node.disk.term < body.term && isVoteDelayed(node)))
+  // Nobody votes until all may, unless a lone student is waiting to be replaced.
+  const awaited = isAlone && nodes.some(node => isLeader(node) && students.includes(node.id)) ? [voter] : nodes
+  if (awaited.some(node => node.memory.role === 'follower' && node.disk.term < body.term && isVoteDelayed(node)))
     return 'hold'
   const needsOldLeader = nodes.filter(({ memory }) => memory.role === 'follower').length + 1 < majority(candidate)
   if (!isLeader(voter) || needsOldLeader) return isFavourite ? 'deliver' : 'hold'
-  // The old leader's vote is kept for the rival. In the guided stage, a lone student gets to cast it at once.
+  // The old leader's vote is kept for the rival. A lone student faces a client of the new leader instead.
+  if (isAlone && students.includes(voter.id)) return 'hold'
   const isDeciding = candidate.memory.votes.length === majority(candidate) - 1
-  const votesAtOnce = stage === 'guided' && voter.disk.term === 1 && isAlone
-  return !isFavourite && (isDeciding || votesAtOnce) ? 'deliver' : 'hold'
+  return !isFavourite && isDeciding ? 'deliver' : 'hold'
 }
 
 /** Deposes each leader without telling it, and makes the next election close. */
@@ -140,6 +152,10 @@ const LAPSE_MS = 3_000
 const REQUEST_GAP_MS = { alone: 9_000, inClass: 1_000 }
 /** No client sends an ordinary request while more than this are pending, so the load follows the students' pace. */
 const PENDING_MAX = 3
+/** A lease with this much left outlasts a student's decision. */
+const FRESH_LEASE_MS = 6_500
+/** A lone student whose lease expired this long ago gets a client even if there is no successor yet. */
+const SUCCESSION_MS_MAX = 16_000
 
 /** Returns whether a request would give a node a decision, without ending up at a leader that is cut off. */
 function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
@@ -156,12 +172,31 @@ function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
   return hasJustHeard && actualLeader !== undefined
 }
 
+const isAboutToLead = (node: Self): boolean =>
+  isCandidate(node) || (!isLeader(node) && Math.abs(electionDueAtMs(node) - node.clockMs) < REQUEST_GAP_MS.alone)
+
 /** Returns a leader whose reply would contradict the one that the node `server` gave in `term`. */
 function findPretender(nodes: readonly Self[], server: NodeId, term: number): Self | undefined {
   const leaders = nodes.filter(isLeader)
   const others = leaders.filter(({ id }) => id !== server)
   const stale = others.find(({ disk, requests }) => disk.term < term && requests.length <= PENDING_MAX)
   return others.find(({ disk }) => disk.term === term) ?? (leaders.some(({ id }) => id === server) ? stale : undefined)
+}
+
+/**
+ * Returns the node to contact while a lone student leads. Once their lease runs out, a client comes to them only from
+ * the successor, because no other could tell that their reply is stale.
+ */
+function chooseAroundLeader(student: Self, nodes: readonly Self[]): NodeId | undefined {
+  const successor = nodes.find(node => isLeader(node) && node.disk.term > student.disk.term)
+  if (successor !== undefined)
+    return successor.requests.length === 0 && (!holdsLease(successor) || student.requests.length === 0)
+      ? successor.id
+      : undefined
+  const leftMs = (leaseExpiresAtMs(student) ?? student.clockMs) - student.clockMs
+  return (leftMs >= FRESH_LEASE_MS || leftMs <= -SUCCESSION_MS_MAX) && student.requests.length === 0
+    ? student.id
+    : undefined
 }
 
 /** Returns the node that a client should contact now, if any. */
@@ -177,6 +212,8 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
     const inTerm = nodes.filter(({ disk }) => disk.term === term)
     if (inTerm.some(isCandidate) && !inTerm.some(isLeader)) return undefined
   }
+  const loneStudent = students.length === 1 ? nodes.find(({ id }) => id === students[0]) : undefined
+  if (loneStudent !== undefined && hasWonAndLeads(loneStudent)) return chooseAroundLeader(loneStudent, nodes)
   const withoutLease = nodes.find(
     node =>
       students.includes(node.id) &&
@@ -189,8 +226,9 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
   const termOf = (request?: typeof previous): number => request?.reply?.term ?? 0
   if (cluster.clients.some(({ pending, history }) => pending === null && termOf(history.at(-1)) > termOf(previous)))
     return undefined
-  const loneStudent = students.length === 1 ? nodes.find(({ id }) => id === students[0]) : undefined
   if (sinceLastRequestMs(context) < REQUEST_GAP_MS[students.length > 1 ? 'inClass' : 'alone']) return undefined
+  // A request that waited for the student's election would reach them before their first lease.
+  if (loneStudent !== undefined && isAboutToLead(loneStudent)) return undefined
   if (loneStudent?.memory.role === 'follower' && loneStudent.requests.length === 0) return loneStudent.id
   const newestTerm = Math.max(...nodes.map(({ disk }) => disk.term))
   const current = nodes.filter(({ disk }) => disk.term === newestTerm)

@@ -1,6 +1,9 @@
 // The network and the clients that look for mistakes in `logical-clocks`. The network lets effects overtake their
 // causes. Each node has a client that places three operations on an order, at different nodes, and then asks how they
 // are related, which it can check against its own receipts. One more client reads any log that has a gap.
+//
+// Around a lone student, the bots' clients rest, which keeps the clocks small. One of them, the shopper, instead
+// creates, pays and ships one order after another, and the student receives these operations out of order.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
@@ -8,15 +11,22 @@ import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { delayBy, observeNode, pickOne } from '../kit/stages.ts'
-import { dependsOn, findEntry, hasApplied, heldMessage, missingCount } from './protocol.ts'
+import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
+import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'
 import type { Entry, LogicalClocksTypes, Verb } from './state.ts'
-import { directCauses, placedEntries } from './workload.ts'
+import { directCauses, logsReadAt, placedEntries } from './workload.ts'
 
 type Context = ScriptContext<LogicalClocksTypes>
 type Clients = StageClients<LogicalClocksTypes>
 type NextStep = ReturnType<Clients['script']>
+
+/** Returns the only student's node and the number of the shopper, or null unless there is exactly one student. */
+function soloRoles({ cluster }: Pick<Context, 'cluster'>): { student: NodeId; shopper: number } | null {
+  const [student, other] = studentNodes(cluster)
+  if (student === undefined || other !== undefined) return null
+  return { student, shopper: (seatOf(student) + 1) % cluster.nodes.length }
+}
 
 // The network
 
@@ -27,11 +37,33 @@ const DELAY_MS = [11_000, 15_000] as const
 /** The delay of a cause that an effect has overtaken by chance. */
 const OVERTAKEN_DELAY_MS = 8_000
 
+/** The time between the arrivals of a held operation's causes. After a short one, it is ready when a student looks. */
+const CAUSE_GAP_MS = [3_000, 10_000] as const
+const HOLD_MS_MAX = 25_000
+
+/** Holds a shopper's operation until an effect has overtaken it, and then releases the causes one at a time. */
+function routeShopping(arrival: AdversaryContext<LogicalClocksTypes>, entry: Entry): AdversaryVerdict {
+  const { cluster, to, rng } = arrival
+  const { self } = observeNode(cluster, to)
+  const isCause = entry.verb === 'create' || (entry.verb === 'pay' && rng.between('late', entry.id, 0, 3) > 0)
+  if (!isCause || hasApplied(self, entry.id)) return 'deliver'
+  const held = heldMessage(self)
+  if (held === undefined || !dependsOn(held.body.entry, entry)) return delayBy(arrival, DELAY_MS[0])
+  const quietMs = self.clockMs - Math.max(held.atMs, self.memory.deliveries?.at(-1)?.atMs ?? -Infinity)
+  const isNext = isDeliverable(self, entry) && quietMs >= rng.between('gap', entry.id, ...CAUSE_GAP_MS)
+  return isNext ? 'deliver' : delayBy(arrival, HOLD_MS_MAX)
+}
+
 /** Delays some operations, and their retransmissions, on their way to one node. */
 export function adversary(arrival: AdversaryContext<LogicalClocksTypes>): AdversaryVerdict {
   const { from, to, body, cluster, rng } = arrival
   if (body.kind !== 'operation') return 'deliver'
   const { id, seq, dependencies } = body.entry
+  const solo = soloRoles(arrival)
+  if (solo !== null) {
+    const isShopping = placedEntries(cluster.clients[solo.shopper]?.history ?? []).some(entry => entry.id === id)
+    return isShopping && to === solo.student ? routeShopping(arrival, body.entry) : 'deliver'
+  }
   // The first operations pass, so that there is something to compare at once.
   const isFirst = dependencies.reduce((sum, count) => sum + count) === seq - 1
   const isLate = seq % OPERATIONS_PER_DELAY === rng.between('late', `${from} ${to}`, 0, OPERATIONS_PER_DELAY - 1)
@@ -127,20 +159,44 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   if (previous.reply !== null && (last?.verb === 'create' || last?.verb === 'pay'))
     return continueOrder(context, home, order, last)
   const pauseMs = hasJustAsked && questions.length === 0 ? POLL_MS : PATIENCE_MS
-  if (isCongested || idleMs < (isManual ? MANUAL_REST_MS : pauseMs)) return pollAgain(context)
+  const isCatchingUp = soloRoles(context) !== null && heldMessage(self) !== undefined && idleMs < HOLD_MS_MAX
+  if (isCongested || isCatchingUp || idleMs < (isManual ? MANUAL_REST_MS : pauseMs)) return pollAgain(context)
   return create(pickOne(context, 'node', [home, ...reachableFrom(home)]) ?? home)
 }
 
-/** Reads the log of a node that has just delivered an operation without its cause. */
+/** Creates, pays and ships an order at the student's peers, and opens the next once the student has caught up. */
+function shop(context: Context, student: NodeId): NextStep {
+  const { nowMs, previous, history, cluster, reachableFrom } = context
+  const peers = reachableFrom(student).filter(id => id !== student)
+  const last = placedEntries(history).at(-1)
+  const idleMs = nowMs - (previous?.endedMs ?? 0)
+  const hasLast = (id: NodeId): boolean => last === undefined || hasApplied(observeNode(cluster, id).self, last.id)
+  if ((last?.verb === 'create' || last?.verb === 'pay') && idleMs < PATIENCE_MS) {
+    const node = pickOne(
+      context,
+      'node',
+      peers.filter(id => id !== last.origin && hasLast(id)),
+    )
+    const verb = last.verb === 'create' ? 'pay' : 'ship'
+    return node === undefined ? pollAgain(context) : place(nowMs, node, verb, last.order, last)
+  }
+  const node = pickOne(context, 'node', peers)
+  if (node === undefined || idleMs < (hasLast(student) ? PATIENCE_MS : HOLD_MS_MAX)) return pollAgain(context)
+  return place(nowMs, node, 'create', ((last?.order ?? 0) % PURCHASE_ORDERS.length) + 1)
+}
+
+/** Reads the log of a node that has just delivered an operation without its cause, once for each gap. */
 function readGaps(context: Context): NextStep {
   const { cluster, history, previous, nowMs } = context
   if (previous?.endedMs === nowMs) return pollAgain(context)
-  const hasRead = (at: NodeId, id: string): boolean =>
-    history.some(({ node, reply }) => node === at && reply?.kind === 'log' && reply.log.some(entry => entry.id === id))
+  const hasNoticed = (at: NodeId, cause: string): boolean =>
+    logsReadAt(history, at).some(
+      ({ dependencies }) => (dependencies[seatOf(cause.charAt(0))] ?? 0) >= Number(cause.slice(1)),
+    )
   const target = cluster.nodes.find(({ self }) =>
     self.memory.deliveries?.some(({ id }) => {
       const entry = findEntry(self, id)
-      return entry && directCauses(entry).some(cause => !hasApplied(self, cause)) && !hasRead(self.id, id)
+      return entry && directCauses(entry).some(cause => !hasApplied(self, cause) && !hasNoticed(self.id, cause))
     }),
   )
   return target === undefined ? pollAgain(context) : { atMs: nowMs, node: target.self.id, operation: { kind: 'read' } }
@@ -150,7 +206,10 @@ export const probingClients: Clients = {
   clientCount: nodes => nodes + 1,
   script(context) {
     const home = context.nodes[context.client]
-    return home === undefined ? readGaps(context) : placeAndCompare(context, home)
+    if (home === undefined) return readGaps(context)
+    const solo = soloRoles(context)
+    if (solo === null || solo.student === home) return placeAndCompare(context, home)
+    return context.client === solo.shopper ? shop(context, solo.student) : { decideAtMs: context.nowMs + PATIENCE_MS }
   },
 }
 

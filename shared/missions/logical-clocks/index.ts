@@ -17,6 +17,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createTrafficChart } from './play/traffic.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -69,7 +70,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
-    view: createView(t),
+    view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
     play: createPlay(t.play),
     debrief: {
       bets: defineBets(t.debrief, createBets),

@@ -2,7 +2,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { Json } from '../../sim/model/types.ts'
+import type { Json, NodeId } from '../../sim/model/types.ts'
 import type { Workload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { dependsOn, earlierFirst, relationByVectors } from './protocol.ts'
@@ -30,18 +30,22 @@ function findWrongAnswer(history: History, answer: Extract<Reply, { kind: 'relat
   const [earlier, later] = earlierFirst([first, second], seen === 'concurrent' ? answer.relation : seen)
   return {
     code: seen === 'concurrent' ? 'falseOrder' : answer.relation === 'concurrent' ? 'missedOrder' : 'reversedOrder',
-    values: { earlier: earlier.id, later: later.id, origin: later.origin },
+    values: { earlier: earlier.id, later: later.id },
     invariant: 'right-answer',
   }
 }
 
-/** Finds the latest operation in a log that lacks one of its causes. */
-function findGap({ log }: Extract<Reply, { kind: 'log' }>): Finding | null {
-  const ids = new Set(log.map(({ id }) => id))
-  const gaps = log.flatMap(entry =>
-    directCauses(entry).flatMap(cause => (ids.has(cause) ? [] : { id: entry.id, cause })),
-  )
-  const values = gaps.at(-1)
+/** Returns the entries of all the logs that a client has read at a node. */
+export const logsReadAt = (history: History, at: NodeId) =>
+  history.flatMap(({ node, reply }) => (node === at && reply?.kind === 'log' ? reply.log : []))
+
+/** Finds the first operation that a node delivered before a cause, among those that the client has not `seen`. */
+function findGap({ log }: Extract<Reply, { kind: 'log' }>, seen: readonly Pick<Entry, 'id'>[]): Finding | null {
+  const ids = log.map(({ id }) => id)
+  const [values] = log.flatMap((entry, index) => {
+    const cause = directCauses(entry).findLast(id => ids.lastIndexOf(id, index) < 0)
+    return cause === undefined || seen.some(({ id }) => id === entry.id) ? [] : { id: entry.id, cause }
+  })
   return values === undefined ? null : { code: 'missingCause', values, invariant: 'causal-delivery' }
 }
 
@@ -51,7 +55,11 @@ function findAnomaly(history: History): Anomaly<LogicalClocksTypes> | null {
   if (harmed === undefined) return null
   const { node, reply } = harmed
   const found =
-    reply?.kind === 'log' ? findGap(reply) : reply?.kind === 'relation' ? findWrongAnswer(history, reply) : null
+    reply?.kind === 'log'
+      ? findGap(reply, logsReadAt(history.slice(0, -1), node))
+      : reply?.kind === 'relation'
+        ? findWrongAnswer(history, reply)
+        : null
   return found && { ...found, values: { ...found.values, node }, harmed, evidence: [] }
 }
 

@@ -89,9 +89,9 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
   tradeoff?: string | { readonly [field: string]: string }
   /**
    * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
-   * already has it. A value set by hand stays until then. Absent if no rule sets the values.
+   * already has it. A value set by hand stays until then. Absent or null if no rule sets the values.
    */
-  resetToAuto?(self: Self<S>, to: NodeId | null): readonly S['action'][]
+  resetToAuto?(self: Self<S>, to: NodeId | null): readonly S['action'][] | null
   /** Returns whether a routine step's card may offer the action now. It is not a permission check. */
   isOffered(self: Self<S>, subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null): boolean
   /**

@@ -130,17 +130,21 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
       .toMatchObject([{ action: { kind: 'set-interval', intervalMs: 7_000 } }])
   })
 
-  test('redirects a client to the peer that they choose', async () => {
+  test('redirects a client to a peer', async () => {
     const { code, instructor } = await classWithInstructor()
     const page = await joinClass(code)
     await startRoundFor(instructor, page)
     await advanceToOption(page, 'redirect')
     await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    const leader = /Redirect to (\w)/.exec(await page.locator('[data-option="redirect"]').innerText())?.[1]
     await chooseOption(page, 'redirect')
-    await chooseOption(page, 'C')
+    if (leader === undefined) await chooseOption(page, 'C')
     await page.locator('.tally-line.is-declined[data-count="1"]').waitFor()
     await page.getByRole('button', { name: 'Messages' }).click()
-    await page.locator('.last-answers').getByText('sent on to C').waitFor()
+    await page
+      .locator('.last-answers')
+      .getByText(`sent on to ${leader ?? 'C'}`)
+      .waitFor()
   })
 
   test('who joins late is pointed to the rules, with the mission, level and glossary', async () => {

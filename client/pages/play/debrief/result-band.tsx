@@ -49,6 +49,7 @@ function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null)
 function listRemarks({ score, decisions, moves }: Debrief): string[] {
   const t = texts.result
   const percent = score?.percent ?? null
+  if (percent === 0 && score?.shortfall === 'away') return [t.zeroForAbsence]
   return [
     percent !== null && t.percent({ percent }),
     decisions.some(({ kind, isCounted }) => kind !== 'late' && !isCounted) && t.unscored,

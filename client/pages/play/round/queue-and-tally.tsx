@@ -113,7 +113,7 @@ export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps)
       <TallyLine name="gaveUp" count={tally.gaveUp} labels={labels} isAnimated={isAnimated}>
         {tally.gaveUp > 0 && <ClientGlyph hasGivenUp />}
       </TallyLine>
-      <TallyLine name="declined" count={tally.declined} isAnimated={isAnimated}>
+      <TallyLine name="declined" count={tally.declined} labels={labels} isAnimated={isAnimated}>
         <Icon name="right" label={texts.tally.declinedNote} />
       </TallyLine>
     </section>

@@ -18,9 +18,10 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../kit/arithmetic.ts'
 import { majority } from '../../kit/protocol.ts'
-import { isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
+import { hasClusterTimeout, isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
 import { pennant } from './pennant.ts'
+import { drawSilences } from './silences.ts'
 import { drawTimeline, nodeStateOf } from './timeline.ts'
 
 type Context = BoardContext<ElectionTypes>
@@ -174,7 +175,7 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
     const emptyLabel = isOwn ? id : '?'
     const label = hasVoted
       ? text(ORIGIN, id, strong(letterPx, voterInk))
-      : text(ORIGIN, isRefusal ? `${id} ×` : emptyLabel, strong(letterPx - 10, 'ink-2'))
+      : text(ORIGIN, isRefusal ? t.refused({ node: id }) : emptyLabel, strong(letterPx - 10, 'ink-2'))
     const handle: Handle | undefined =
       isCandidate(self) && !hasVoted
         ? { kind: 'act', label: t.askAgain, size: [44, 44], action: { kind: 'resend-request-vote' } }
@@ -243,7 +244,7 @@ function clientMarks(self: Self, { size, situation }: Context, t: BoardText): Bo
 export function drawBoard(self: Self, context: Context, { board: t }: PlayText): Board {
   const { size } = context
   const { caption } = layoutOf(size)
-  const timeline = drawTimeline(self, context, t)
+  const timeline = (hasClusterTimeout(self) ? drawSilences : drawTimeline)(self, context, t)
   const { candidate, isLeading } = tallyOf(self)
   return {
     summary: [

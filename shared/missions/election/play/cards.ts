@@ -50,7 +50,10 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
     rule: isLeader(self) ? t.leaseRule : t.redirectRule,
     options: [
       actionOption(t.serve, { kind: 'serve', request: request.n }),
-      { id: 'redirect', label: t.redirect, choice: { options: peers } },
+      // The last leader that the node heard may be long gone, so naming it does not answer the card.
+      leader === null
+        ? { id: 'redirect', label: t.redirect, choice: { options: peers } }
+        : actionOption(t.redirectToLast({ node: leader.id }), { kind: 'redirect', request: request.n, to: leader.id }),
       ...(isLeader(self) ? [actionOption(t.stepDown, { kind: 'step-down' })] : []),
       waitOption(t.wait),
     ],
@@ -182,8 +185,12 @@ export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => (
         ? self.timings.clusterTimeoutMs
         : Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)),
     }),
-    resetToAuto: ({ disk, memory }) =>
-      disk.manualTimeoutMs === null ? [] : [{ kind: 'set-random-timeout', timeoutMs: memory.randomTimeoutMs }],
+    resetToAuto(self) {
+      if (hasClusterTimeout(self)) return null
+      return self.disk.manualTimeoutMs === null
+        ? []
+        : [{ kind: 'set-random-timeout', timeoutMs: self.memory.randomTimeoutMs }]
+    },
     isOffered: self => !isLeader(self),
   },
   // A student takes this action only through the slider's reset button.

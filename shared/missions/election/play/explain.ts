@@ -84,9 +84,6 @@ function stateAfter(advice: Advice, before: Self, message: Received | undefined)
   const quorum = [...new Set([...memory.votes, self.id, ...self.peers])].slice(0, majority(self))
   if (advice === 'await-votes') memory.votes = quorum
   if (advice === 'await-votes' || advice === 'lead') becomeLeader(self)
-  if (advice === 'await-lease')
-    for (const peer of quorum.filter(id => id !== self.id))
-      memory.acks[peer] = self.clockMs - self.timings.heartbeatIntervalMs
   if (advice === 'await-timeout') self.clockMs = electionDueAtMs(self)
   if (advice === 'start-election') becomeCandidate(self)
   if (message !== undefined && (advice === 'grant' || advice === 'adopt-term'))

@@ -13,6 +13,7 @@ export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<ElectionTy
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t, kit),
+  tallyLabels: { declined: t.redirected },
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, { ...t.cause, raft: kit.raft }),

@@ -23,7 +23,6 @@ import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,
   electionTimeoutMs,
-  hasClusterTimeout,
   holdsLease,
   isLeader,
   isVoteDelayed,
@@ -289,9 +288,7 @@ export function drawTimeline(self: Self, context: Context, t: BoardText): Board 
         ],
       ),
       ...messageMarks(self, rows, layout, size),
-      ...(isLeader(self) || hasClusterTimeout(self)
-        ? []
-        : [timeoutKnob(electionTimeoutMs(previewed), xOf(dueMs), layout, size, t)]),
+      ...(isLeader(self) ? [] : [timeoutKnob(electionTimeoutMs(previewed), xOf(dueMs), layout, size, t)]),
     ],
   }
 }

@@ -77,14 +77,18 @@ export function comparisonPicture(
   return { ...knownDiagram(self), picked: pair, vectors, caption: t.board.vectorClocks, ...(answer && { answer }) }
 }
 
+const hasGap = (self: Self): boolean =>
+  self.disk.log.some(({ origin, seq }) => seq > (appliedCounts(self)[seatOf(origin)] ?? 0))
+
 /** Compares what an operation depends on with what the node has applied. */
 export const deliveryPicture = (self: Self, entry: Entry, t: PlayText): ClockPicture => ({
   ...knownDiagram(self, entry),
   picked: [entry],
   gaps: { entry, origins: absentOrigins(self, entry), style: 'gap' },
   vectors: [
-    { label: t.board.needs({ id: entry.id }), values: entry.dependencies },
-    { label: t.board.youHave, values: appliedCounts(self) },
+    { label: t.board.needs({ id: entry.id }), values: entry.dependencies, countsOperations: true },
+    // After an early delivery, a count no longer names the node's latest operation.
+    { label: t.board.youHave, values: appliedCounts(self), countsOperations: !hasGap(self) },
   ],
   caption: t.board.operationCounts,
 })

@@ -21,7 +21,6 @@ import {
   seatOf,
   sessionOf,
 } from '../protocol.ts'
-import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Self } from '../state.ts'
 
 type Card = Situation<LogicalClocksTypes>
@@ -53,11 +52,10 @@ function deliveryFacts(
 ): string {
   const news = self.memory.deliveries?.findLast(one => one.atMs >= atMs && dependsOn(entry, findEntry(self, one.id)))
   const evictedId = evictedOperation(self)
-  if (news !== undefined) return `${t.nowHave({ id: news.id })} ${t.deliverNow({ blockedCount, id: entry.id })}`
-  if (evictedId !== undefined) return `${t.evicted({ id: evictedId })} ${t.deliverNow({ blockedCount, id: entry.id })}`
-  return blockedCount > 0
-    ? t.deliverNow({ blockedCount, id: entry.id })
-    : t.received({ id: entry.id, verb: entry.verb, order: entry.order })
+  const question = [t.deliverNow({ operation: t.named(entry) }), ...(blockedCount > 0 ? [t.othersWait] : [])].join(' ')
+  if (news !== undefined) return `${t.nowHave({ id: news.id })} ${question}`
+  if (evictedId !== undefined) return `${t.evicted({ id: evictedId })} ${question}`
+  return blockedCount > 0 ? question : t.received(entry)
 }
 
 function deliveryCard(self: Self, message: OperationMessage, level: Level, { cards: t }: PlayText): Card {
@@ -84,7 +82,7 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
     deadlineMs: null,
     unblocks: blockedCount > 0,
     ...description,
-    subject: level === 'L0' ? description.facts : t.subject.delivering(entry),
+    subject: level === 'L0' ? description.facts : t.received(entry),
     options: [
       { id: 'deliver', label: t.deliver({ id: entry.id }), choice: { kind: 'apply', message: message.n } },
       waitOption(t.wait),
@@ -120,6 +118,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   const pair = pairToCompare(self)
   if (pair === null) return []
   const [left, right] = inSeatOrder(pair)
+  const question = t.comparing({ first: t.named(left), second: t.named(right) })
   const before = (id: string, earlier: Entry, later: Entry): DecisionOption<LogicalClocksTypes> => ({
     id,
     label: t.before({ first: earlier.id, second: later.id }),
@@ -129,13 +128,8 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
     {
       ...common,
       revision: `${left.id} ${right.id}`,
-      facts: t.comparing({
-        first: left.id,
-        firstClock: lamportClock(left.timestamp),
-        second: right.id,
-        secondClock: lamportClock(right.timestamp),
-      }),
-      subject: t.subject.comparing({ first: left.id, second: right.id }),
+      facts: question,
+      subject: question,
       rule: t.compareRule,
       options: [
         before('left-first', left, right),

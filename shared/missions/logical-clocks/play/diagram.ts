@@ -336,7 +336,8 @@ const pickedPoints = ({ diagram, placed, pointOf }: Scene): Point[] =>
 function claimLabelMarks(scene: Scene, t: PlayText): BoardMark[] {
   const [upper, lower] = pickedPoints(scene).toSorted((a, b) => a[1] - b[1])
   const { answer } = scene.diagram
-  if (answer?.isClaim !== true || upper === undefined || lower === undefined) return []
+  if (answer?.isClaim !== true || answer.relation === 'concurrent' || upper === undefined || lower === undefined)
+    return []
   const { size, lanePitch, firstX, lastX, eventPx } = scene.layout
   const halfWidth = estimateTextWidth(t.board.yourAnswer, size.fontPxMin) / 2
   const lineX = upper[0] + ((lower[0] - upper[0]) * lanePitch) / 2 / Math.max(lanePitch, lower[1] - upper[1])
@@ -346,8 +347,8 @@ function claimLabelMarks(scene: Scene, t: PlayText): BoardMark[] {
   return [mark('answer label', [Math.min(x, lastX - halfWidth), upper[1] + lanePitch / 2], label)]
 }
 
-/** Draws an answer as an arrow from the earlier operation to the later one, or as a parallel sign between them. */
-function answerMarks(scene: Scene): BoardMark[] {
+/** Draws an answer as an arrow from the earlier operation to the later one, or as a labelled line between them. */
+function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
   const { layout } = scene
   const { answer } = scene.diagram
   const [first, second] = pickedPoints(scene)
@@ -361,15 +362,9 @@ function answerMarks(scene: Scene): BoardMark[] {
     return [arrowMark('answer', { ...ends, marginsPx, ...limitsOf(scene) }, answer.isClaim ? claimPaint : paint)]
   }
   const [dx, dy] = [(second[0] - first[0]) / 2, (second[1] - first[1]) / 2]
-  const radius = eventPx * 0.5
-  const bar = (x: number): Shape =>
-    polyline(
-      [
-        [x, -radius / 2],
-        [x, radius / 2],
-      ],
-      { ...paint, strokeWidth: radius / 4 },
-    )
+  // The label stands between two lanes, where no operation covers it, and clear of the nodes.
+  const labelX = Math.max(0, layout.xOf(1) - first[0] - dx)
+  const labelY = Math.round((2 * dy) / layout.lanePitch) % 2 === 0 ? layout.lanePitch / 2 : 0
   const shapes = [
     polyline(
       [
@@ -378,9 +373,9 @@ function answerMarks(scene: Scene): BoardMark[] {
       ],
       { stroke: answer.color, dash: 'dashed' },
     ),
-    circle([0, 0], radius, { fill: 'ground', stroke: answer.color }),
-    bar(-radius / 4),
-    bar(radius / 4),
+    ...tag(t.cards.concurrent, strong(size.fontPxMin, answer.color)).map(shape =>
+      'y' in shape ? { ...shape, x: shape.x + labelX, y: shape.y + labelY } : shape,
+    ),
   ]
   return [mark('answer', [first[0] + dx, first[1] + dy], shapes)]
 }
@@ -415,7 +410,7 @@ export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureC
     ...messageMarks(scene),
     ...holdBackMarks(scene, t),
     ...claimLabelMarks(scene, t),
-    ...answerMarks(scene),
+    ...answerMarks(scene, t),
     ...events,
   ]
 }

@@ -7,10 +7,13 @@ import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
+import { drawTraffic } from './traffic-board.ts'
+import type { Traffic } from './traffic.ts'
 
 export const createPlay = (t: PlayText): PlayDefinition<LogicalClocksTypes, Mistake> => ({
   goal: t.goal,
-  board: (self, context) => drawBoard(self, context, t),
+  board: (self, context) =>
+    context.chart === undefined ? drawBoard(self, context, t) : drawTraffic(self, context.chart as Traffic, context, t),
   situations: (self, level) => listSituations(self, level, t),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

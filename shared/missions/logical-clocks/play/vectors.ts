@@ -12,6 +12,8 @@ export interface Vector {
   label: string
   /** Set if the label is the id of an operation, which is then drawn as its symbol. */
   style?: EventStyle
+  /** Set if the values count operations. They then read like operations, such as B3, and not like a clock. */
+  countsOperations?: boolean
   /** Indexed by seat. */
   values: readonly number[]
 }
@@ -65,16 +67,19 @@ export function vectorMarks(
   const nodes = NODE_IDS.slice(0, vectors[0].values.length)
   const { cell, fontPx, cellAt, labelAt, nameAt } = panelGeometry(layout, nodes.length)
   const valuesAt = (seat: number): number[] => vectors.map(({ values }) => values[seat] ?? 0)
-  const sides = vectors.flatMap(({ label, style, values }, side) => {
+  const sides = vectors.flatMap(({ label, style, values, countsOperations }, side) => {
     const [[x0, y0], [x1, y1]] = [cellAt(side, 0), cellAt(side, nodes.length - 1)]
     const frame = centredRect(x1 - x0 + cell[0] + 6, y1 - y0 + cell[1] + 6, { fill: 'ground' }, 5)
     const heading =
       style === undefined ? [text([0, 0], label, strong(fontPxMin))] : eventShapes(layout, label, style, true)
     const cells = values.map((value, seat) => {
       const isGreater = annotation !== 'none' && value > Math.min(...valuesAt(seat))
+      const operation = value === 0 ? '–' : `${nodes[seat]}${value}`
+      const content = countsOperations ? operation : String(value)
+      const fits = content.length <= (countsOperations ? 2 : 3)
       return mark(`vector ${side} entry ${seat}`, cellAt(side, seat), [
         centredRect(cell[0], cell[1], { fill: isGreater ? 'ink' : 'raised' }),
-        text([0, 0], String(value), strong(value < 1_000 ? fontPx : fontPxMin, isGreater ? 'stage' : 'ink-2')),
+        text([0, 0], content, strong(fits ? fontPx : fontPxMin, isGreater ? 'stage' : 'ink-2')),
       ])
     })
     return [

@@ -195,8 +195,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   situations(self: Self<S>, level: Level): Situation<S>[]
   /** Says what the node waits for, or how its last task ended, in place of the page's general sentence. */
   idleStatus?(self: Self<S>): IdleStatus
-  /** Labels the counts of requests that were answered and that expired, if "served" and "gave up" do not fit. */
-  tallyLabels?: { served(values: { count: number }): string; gaveUp(values: { count: number }): string }
+  /** Labels the counts of requests where "served", "gave up" or "declined" does not fit. */
+  tallyLabels?: { [name in 'served' | 'gaveUp' | 'declined']?: (values: { count: number }) => string }
   /** Names what availability counts, in place of "clients served", if the mission's story has no clients. */
   resultLabels?: { served: string }
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */

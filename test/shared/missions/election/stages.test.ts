@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
 import { nodeA } from './node.ts'
 
@@ -51,6 +52,36 @@ test('in a stage, a candidate is first asked when a peer has voted, and then bef
   }
   expect(cardsWith('A')).toEqual([])
   expect(cardsWith('A', 'B')).toMatchObject([{ unblocks: true }])
+})
+
+test.each(['guided', 'unguided'] as const)('a lone student who serves without a lease gets a complaint (%s)', stage => {
+  const violated: (string | null)[] = []
+  runDecisionCards(missions['election']!, {
+    seed: 3,
+    stage,
+    isSolo: true,
+    untilMs: 140_000,
+    strategy(turn) {
+      const { mission, self, situation } = turn
+      return situation.event.on === 'request' && mission.stages.isCentralDecision(self, situation)
+        ? { kind: 'serve', request: situation.event.request.n }
+        : answerCorrectly(turn)
+    },
+    onFact: fact => void (fact.kind === 'complained' && violated.push(fact.invariant)),
+  })
+  expect(violated).toContain('no-stale-serve')
+})
+
+test.each([
+  [1, 'then back'],
+  [2, 'replaced though alive'],
+])('the challenge shows a node in term %i how long the leader of term 1 was silent', (term, outcome) => {
+  const lastMessage = { B: { atMs: 58_000, term: 1, kind: 'heartbeat' } } as const
+  const node = nodeA(5, { clockMs: 100_000, disk: { term }, memory: { lastMessage } })
+  const self = { ...node, timings: { ...node.timings, clusterTimeoutMs: 34_000 } }
+  election.protocol.onDelivery?.(self, 'B', { kind: 'heartbeat', term: 1, seq: 9 })
+  const { summary } = election.play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
+  expect(summary).toContain(`B silent for 42 s, ${outcome}`)
 })
 
 test.each([

@@ -23,9 +23,9 @@ describe('a client', () => {
   test.each<[CausalRelation, Entry, string | undefined]>([
     ['before', B1, undefined],
     ['concurrent', A1, undefined],
-    ['before', A1, 'A says A1 came first, but C had no A1 when it took my C1.'],
+    ['before', A1, 'My A1 and C1 knew nothing of each other, yet A put A1 first.'],
     ['after', B1, 'I saw B1 before I sent C1, yet A says C1 came first.'],
-    ['concurrent', B1, 'C already had B1 when it took my C1, yet A calls them concurrent.'],
+    ['concurrent', B1, 'My C1 built on B1, yet A calls them concurrent.'],
   ])('checks the answer "%s" against its receipts (%#)', (relation, first, complaint) => {
     const receipts = [first, C1].map(placed => ({ kind: 'placed', entry: placed }) as const)
     expect(complaintAfter(...receipts, { kind: 'relation', first: first.id, second: 'C1', relation })).toBe(complaint)
@@ -33,7 +33,13 @@ describe('a client', () => {
 
   test('complains about a log only if it has an effect without its cause', () => {
     expect(complaintAfter({ kind: 'log', log: [B1, C1] })).toBeUndefined()
-    expect(complaintAfter({ kind: 'log', log: [A1, C1] })).toBe('A showed me C1 without its cause, B1.')
+    expect(complaintAfter({ kind: 'log', log: [A1, C1] })).toBe('A showed me C1 before its cause, B1.')
+  })
+
+  test('names the first operation that was delivered early, and only once', () => {
+    const log = [entry('B3', [3, 0, 3, 0], { dependencies: [0, 2, 0] }), C1]
+    expect(complaintAfter({ kind: 'log', log })).toBe('A showed me B3 before its cause, B2.')
+    expect(complaintAfter({ kind: 'log', log }, { kind: 'log', log })).toBeUndefined()
   })
 
   test('is answered about the pair that it names', () => {

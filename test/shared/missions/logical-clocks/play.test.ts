@@ -50,8 +50,8 @@ describe('the delivery card', () => {
     const steps = [arrives(D1), PAUSE, arrives(C1), PAUSE]
     const [ready, blocking] = [after(...steps), after(...steps, arrives(D2))].map(self => cardsOf(self)[0]!)
     expect([ready?.facts, blocking?.facts]).toEqual([
-      'You now have C1. Deliver D1 now?',
-      'You now have C1. Deliver D1? Others wait for it.',
+      'You now have C1. Deliver D1 (create order 1)?',
+      'You now have C1. Deliver D1 (create order 1)? Others wait for it.',
     ])
     expect(blocking?.revision).not.toBe(ready?.revision)
   })
@@ -59,7 +59,7 @@ describe('the delivery card', () => {
   test('says that a full inbox dropped the held operation', () => {
     const eviction: ScriptStep = { set: self => void self.inbox.shift() }
     expect(cardsOf(after(arrives(D1), eviction, arrives(D2)))[0]?.facts).toBe(
-      'Your full inbox dropped D1. Deliver D2 now?',
+      'Your full inbox dropped D1. Deliver D2 (create order 1)?',
     )
   })
 
