@@ -35,7 +35,7 @@ export class AttendanceTracker {
     if (this.#player !== 'bot') this.#seatedMs += elapsedMs
     if (this.#player === 'stand-in') this.#awayMs += elapsedMs
     if (this.#player === 'student' && this.#silentMs !== null) this.#silentMs += elapsedMs
-    if (player !== this.#player) this.endSilence()
+    if (player !== this.#player) this.#endSilence()
     this.#nowMs = nowMs
     this.#player = player
   }
@@ -48,8 +48,13 @@ export class AttendanceTracker {
     this.#hasIgnoredCard ||= this.#shown.forMs > READING_MS_MAX
   }
 
-  /** Records a press on a card. */
-  endSilence(): void {
+  /** Records a press on a card. If it comes soon after an answer was needed, the student was waiting and not away. */
+  onPress(): void {
+    if (this.#neededMs <= READING_MS_MAX) this.#hasIgnoredCard = false
+    this.#endSilence()
+  }
+
+  #endSilence(): void {
     this.#awayMs = this.result().awayMs
     this.#silentMs = this.#shown = null
     this.#hasIgnoredCard = false

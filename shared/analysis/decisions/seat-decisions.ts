@@ -117,7 +117,7 @@ export class SeatDecisions {
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
-      if (isAdversary(this.#mission, node.self)) return this.attendance.endSilence()
+      if (isAdversary(this.#mission, node.self)) return this.attendance.onPress()
       if (isCardNote(fact.action)) return this.#onNote(fact)
       this.#onMove(fact)
     }
@@ -334,7 +334,7 @@ export class SeatDecisions {
     const isExcused = this.#excuse(decision)
     this.#shown = situation
     card.asking = null
-    if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.endSilence()
+    if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
 
     if (warned !== undefined) {

@@ -12,6 +12,16 @@ test.each([
   tracker.advance(0, 'student')
   for (const [index, shownS] of cardsS.entries()) tracker.onCard(String(index), 0, 1_000 * shownS, isAnswerNeeded)
   tracker.advance(1_000 * silentS, 'student')
-  tracker.endSilence()
+  tracker.onPress()
   expect(tracker.result().awayMs).toBe(1_000 * awayS)
+})
+
+test('a student who rightly waits without pressing Wait, and answers once it is needed, was not away', () => {
+  const tracker = new AttendanceTracker()
+  tracker.advance(0, 'student')
+  tracker.onCard('request', 0, 60_000, false)
+  tracker.onCard('request', 60_000, 12_000, true)
+  tracker.advance(72_000, 'student')
+  tracker.onPress()
+  expect(tracker.result().awayMs).toBe(0)
 })
