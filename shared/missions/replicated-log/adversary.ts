@@ -1,14 +1,14 @@
 // The network and the clients that look for mistakes in `replicated-log`. Left alone, every entry reaches all logs, and
 // an early commit or a skipped check does no harm. Here an entry reaches only a bare majority at first, a commit that
-// no majority backs stays that way, and a client checks its latest request at any node whose log disagrees.
+// no majority backs stays that way, and a client checks its latest request at the nodes whose logs disagree.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import { majority } from '../kit/protocol.ts'
-import { delayBy, runningNodes, studentNodes } from '../kit/stages.ts'
+import { runningNodes, studentNodes } from '../kit/stages.ts'
 import { entryIdAt, findOperation, hasEntry, lastEntryId, lastNewIndex } from './log.ts'
-import { isLeader, replicaCount } from './protocol.ts'
+import { isLeader } from './protocol.ts'
 import { electionDueAtMs, electionTimeoutMs } from './timeouts.ts'
 import type { AppendEntries, Operation, ReplicatedLogTypes, Self } from './state.ts'
 import { ownKeyOf } from './workload.ts'
@@ -20,8 +20,17 @@ type Context = ScriptContext<ReplicatedLogTypes>
 
 /** One missed message in this many arrives after all, once the log has grown beyond it. */
 const MISSED_PER_LATE = 12
-/** The delay of the acknowledgement that completes a lone student's majority. They have time to commit too early. */
-const DECIDING_ACK_DELAY_MS = 5_000
+/** The delay on a student's links to the followers that could complete a majority. It invites an early commit. */
+const SLOW_LINK_MS = 7_000
+
+/** Returns whether the follower hears a student late. Those that hear them at once are one short of a majority. */
+function isOnSlowLink(arrival: Arrival, follower: Self): boolean {
+  const quicker = runningNodes(arrival).filter(
+    node =>
+      node.memory.leader === arrival.from && !isLeader(node) && electionTimeoutMs(node) < electionTimeoutMs(follower),
+  )
+  return studentNodes(arrival.cluster).includes(arrival.from) && quicker.length + 2 >= majority(follower)
+}
 
 /**
  * Returns whether the follower should miss these entries. The majority can do without those that are slowest to time
@@ -43,12 +52,13 @@ function isSpare(arrival: Arrival, follower: Self, { prevLog }: AppendEntries): 
 function routeAppend(arrival: Arrival, leader: Self, follower: Self, append: AppendEntries): AdversaryVerdict {
   const { heldMs, cluster, rng } = arrival
   const { disk, memory, clockMs, timings, inbox } = follower
-  if (heldMs > 0) return disk.log.length > lastNewIndex(append) ? 'deliver' : 'hold'
+  if (heldMs > SLOW_LINK_MS) return disk.log.length > lastNewIndex(append) ? 'deliver' : 'hold'
   const committed = entryIdAt(leader.disk.log, leader.memory.commitIndex)
   if (cluster.nodes.filter(({ self }) => hasEntry(self.disk.log, committed)).length < majority(leader)) return 'drop'
   // A follower is left alone while its log is being repaired, and before it would suspect the leader.
   const isInRepair = memory.lastRejection !== null || lastEntryId(disk.log).term !== append.term
   if (isInRepair || electionDueAtMs(follower) - clockMs < 2 * timings.heartbeatIntervalMs) return 'deliver'
+  if (heldMs < SLOW_LINK_MS && isOnSlowLink(arrival, follower)) return 'hold'
   const hasEntries = append.commands.length > 0
   if (hasEntry(disk.log, append.prevLog)) {
     if (!hasEntries || !isSpare(arrival, follower, append)) return 'deliver'
@@ -63,33 +73,45 @@ function routeAppend(arrival: Arrival, leader: Self, follower: Self, append: App
 
 /** Opens gaps in the followers' logs, and keeps a premature commit from reaching a majority. */
 export function adversary(arrival: Arrival): AdversaryVerdict {
-  const { from, to, body, cluster } = arrival
+  const { from, to, body } = arrival
+  if (body.kind !== 'append-entries') return 'deliver'
   const nodes = runningNodes(arrival)
   const [sender, receiver] = [from, to].map(id => nodes.find(node => node.id === id))
   if (sender === undefined || receiver === undefined) return 'deliver'
-  if (body.kind === 'append-entries') return routeAppend(arrival, sender, receiver, body)
-  const students = studentNodes(cluster)
-  if (body.kind !== 'append-accepted' || students.includes(from) || !students.includes(to)) return 'deliver'
-  return delayBy(
-    arrival,
-    replicaCount(receiver, body.matchIndex) === majority(receiver) - 1 ? DECIDING_ACK_DELAY_MS : 0,
-  )
+  return routeAppend(arrival, sender, receiver, body)
 }
 
 // The clients
 
 const POLL_MS = 1_000
-/** The shortest time between two requests at one leader. */
+/** Requests come in batches that share one AppendEntries, and so cost each follower one decision. */
+const BATCH_SIZE = 2
+/** The shortest time between two batches at one leader. */
 const REQUEST_GAP_MS = 8_000
 /** A leader gets no ordinary request while it has this many, so the load follows the students' pace. */
-const PENDING_MAX = { inClass: 1, alone: 2, replaced: 4 }
-const REQUESTS_PER_READ = 4
+const PENDING_MAX = 2 * BATCH_SIZE
+const REQUESTS_PER_READ = 6
 
 type Request = Omit<ScriptedRequest<ReplicatedLogTypes>, 'atMs'>
 
-function operationOf({ client, n }: Context, kind: Operation['kind']): Operation {
+function operationOf({ client, n }: Context, kind: 'read' | 'write'): Operation {
   const common = { client: client + 1, seq: n, key: ownKeyOf(client + 1) }
   return kind === 'read' ? { kind, ...common } : { kind, ...common, value: 1 + ((10 * client + n) % 99) }
+}
+
+/** Returns the next check of the client's last write while a quorum lacks it, or else null. */
+function checkAtQuorum({ history, n }: Context, nodes: readonly Self[]): Request | null {
+  const write = history.findLast(({ operation }) => operation.kind !== 'check')
+  if (write?.operation.kind !== 'write' || !write.reply?.index || write.isHarmed) return null
+  const asked = history.filter(check => check.n > write.n).map(({ node }) => node)
+  const lacking = nodes.filter(
+    ({ id, disk }) => !asked.includes(id) && findOperation(disk.log, write.operation) === null,
+  )
+  // The node with the longest log is the likeliest to get the entry next.
+  const [next] = lacking.toSorted((a, b) => b.disk.log.length - a.disk.log.length)
+  if (next === undefined || asked.length + lacking.length < majority(next)) return null
+  const { client, key, seq: writeSeq } = write.operation
+  return { node: next.id, operation: { kind: 'check', client, seq: n, key, writeSeq, quorum: majority(next) } }
 }
 
 /** Returns a request that would contradict the client's last reply, `wait` if there may soon be one, or else null. */
@@ -97,6 +119,7 @@ function checkLastReply(context: Context, nodes: readonly Self[]): Request | 'wa
   const { previous, history, cluster } = context
   if (!previous?.reply || previous.isHarmed || history.at(-2)?.operation.seq === previous.operation.seq) return null
   const { operation, index } = previous.reply
+  if (operation.kind === 'check') return null
   // Any node answers a retry from its own record of the result (Raft, section 8).
   const dissenter = nodes.find(({ memory }) => {
     const result = memory.lastResults[operation.client]
@@ -117,16 +140,11 @@ function ordinaryRequest(context: Context, nodes: readonly Self[]): Request | nu
   if (previous !== null && nowMs - previous.endedMs < REQUEST_GAP_MS) return null
   const isPartitioned = (node: Self): boolean => reachableFrom(node.id).length + 1 < majority(node)
   const wasJustAsked = ({ id }: Self): boolean =>
-    cluster.clients.some(({ pending, history }) => {
+    cluster.clients.filter(({ pending, history }) => {
       const latest = pending === null ? history.at(-1) : { ...pending, node: pending.contacted }
       return latest?.node === id && nowMs - latest.startedMs < REQUEST_GAP_MS
-    })
-  const usualMax = PENDING_MAX[studentNodes(cluster).length > 1 ? 'inClass' : 'alone']
-  const pendingMax = (node: Self): number =>
-    isPartitioned(node) && nodes.some(other => isLeader(other) && other.disk.term > node.disk.term)
-      ? PENDING_MAX.replaced
-      : usualMax
-  const leader = nodes.find(node => isLeader(node) && node.requests.length < pendingMax(node) && !wasJustAsked(node))
+    }).length >= BATCH_SIZE
+  const leader = nodes.find(node => isLeader(node) && node.requests.length < PENDING_MAX && !wasJustAsked(node))
   if (leader === undefined) return null
   const isRead = !isPartitioned(leader) && rng.between('read', String(n), 1, REQUESTS_PER_READ) === 1
   return { node: leader.id, operation: operationOf(context, isRead ? 'read' : 'write') }
@@ -134,13 +152,13 @@ function ordinaryRequest(context: Context, nodes: readonly Self[]): Request | nu
 
 /** Each client writes and reads its own key at whichever node believes that it leads. */
 export const probingClients: StageClients<ReplicatedLogTypes> = {
-  clientCount: () => 6,
+  clientCount: () => 8,
   // A request may wait at a partitioned leader until its entry is deleted.
   deadlineMs: 120_000,
   script(context) {
     const { client, nowMs } = context
     const nodes = runningNodes(context)
-    const request = checkLastReply(context, nodes) ?? ordinaryRequest(context, nodes)
+    const request = checkAtQuorum(context, nodes) ?? checkLastReply(context, nodes) ?? ordinaryRequest(context, nodes)
     // The clients look at different moments, so that each sees the requests of the others.
     return request === null || request === 'wait'
       ? { decideAtMs: nowMs + POLL_MS + 10 * client }

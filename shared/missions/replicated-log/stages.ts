@@ -16,11 +16,11 @@ const timings = { patienceMs: 3_000, votingTimeMs: 18_000 }
 const CATCH_UP_MS = 8_000
 
 /** The first partition is short, because a lone student is in it. */
-const twoPartitions = (firstAtMs: number, side: string[], secondAtMs: number): MissionStep[] => [
+const twoPartitions = (firstAtMs: number, side: string[], secondAtMs: number, secondSide = 'leader'): MissionStep[] => [
   adversaryBetween(0, firstAtMs - CATCH_UP_MS),
   faultBetween(firstAtMs, firstAtMs + 42_000, 'partition', { side }),
   adversaryBetween(firstAtMs + 42_000, secondAtMs - CATCH_UP_MS),
-  partitionBetween(secondAtMs, secondAtMs + 60_000, 'leader'),
+  partitionBetween(secondAtMs, secondAtMs + 60_000, secondSide),
   adversaryBetween(secondAtMs + 60_000, LAP_MS),
 ]
 
@@ -31,7 +31,10 @@ export const stages: StagesDefinition<ReplicatedLogTypes> = {
   guided: {
     clients,
     timings,
-    plans: [twoPartitions(64_000, ['leaders-minority'], 210_000), twoPartitions(48_000, ['leader'], 195_000)],
+    plans: [
+      twoPartitions(64_000, ['leaders-minority'], 200_000, 'leaders-minority'),
+      twoPartitions(48_000, ['leader'], 195_000, 'leaders-minority'),
+    ],
   },
   unguided: {
     clients,

@@ -49,9 +49,25 @@ function findMisplacedEntry(harmed: Finished, earlier: readonly Finished[]): Ano
   }
 }
 
+/** A client notices that a whole quorum lacks a write that was committed. */
+function findMissingWrite(history: readonly Finished[]): Anomaly<ReplicatedLogTypes> | null {
+  const check = history.at(-1)?.operation
+  if (check?.kind !== 'check') return null
+  const harmed = history.find(({ operation }) => operation.seq === check.writeSeq)
+  const evidence = history.filter(
+    ({ operation, reply }) =>
+      operation.kind === 'check' && operation.writeSeq === check.writeSeq && reply?.index === null,
+  )
+  const count = new Set(evidence.map(({ node }) => node)).size
+  if (harmed?.operation.kind !== 'write' || !harmed.reply?.index || count < check.quorum) return null
+  const values = { first: harmed.node, key: check.key, value: harmed.operation.value, count }
+  return { code: 'writeMissing', values, invariant: 'no-lost-commit', harmed, evidence }
+}
+
 function findAnomaly(history: readonly Finished[]): Anomaly<ReplicatedLogTypes> | null {
   const latest = history.at(-1)
-  const earlier = history.slice(0, -1)
+  if (latest?.operation.kind === 'check') return findMissingWrite(history)
+  const earlier = history.slice(0, -1).filter(({ operation }) => operation.kind !== 'check')
   return latest?.reply ? (findLostWrite(latest, earlier) ?? findMisplacedEntry(latest, earlier)) : null
 }
 
@@ -68,6 +84,7 @@ export const workload: Workload<ReplicatedLogTypes> = {
       : { kind: 'write', ...common, value: draw('value', 1, 99) }
   },
   findAnomaly,
+  outcome: ({ operation, index }) => (operation.kind === 'check' && index === null ? 'refused' : 'served'),
   history: historySpec,
   guarantee: 'linearizable',
 }

@@ -3,13 +3,13 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { missions } from '#shared/missions/index.ts'
 import type { Operation, Self } from '#shared/missions/replicated-log/state.ts'
 import { workload } from '#shared/missions/replicated-log/workload.ts'
-import { answersOf } from '../card-students.ts'
+import { answersOf, runDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
 
 const mission = missions['replicated-log']!
 
-const served = (node: string, operation: Operation, index: number, value: number | null) =>
+const served = (node: string, operation: Operation, index: number | null, value: number | null) =>
   ({
     n: operation.seq,
     node,
@@ -32,6 +32,30 @@ describe('a client whose write was confirmed as entry 5', () => {
   ])('%s', (_title, next, code) => {
     expect(workload.findAnomaly?.([served('A', write, 5, 7), next])?.code).toBe(code)
   })
+
+  test.each([
+    [[null, null], undefined],
+    [[null, 5, null], undefined],
+    [[null, null, null], 'writeMissing'],
+  ])('complains only if a whole quorum lacks it: %j', (indexes, code) => {
+    const checks = indexes.map((index, n) =>
+      served('BCD'.charAt(n), { ...read, kind: 'check', seq: 2 + n, writeSeq: 1, quorum: 3 }, index, null),
+    )
+    expect(workload.findAnomaly?.([served('A', write, 5, 7), ...checks])?.code).toBe(code)
+  })
+})
+
+test('a lone leader who commits without counting hears from a client within a minute', () => {
+  const codes: string[] = []
+  runDecisionCards(mission, {
+    seed: 2,
+    stage: 'guided',
+    isSolo: true,
+    untilMs: 60_000,
+    blindStrategy: () => ['1'],
+    onFact: fact => void (fact.kind === 'complained' && codes.push(fact.complaint.code)),
+  })
+  expect(codes).toContain('writeMissing')
 })
 
 test('in a stage, a leader withdraws an acknowledgement that three rejections in a row contradict', () => {
