@@ -2,7 +2,7 @@
 // nobody injects by hand a fault that a plan already injects.
 
 import type { Lesson } from '#shared/sim/model/view/screen.ts'
-import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
 import { fitsRound } from '#shared/chaos/mission-plan.ts'
@@ -23,26 +23,28 @@ export interface RunbookEntryStatus {
   when?: PlanCondition
 }
 
-/** How much later than its runbook entry a planned fault may start and still be the one that it was written for. */
-const LATE_MS_MAX = 60_000
+/** Returns whether an entry's cue is true of a planned fault. */
+const describes = ({ faultType, targets }: RunbookEntry, { type, params }: PlannedFault): boolean =>
+  type === faultType && (targets?.some(target => Object.values(params).flat().includes(target)) ?? true)
 
 /**
- * Returns the runbook for one of a stage's fault plans. Each entry about a fault moves to a step with a fault of that
- * type, or is dropped if none is left. The notes that follow the entry go with it.
+ * Returns the runbook for one of a stage's fault plans. Each entry about a fault moves to the first unused fault that
+ * it describes, and an entry about the heal to the end of that fault. Both are dropped if there is no such fault. The
+ * other entries keep their times.
  */
 export function fitRunbookToPlan(runbook: readonly RunbookEntry[], steps: readonly PlanStep[]): RunbookEntry[] {
-  const unmatched = new Set(steps.toSorted((a, b) => a.atMs - b.atMs))
+  const unmatched = new Set(steps.filter(step => step.do === 'fault').toSorted((a, b) => a.atMs - b.atMs))
   const fitted: RunbookEntry[] = []
-  let shiftMs: number | null = 0
+  let fault: PlannedFault | undefined
   for (const entry of runbook) {
     if (entry.faultType !== undefined) {
-      const candidates = [...unmatched].filter(step => step.do === 'fault' && step.type === entry.faultType)
-      const step =
-        candidates.find(({ atMs }) => atMs >= entry.atMs && atMs <= entry.atMs + LATE_MS_MAX) ?? candidates[0]
-      shiftMs = step === undefined ? null : step.atMs - entry.atMs
-      if (step !== undefined) unmatched.delete(step)
-    }
-    if (shiftMs !== null) fitted.push({ ...entry, atMs: entry.atMs + shiftMs })
+      fault = [...unmatched].find(step => describes(entry, step))
+      if (fault === undefined) continue
+      unmatched.delete(fault)
+      fitted.push({ ...entry, atMs: fault.atMs })
+    } else if (entry.afterHealMs === undefined) fitted.push(entry)
+    else if (fault !== undefined && fault.durationMs !== null)
+      fitted.push({ ...entry, atMs: fault.atMs + fault.durationMs + entry.afterHealMs })
   }
   return fitted.toSorted((a, b) => a.atMs - b.atMs)
 }

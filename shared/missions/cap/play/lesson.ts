@@ -6,10 +6,20 @@ import type { LessonPlan } from '../../kit/define-mission.ts'
 export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
   runbook: [
     { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 12_000, faultType: 'partition' },
-    { ...runbook[2], atMs: 85_000 },
-    { ...runbook[3], atMs: 145_000, faultType: 'partition' },
-    { ...runbook[4], atMs: 220_000, faultType: 'partition' },
+    {
+      ...runbook[1],
+      atMs: 12_000,
+      faultType: 'partition',
+      targets: ['half', 'students-minority', 'students-majority'],
+    },
+    { ...runbook[2], atMs: 85_000, afterHealMs: 3_000 },
+    { ...runbook[3], atMs: 145_000, faultType: 'partition', targets: ['any', 'student', 'students-peer'] },
+    {
+      ...runbook[4],
+      atMs: 220_000,
+      faultType: 'partition',
+      targets: ['half', 'students-minority', 'students-majority'],
+    },
   ],
   questions: [
     { ...questions[0], facts: 'unpaid' },

@@ -7,7 +7,7 @@ export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => 
   runbook: [
     { ...runbook[0], atMs: 0 },
     { ...runbook[1], atMs: 9_000, faultType: 'partition' },
-    { ...runbook[2], atMs: 48_000 },
+    { ...runbook[2], atMs: 48_000, afterHealMs: -3_000 },
     { ...runbook[3], atMs: 112_000, faultType: 'partition' },
   ],
   questions: [

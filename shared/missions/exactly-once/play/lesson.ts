@@ -11,7 +11,7 @@ export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => 
     { ...runbook[3], atMs: 100_000, faultType: 'hold' },
     { ...runbook[4], atMs: 185_000, faultType: 'one-way' },
     { ...runbook[5], atMs: 196_000, faultType: 'crash' },
-    { ...runbook[6], atMs: 245_000, faultType: 'one-way' },
+    { ...runbook[6], atMs: 245_000, faultType: 'one-way', targets: ['any-till'] },
   ],
   questions: [
     { ...questions[0], facts: 'no-lost-payment' },

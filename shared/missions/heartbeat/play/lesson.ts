@@ -9,7 +9,7 @@ export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => 
     { ...runbook[1], atMs: 51_000, faultType: 'crash' },
     { ...runbook[2], atMs: 101_000, faultType: 'pause' },
     { ...runbook[3], atMs: 131_000, faultType: 'partition' },
-    { ...runbook[4], atMs: 282_000 },
+    { ...runbook[4], atMs: 282_000, afterHealMs: 0 },
   ],
   questions: [
     { ...questions[0], facts: 'mistake-time' },

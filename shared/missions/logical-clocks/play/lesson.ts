@@ -8,7 +8,7 @@ export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => 
     { ...runbook[0], atMs: 0 },
     { ...runbook[1], atMs: 55_000, faultType: 'loss' },
     { ...runbook[2], atMs: 135_000, faultType: 'partition' },
-    { ...runbook[3], atMs: 185_000 },
+    { ...runbook[3], atMs: 185_000, afterHealMs: 0 },
     { ...runbook[4], atMs: 250_000 },
   ],
   questions: [

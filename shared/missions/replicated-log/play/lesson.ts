@@ -6,11 +6,11 @@ import type { LessonPlan } from '../../kit/define-mission.ts'
 export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
   runbook: [
     { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 28_000, faultType: 'loss' },
-    { ...runbook[2], atMs: 64_000, faultType: 'partition' },
-    { ...runbook[3], atMs: 118_000 },
-    { ...runbook[4], atMs: 140_000, faultType: 'reorder' },
-    { ...runbook[5], atMs: 175_000, faultType: 'partition' },
+    { ...runbook[1], atMs: 30_000 },
+    { ...runbook[2], atMs: 64_000, faultType: 'partition', targets: ['leader', 'leaders-minority'] },
+    { ...runbook[3], atMs: 118_000, afterHealMs: 9_000 },
+    { ...runbook[4], atMs: 155_000 },
+    { ...runbook[5], atMs: 175_000, faultType: 'partition', targets: ['any-other'] },
     { ...runbook[6], atMs: 234_000, faultType: 'power-cut' },
   ],
   questions: [

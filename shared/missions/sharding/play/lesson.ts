@@ -6,9 +6,9 @@ import type { LessonPlan } from '../../kit/define-mission.ts'
 export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
   runbook: [
     { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 10_000 },
+    { ...runbook[1], atMs: 15_000 },
     { ...runbook[2], atMs: 140_000, faultType: 'crash' },
-    { ...runbook[3], atMs: 200_000 },
+    { ...runbook[3], atMs: 205_000 },
   ],
   questions: [
     { ...questions[0], facts: 'busiest' },

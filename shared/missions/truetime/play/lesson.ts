@@ -6,8 +6,8 @@ import type { LessonPlan } from '../../kit/define-mission.ts'
 export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
   runbook: [
     { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 35_000, faultType: 'one-way' },
-    { ...runbook[2], atMs: 215_000, faultType: 'partition' },
+    { ...runbook[1], atMs: 35_000, faultType: 'one-way', targets: ['A', 'student'] },
+    { ...runbook[2], atMs: 215_000, faultType: 'partition', targets: ['bot-only'] },
   ],
   questions: [
     { ...questions[0], facts: 'external-consistency' },

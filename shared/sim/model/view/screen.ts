@@ -82,6 +82,10 @@ export interface Lesson<Timings = never> {
     atMs: number
     cue: string
     faultType?: string
+    /** If the cue says whom the fault hits: the node selectors for which it is true. The fault must use one of them. */
+    targets?: readonly string[]
+    /** If the cue is about the end of the preceding cue's fault: how long after that end it is due. May be negative. */
+    afterHealMs?: number
     question?: string
     answers?: readonly string[]
     table?: SmallTable

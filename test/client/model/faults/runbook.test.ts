@@ -13,7 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { fastSample, seedsUpTo } from '../../../sample-sizes.ts'
-import { faultBetween } from '#shared/missions/kit/stages.ts'
+import { faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
@@ -259,20 +259,45 @@ test('drops entries for uncaused faults together with the notes that follow them
   expect(remaining.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
 })
 
-test('fitRunbookToPlan moves each fault and its notes to the plan, and drops those that the plan lacks', () => {
+describe('fitRunbookToPlan', () => {
   const written = [
-    { atMs: 0, cue: 'start' },
-    { atMs: 10_000, cue: 'partition', faultType: 'partition' },
-    { atMs: 20_000, cue: 'after the partition' },
-    { atMs: 30_000, cue: 'pause', faultType: 'pause' },
-    { atMs: 40_000, cue: 'after the pause' },
-    { atMs: 90_000, cue: 'crash', faultType: 'crash' },
+    { atMs: 10_000, cue: 'leader', faultType: 'partition', targets: ['leader'] },
+    { atMs: 20_000, cue: 'healed', afterHealMs: 2_000 },
+    { atMs: 30_000, cue: 'crash', faultType: 'crash' },
+    { atMs: 40_000, cue: 'note' },
   ]
-  const steps = [faultBetween(5_000, 9_000, 'crash', {}), faultBetween(100_000, 130_000, 'partition', {})]
-  expect(fitRunbookToPlan(written, steps).map(({ atMs, cue }) => `${atMs / 1_000} ${cue}`)).toEqual([
-    '0 start',
-    '5 crash',
-    '100 partition',
-    '110 after the partition',
-  ])
+  const fit = (...steps: PlanStep[]) =>
+    fitRunbookToPlan(written, steps).map(({ atMs, cue }) => `${atMs / 1_000} ${cue}`)
+
+  test('moves cues to the start and the end of their faults, and leaves other notes in place', () => {
+    expect(fit(faultBetween(5_000, 9_000, 'crash', {}), partitionBetween(100_000, 130_000, 'leader'))).toEqual([
+      '5 crash',
+      '40 note',
+      '100 leader',
+      '132 healed',
+    ])
+  })
+
+  test('drops the cues of a fault that the plan lacks or aims at other nodes', () => {
+    expect(fit(partitionBetween(10_000, 20_000, 'any-other'))).toEqual(['40 note'])
+  })
+
+  test.each(Object.entries(missions))(
+    '%s: announces faults and heals when they happen, in every plot',
+    (_, mission) => {
+      const { guided, unguided } = mission.stages
+      expect(fitRunbookToPlan(mission.lesson.runbook, mission.faults.plan)).toHaveLength(mission.lesson.runbook.length)
+      for (const plan of [...guided.plans, ...unguided.plans]) {
+        const fitted = fitRunbookToPlan(mission.lesson.runbook, plan)
+        expect(fitted).not.toEqual([])
+        for (const entry of fitted.filter(({ faultType }) => faultType !== undefined))
+          expect(runbookEntryStatus(fitted, entry, [], planned(plan), 0), entry.cue).toEqual({
+            state: 'comes',
+            atMs: entry.atMs,
+          })
+        const unanchored = fitted.filter(({ faultType, afterHealMs }) => (faultType ?? afterHealMs) === undefined)
+        expect(unanchored.map(({ cue }) => cue).join()).not.toMatch(/\bheal(s|ed)?\b/i)
+      }
+    },
+  )
 })
