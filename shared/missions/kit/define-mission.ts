@@ -58,8 +58,8 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   refusals: TextTable<S['refusal'], 'code'>
   mistakes: MistakeTable<M>
   /** What harmed clients say, by the code of the anomaly. */
-  complaints?: ById<TextMessage<never>>
-  challenge?: ChallengeText
+  complaints: ById<TextMessage<never>>
+  challenge: ChallengeText
   /** The summaries of a node's badge, by code. */
   badges: ById<TextMessage<never>>
   rules: ById<TimedText<TimingsOf<S>>>
@@ -103,7 +103,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   'id' | 'version' | 'workload' | 'faults' | 'debrief'
 > {
   lesson: LessonPlan
-  stages?: StagesDefinition<S>
+  stages: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
   play: PlayDefinition<S, M>
@@ -127,30 +127,15 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
   const glossary = Object.values(text.lesson.glossary).map(({ term, definition }) => [term, definition])
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
-  const plans = [parts.faults.plan]
-  const {
-    stages = {
-      guided: { plans },
-      unguided: { plans },
-      challenge: { plans, level: 'L3', goal: {}, solution: {} },
-      isCentralDecision: () => true,
-    },
-  } = parts
   return {
     ...parts,
-    stages: {
-      ...stages,
-      challenge: {
-        ...stages.challenge,
-        ...(text.challenge ?? { title: text.title, brief: text.title, explanation: text.title, hints: {} }),
-      },
-    },
+    stages: { ...parts.stages, challenge: { ...parts.stages.challenge, ...text.challenge } },
     title: text.title,
     lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },
     view: {
       ...view,
       describeMistake,
-      describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints ?? {}, code))(values),
+      describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
     play: withMistakeText<S>(play, describeMistake, kit),
