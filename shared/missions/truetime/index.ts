@@ -10,7 +10,7 @@ import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import { adversaryBetween } from '../kit/stages.ts'
+import { adversaryBetween, partitionBetween } from '../kit/stages.ts'
 import { adversary } from './adversary.ts'
 import { couldCause } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
@@ -46,17 +46,10 @@ function drawClockOffsets(nodes: readonly NodeId[], rng: Rng): number[] {
 const faultPlan: readonly MissionStep[] = [
   adversaryBetween(0, 215_000),
   ...opposedDrifts(140_000),
-  { ...outageStep(['A'], 35_000, 50_000), jitterMs: 8_000 },
-  { ...outageStep(['B'], 115_000, 50_000), jitterMs: 8_000 },
-  {
-    do: 'fault',
-    atMs: 215_000,
-    jitterMs: 8_000,
-    type: 'partition',
-    params: { side: ['bot-only'] },
-    durationMs: 45_000,
-  },
-]
+  { ...outageStep(['A'], 35_000, 50_000), jitterMs: 15_000 },
+  { ...outageStep(['B'], 115_000, 50_000), jitterMs: 15_000 },
+  { ...partitionBetween(215_000, 260_000, 'bot-only'), jitterMs: 8_000 },
+].toSorted((a, b) => a.atMs - b.atMs)
 
 /** Random drift spares the time masters, and three drifts at once stay within the bound. */
 const randomLimits: RandomFaultLimits = {
