@@ -23,7 +23,7 @@ import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
 /** The share of right answers that each star requires. */
-export const STAR_PERCENTS = [50, 80, 100] as const
+const STAR_PERCENTS = [50, 80, 100] as const
 /** Students who were away for more than this share of their time get no star. */
 const AWAY_PERCENT_MAX = 20
 

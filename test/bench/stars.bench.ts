@@ -13,8 +13,7 @@ import type { DecisionCardRoundOptions } from '../shared/missions/card-students.
 import { printReport } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
 
-const { json, missions, rounds } = parseMissionArgs(20)
-const seeds = Array.from({ length: rounds }, (_, index) => index + 1)
+const { json, missions, seeds } = parseMissionArgs(20)
 
 /** The thresholds, in percent. */
 const THRESHOLDS = { faultlessMin: 95, servedMin: 50, carelessMin: 90 }
@@ -94,7 +93,7 @@ const format = (percent: number): string => String(Math.floor(percent))
 
 printReport(
   json,
-  { bench: 'stars', rounds, thresholds: THRESHOLDS, results, ok: misses.length === 0 },
+  { bench: 'stars', seeds, thresholds: THRESHOLDS, results, ok: misses.length === 0 },
   ['mission', ...PACES_S.map(paceS => `${paceS} s`), 'alone', 'served', ...Object.keys(CARELESS), 'faultless lacked'],
   results.map(({ mission, faultless, served, careless, shortfalls }) => [
     mission,
@@ -104,7 +103,7 @@ printReport(
   ]),
   [
     '',
-    `${rounds} seeds a cell, in percent.`,
+    `${seeds.length} seeds a cell, in percent.`,
     `Faultless classes, and one student alone at 10 s: rounds with three stars, at least ${THRESHOLDS.faultlessMin}.`,
     `Served: requests of the faultless classes at ${SERVED_PACE_S} s, at least ${THRESHOLDS.servedMin}.`,
     `Other columns: classes with at most one star / homework that fails, each at least ${THRESHOLDS.carelessMin}.`,

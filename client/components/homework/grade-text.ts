@@ -8,7 +8,7 @@ import type { Grade } from '#shared/wire/work.ts'
 import { texts } from '#text/homework'
 import { texts as termTexts } from '#text/lesson/term'
 
-/** Returns the percentage, grade and points of a round. A grade that an instructor has `given` replaces the automatic. */
+/** Returns the percentage, grade and points of a round. A grade `given` by an instructor takes precedence. */
 export function formatGrade(score: HomeworkScore, { points, thresholds }: GradingScale, given?: Grade | null): string {
   const level = given?.level ?? (thresholds && gradeLevelOf(score, thresholds))
   const grade =

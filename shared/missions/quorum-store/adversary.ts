@@ -1,7 +1,7 @@
 // The network and the clients that look for mistakes in `quorum-store`. Left alone, all replicas agree within seconds,
 // and an early reply does no harm. Here a value reaches no more replicas than its coordinator waits for, stale replicas
 // answer first, and each client checks its own key at the stalest replica. Only quorum intersection then keeps a read
-// up to date. One more client reads a key twice while a write to it is unfinished, which only the write-back makes safe.
+// up to date. One more client reads a key twice during a write to it, which only the write-back makes safe.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'

@@ -17,7 +17,7 @@ export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCoun
   ScriptedClients<S> & { deadlineMs?: number }
 
 /** How the rounds of one stage are set up. */
-export interface StageSetup<S extends MissionTypes = MissionTypes> {
+interface StageSetup<S extends MissionTypes = MissionTypes> {
   /** Default: L2. */
   level?: Level
   /** The id of a start position. It brings its own cluster size, length and fault plan. */
@@ -54,7 +54,7 @@ interface ChallengeSolution<S extends MissionTypes> {
 }
 
 /** The third stage, without its text. */
-export interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup<S> {
+interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup<S> {
   /** The bounds that metrics must meet at the end of the round, by metric id. No safety invariant may be violated. */
   goal: { readonly [metric: string]: NonNullable<Metric['objective']> }
   solution: ChallengeSolution<S>

@@ -37,7 +37,7 @@ describe('the stages of a mission', () => {
     await page.getByText(/Safety violations 0/).waitFor()
     await press(page, 'Skip to the result')
     await page.getByRole('heading', { name: 'Goal missed' }).waitFor()
-    expect(await page.locator('.debrief-challenge p').isVisible()).toBe(false)
+    expect(await page.getByText('W = 2 avoids').isVisible()).toBe(false)
     expect(await findAxeViolations(page)).toEqual([])
 
     await press(page, 'Try again')

@@ -180,7 +180,7 @@ test('--faults lists every fault with its parameters, and all node selectors', a
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))
   }
   expect(out).toContain('extraMs      Extra delay, one way: a whole number from 1 to 40000 ms; default 2500')
-  expect(out).toContain('  leaders-minority  the leader with a minority')
+  expect(out).toMatch(/^ {2}leaders-minority +the leader with a minority$/m)
   expect((await netsplit(['plan', '--faults', '--random', '7'])).err).toBe(
     'netsplit: --faults takes no file or other option.\n',
   )

@@ -112,7 +112,7 @@ const FORBIDDEN = [
 function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<string>): string[] {
   const text = framesToText(frames)
   // Every node knows these timings, whose names happen to end in `inMs`.
-  const withoutTimings = text.replaceAll(/timeoutMinMs|firstTimeoutMinMs|stepDownWithinMs/g, ' ')
+  const withoutTimings = text.replaceAll(/timeoutMinMs|firstTimeoutMinMs|timeoutMarginMs|stepDownWithinMs/g, ' ')
   const leaks = FORBIDDEN.filter(name => withoutTimings.includes(name))
   // `heldCount` is allowed: a node may count the messages that are waiting when it resumes.
   if (/held(?!Count)/.test(text)) leaks.push('held')

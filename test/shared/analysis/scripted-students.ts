@@ -129,6 +129,8 @@ export function play(
         )
           continue
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
+        // The student's previous action may have restarted the timer.
+        if (event.on === 'timer' && (mission.protocol.timers(self)[event.name] ?? 0) > self.clockMs) continue
         if (!rule.when(self, event)) continue
         for (const action of rule.act(self, event, rng)) {
           const parsed = parseAction({ mission, sim }, seat, action as never)

@@ -69,7 +69,7 @@ export type Strategy = (turn: Turn) => PartialAction | null
  * Plays without reading. Given the keys of a card's options, returns those to try in order. The student takes the next
  * after a warning or a refusal, and confirms a warning on the last.
  */
-export type BlindStrategy = (keys: readonly string[], draw: Turn['draw']) => readonly string[]
+type BlindStrategy = (keys: readonly string[], draw: Turn['draw']) => readonly string[]
 
 /** What a student sees at one look, before answering. */
 export interface Look {

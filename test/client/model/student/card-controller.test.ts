@@ -18,9 +18,17 @@ const clientRequest = (id: number): ScriptStep => ({ request: { kind: 'request',
 const startElection: ScriptStep = { act: { kind: 'start-election' } }
 const optionIds = ({ options }: DecisionCardView): string[] => options.map(({ id }) => id)
 
+/** Seats a student in `election`, where only the card with this key unblocks the others. */
+function seatWithUnblocking(key: string | null) {
+  const { play } = missions['election']!
+  const situations: typeof play.situations = (self, level) =>
+    play.situations(self, level).map(card => ({ ...card, unblocks: card.key === key }))
+  return seatStudent({ ...missions['election']!, play: { ...play, situations } })
+}
+
 describe('the situation on the card', () => {
   test('stays when a more urgent one arrives', () => {
-    const student = seat()
+    const student = seatWithUnblocking(null)
     student.run(clientRequest(1))
     const { situation, queue } = student.run(requestVote('B', 1))
     expect([situation?.key, ...queue.map(({ key }) => key)]).toEqual(['request 1', 'vote B 1'])
@@ -29,10 +37,7 @@ describe('the situation on the card', () => {
   })
 
   test('gives way to one that unblocks it, unless the student picks it again', () => {
-    const { play } = missions['election']!
-    const situations: typeof play.situations = (self, level) =>
-      play.situations(self, level).map(card => ({ ...card, unblocks: card.key === 'request 2' }))
-    const student = seatStudent({ ...missions['election']!, play: { ...play, situations } })
+    const student = seatWithUnblocking('request 2')
     student.run(clientRequest(1))
     expect(student.run(clientRequest(2)).situation?.key).toBe('request 2')
     student.cards.showNext()

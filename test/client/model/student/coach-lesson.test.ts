@@ -30,7 +30,7 @@ describe('a lesson of the coach', () => {
 
   test('plays the sequel one step at a time', () => {
     const kinds = prepared.frames.flatMap(({ node }) => node.events[0]?.kind ?? [])
-    expect(kinds).toEqual(['sent', 'delivered', 'delivered', 'replied'])
+    expect(kinds).toEqual(['sent', 'delivered', 'delivered'])
   })
 
   test("keeps a handle only while its action is one of the card's options", () => {

@@ -30,7 +30,7 @@ const rounds: [string, Level, role?: string][] = [
   ['exactly-once', 'L3', 'till'],
 ]
 
-describe.each(rounds)('the homework code for %s at %s', (id, level, role = undefined) => {
+describe.each(rounds)('the homework code for %s at %s', (id, level, role?: string) => {
   const task = taskOf(id, { level, role })
   const { solution, recording, digest } = solve(task)
   const code = encodeSolution(task, solution)

@@ -267,7 +267,7 @@ describe('a scripted client', () => {
       return previous === null ? { atMs: 1_000, node: 'A', operation } : null
     }, 'student')
     sim.runUntil(60_000)
-    expect(seen).toEqual([null, { node: 'A', operation, reply: null }])
+    expect(seen).toEqual([null, { n: 1, node: 'A', operation, reply: null, startedMs: 1_000, endedMs: 6_000 }])
   })
 
   test('is told which nodes are neither crashed nor partitioned away', () => {
