@@ -249,3 +249,12 @@ describe('a shortcut on the board', () => {
     expect([student.card().form, student.sent]).toEqual([null, [{ kind: 'set-timeout', timeoutMs: 30_000 }]])
   })
 })
+
+test('a card numbers its options anew once the chosen one has been replaced', () => {
+  const student = seatStudent(missions['quorum-store']!)
+  const keys = ({ options }: DecisionCardView) => Object.fromEntries(options.map(({ id, shortcut }) => [shortcut, id]))
+  const write = { kind: 'write', key: 'x', value: '7', readQuorum: 1, writeQuorum: 5 }
+  expect(keys(student.run({ request: write }))).toMatchObject({ 1: 'store' })
+  student.press('store')
+  expect(keys(student.settle())).toMatchObject({ 1: 'reply-ok' })
+})
