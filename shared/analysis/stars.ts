@@ -26,6 +26,8 @@ import { watchReplayInSteps } from './watch-replay.ts'
 const STAR_PERCENTS = [50, 80, 100] as const
 /** Students who were away for more than this share of their time get no star. */
 const AWAY_PERCENT_MAX = 20
+/** After a change of a setting, a second star needs one answer for each such period. A huge timeout asks nothing. */
+const TUNED_MS_PER_ANSWER_MAX = 30_000
 
 /** What a result is computed from. */
 interface ResultInputs {
@@ -67,6 +69,7 @@ function scoreOf(inputs: ResultInputs): StudentScore {
         ['no-answers', answerCount === 0, 0],
         ['under-half', percent < STAR_PERCENTS[0], 0],
         ['under-four-fifths', percent < STAR_PERCENTS[1], 1],
+        ['few-answers', answerCount * TUNED_MS_PER_ANSWER_MAX < (attendance?.tunedMs ?? 0), 1],
         ['wrong-answer', percent < STAR_PERCENTS[2], 2],
         ['violated', isViolated, 2],
       ),

@@ -14,6 +14,8 @@ const NEEDED_MS_MIN = { ignored: 10_000, otherwise: 40_000 }
 export interface Attendance {
   seatedMs: number
   awayMs: number
+  /** The time since the student first changed a setting, such as a timeout, which can keep cards away. */
+  tunedMs: number
 }
 
 /** The attendance of one student. */
@@ -22,6 +24,8 @@ export class AttendanceTracker {
   #nowMs: SimMs = 0
   #seatedMs = 0
   #awayMs = 0
+  /** Null until the student changes a setting. */
+  #tunedMs: number | null = null
   /** The student's time since the first card after their last press. Null until there is such a card. */
   #silentMs: number | null = null
   /** The part of that time in which a card needed an answer. */
@@ -35,6 +39,7 @@ export class AttendanceTracker {
     if (this.#player !== 'bot') this.#seatedMs += elapsedMs
     if (this.#player === 'stand-in') this.#awayMs += elapsedMs
     if (this.#player === 'student' && this.#silentMs !== null) this.#silentMs += elapsedMs
+    if (this.#player === 'student' && this.#tunedMs !== null) this.#tunedMs += elapsedMs
     if (player !== this.#player) this.#endSilence()
     this.#nowMs = nowMs
     this.#player = player
@@ -54,6 +59,11 @@ export class AttendanceTracker {
     this.#endSilence()
   }
 
+  /** Records that the student changed a setting. */
+  onSetting(): void {
+    this.#tunedMs ??= 0
+  }
+
   #endSilence(): void {
     this.#awayMs = this.result().awayMs
     this.#silentMs = this.#shown = null
@@ -66,6 +76,6 @@ export class AttendanceTracker {
     const silentMs = this.#silentMs ?? 0
     const isIdle =
       silentMs >= SILENCE_MS_MIN && this.#neededMs >= NEEDED_MS_MIN[this.#hasIgnoredCard ? 'ignored' : 'otherwise']
-    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + (isIdle ? silentMs : 0) }
+    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + (isIdle ? silentMs : 0), tunedMs: this.#tunedMs ?? 0 }
   }
 }

@@ -83,7 +83,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       const all = everyone.map(({ attendance }) => attendance.result())
       const total = (field: keyof Attendance): number => all.reduce((sum, one) => sum + one[field], 0)
       const hadStudent = total('seatedMs') > 0 || everyone.some(seat => seat.hadStudent)
-      return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs') } : null
+      return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs'), tunedMs: total('tunedMs') } : null
     },
     excusedMistakes: () => [...botMistakes, ...everyone.flatMap(({ excusedMistakes }) => excusedMistakes)],
   }

@@ -291,6 +291,7 @@ export class SeatDecisions {
     // A shortcut on the board may take a step that a rule calls for, but whose card is not there yet.
     const isCalledFor = this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
+    if (spec?.currentValues !== undefined) this.attendance.onSetting()
     if (isSetting) this.#supersede(decision)
     else if (!isCalledFor) this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
     // The action of a rule can be judged only against an event of that rule.

@@ -20,6 +20,7 @@ export const SHORTFALLS = [
   'no-answers',
   'under-half',
   'under-four-fifths',
+  'few-answers',
   'wrong-answer',
   'violated',
   'untouched',

@@ -146,3 +146,14 @@ describe.each(Object.values(sampledMissions))('waiting in $id', mission => {
     expect(scoreOf(answerCorrectly)).toMatchObject({ stars: 3, percent: 100 })
   })
 })
+
+describe('a faultless student who lengthens the timeout', () => {
+  test.each([
+    [25_000, { stars: 3 }],
+    [40_000, { stars: 1, shortfall: 'few-answers' }],
+  ])('to %i ms gets %o', (timeoutMs, expected) => {
+    const settings = () => [{ kind: 'set-all-timeouts', timeoutMs }]
+    const round = scoreDecisionCards(missions['heartbeat']!, { seed: 1, stage: 'unguided', isSolo: true, settings })
+    expect(round.result()).toMatchObject(expected)
+  })
+})

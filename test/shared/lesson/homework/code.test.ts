@@ -131,8 +131,7 @@ describe('homework code verification', () => {
     expect(rejectionOf(wrapCode(writer.bits))).toEqual({ code: 'other-version' })
   })
 
-  test("rejects a round played without the exercise's faults", () => {
-    const whole = taskOf('quorum-store')
+  test.each([task, taskOf('quorum-store')])('rejects a round of $mission.id played without its faults', whole => {
     const { stages } = whole.mission
     const mission = { ...whole.mission, stages: { ...stages, unguided: { ...stages.unguided, plans: [[]] } } }
     expect(rejectionOf(encodeSolution(whole, solve({ ...whole, mission }).solution), whole)).toMatchObject({
