@@ -76,6 +76,7 @@ export function* buildReportInSteps(
   return {
     format: REPORT_FORMAT,
     missionId: header.missionId,
+    ...(mission.play.resultLabels && { labels: mission.play.resultLabels.report }),
     cluster: header.cluster,
     round: displayedRound(header),
     seed: header.seed,

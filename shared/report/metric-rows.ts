@@ -71,16 +71,23 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
     aggregateMetrics(reports)
   const total = totalResult(reports)
   const { lines: names, why } = t
+  const labels = reports[0]?.labels
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
   const metricRow = (
     key: keyof typeof t.lines,
     value: number | null,
     unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
-  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  ): MetricRow => ({
+    key,
+    label: labels?.[key] ?? names[key],
+    value,
+    unit,
+    missingReason: value === null ? reason : null,
+  })
   const group = (key: keyof typeof t.groups, lines: readonly MetricRow[]): MetricGroup => ({
     key,
-    title: t.groups[key],
+    title: labels?.[key] ?? t.groups[key],
     lines,
   })
   const withLagUnit = (item: MetricRow): MetricRow =>
@@ -155,6 +162,7 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
 /** Returns the numeric metrics of one seat of `report`. */
 export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
   const { seats: names, why } = t
+  const { labels } = report
   const { quality, replicationLag } = seat
   const hasClients = report.metrics.clients !== null
   const metricRow = (
@@ -162,7 +170,13 @@ export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
     value: number | null,
     unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
-  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  ): MetricRow => ({
+    key,
+    label: labels?.[key] ?? names[key],
+    value,
+    unit,
+    missingReason: value === null ? reason : null,
+  })
   const unit = report.metrics.replicationLag?.unit
   const withLagUnit = (item: MetricRow): MetricRow =>
     unit === undefined ? item : { ...item, label: t.counted({ label: item.label, unit }) }

@@ -17,6 +17,8 @@ export const REPORT_FORMAT = 'netsplit-report/2'
 export interface Report {
   format: typeof REPORT_FORMAT
   missionId: string
+  /** The mission's own labels for rows and groups of metrics, by key, if its story has no clients. */
+  labels?: { readonly [key: string]: string }
   cluster: string
   round: number
   seed: number

@@ -30,7 +30,7 @@ export function SeatTable({
     columns.decided,
     resultText.movesLabel,
     columns.messages,
-    ...(hasClients ? [columns.requests] : []),
+    ...(hasClients ? [rows[0]?.report.labels?.['answered'] ?? columns.requests] : []),
     columns.up,
     columns.violations,
   ]

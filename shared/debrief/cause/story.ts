@@ -19,7 +19,7 @@ interface StoryMoment extends Pick<CauseScene, 'title' | 'sentence'> {
   /** `context` takes the place of `fault` if that moment shows no fault. */
   step: 'decision' | 'fault' | 'context' | 'effect'
   atMs: SimMs
-  /** Whether a client receives a reply at this moment. */
+  /** Whether a client receives a reply at this moment. Never in a mission whose story has no clients. */
   isReply: boolean
   question: Board
   /** The same picture with the evidence marked. */
@@ -108,7 +108,8 @@ export function buildCauseStory(mission: Mission, cause: TracedCause): CauseStor
     const picture = { ...scene, ...blocked, title, rows, columns, state, order }
     const question = drawScene(picture)
     const answer = evidence === undefined ? question : drawScene({ ...picture, evidence })
-    return { step, atMs: fact.atMs, isReply: fact.kind === 'replied', title, sentence, question, answer }
+    const isReply = fact.kind === 'replied' && mission.play.resultLabels === undefined
+    return { step, atMs: fact.atMs, isReply, title, sentence, question, answer }
   })
   const nodes = [cause.node, otherNode].toSorted()
   const options = [...nodes.map(node => t.node({ node })), t.noNode]

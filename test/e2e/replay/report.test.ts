@@ -74,9 +74,9 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')
     expect(await page.locator('.report-strip i').count()).toBe(heron.metrics.clients?.answered)
-    expect(
-      await page.getByRole('img', { name: 'How soon clients were answered.' }).getAttribute('aria-label'),
-    ).toContain(`p50: ${formatMetricValue({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
+    expect(await page.getByRole('img', { name: 'How soon the answers came.' }).getAttribute('aria-label')).toContain(
+      `p50: ${formatMetricValue({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`,
+    )
     const [violation] = heron.violations
     const link = page.getByRole('link', { name: `Watch it: ${violation?.invariantName}` })
     expect(await link.getAttribute('href')).toBe(`/replay/heron#violation=${violation?.fact}`)

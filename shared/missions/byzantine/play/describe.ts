@@ -46,6 +46,8 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
   }
   if (fact.kind === 'requested') return t.asks({ node: fact.node, ...fact.operation })
   if (fact.kind === 'replied') return t.answers({ node: fact.node, ...fact.reply })
+  if (fact.kind === 'asked') return t.waits({ general: nodeAtSeat(fact.client), to: fact.to })
+  if (fact.kind === 'unreachable') return t.unreachable({ general: nodeAtSeat(fact.client), to: fact.to })
   if (fact.kind === 'expired') return t.unanswered({ general: nodeAtSeat(fact.client) })
   if (fact.kind === 'complained') return t.complains({ general: nodeAtSeat(fact.client) })
   if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)

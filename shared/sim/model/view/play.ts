@@ -197,8 +197,11 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   idleStatus?(self: Self<S>): IdleStatus
   /** Labels the counts of requests where "served", "gave up" or "declined" does not fit. */
   tallyLabels?: { [name in 'served' | 'gaveUp' | 'declined']?: (values: { count: number }) => string }
-  /** Names what availability counts, in place of "clients served", if the mission's story has no clients. */
-  resultLabels?: { served: string }
+  /**
+   * For a mission whose story has no clients. `served` names what availability counts, and `report` relabels the rows
+   * and groups of a report, by their keys in `report-metrics.json`.
+   */
+  resultLabels?: { served: string; report: { readonly [key: string]: string } }
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */
   coach(role: string | undefined): readonly CoachLesson<S>[]
   /** Explains any decision that a student can make, right or wrong. `names` is as in `BoardContext`. */
