@@ -1,6 +1,6 @@
 // No metric reads the secret roles, because students see the metrics during a round at help level L3.
 
-import { defineMetric, medianLatency, metricMembersFromTotals, recoveryTime } from '../kit/checks.ts'
+import { defineMetric, medianLatency, metricMembersFromTotals, recoveryTime, servedShare } from '../kit/checks.ts'
 import { SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 
@@ -22,27 +22,10 @@ const attackShare = defineMetric<Counts, ByzantineTypes>({
   objective: null,
 })
 
-type Deadlines = { met: number; missed: number }
-
-/** The share of armies that got a decision before their battle ended. */
-const decidedShare = defineMetric<Deadlines, ByzantineTypes>({
-  unit: 'percent',
-  init: () => ({ met: 0, missed: 0 }),
-  fold(counts, fact) {
-    if (fact.kind === 'replied' && fact.reply.kind === 'decision') counts.met++
-    if (fact.kind === 'expired') counts.missed++
-  },
-  ...metricMembersFromTotals(
-    (counts: Deadlines) => ({ ...counts }),
-    ({ met, missed }) => (met + missed === 0 ? null : Math.floor((100 * met) / (met + missed))),
-  ),
-  objective: null,
-})
-
 export const metrics = {
   'decision-time': medianLatency('decision', SCHEDULE.relayDeadlineMs - SCHEDULE.armyAsksMs),
   attacks: attackShare,
-  decided: decidedShare,
+  decided: servedShare<ByzantineTypes>(() => true),
   // A fault may end just after all armies have been answered, so the next answer can take until the next deadline.
   recovery: recoveryTime<ByzantineTypes>(() => true, [{ percent: 100, atMost: 60_000 }]),
 }
