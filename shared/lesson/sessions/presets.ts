@@ -35,12 +35,13 @@ const untilFirstDebrief = (minutes: { practice: number; debrief: number }): Sess
 const unguidedStep = step('play', 5, { kind: 'round', minutes: 5, stage: 'unguided' })
 
 /** It follows the worksheet, which asks about the decisions of the latest round. */
-const challengeStep = step(
-  'challenge',
-  7,
-  whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' }),
-  whenLate('skip', result('chart')),
-)
+const challengeStep = (...parts: ResultPart[]): SessionStep =>
+  step(
+    'challenge',
+    7,
+    whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' }),
+    ...parts.map(part => whenLate('skip', result(part))),
+  )
 
 /** The first hour of a course. */
 export const firstLesson: SessionPlan = {
@@ -53,7 +54,7 @@ export const firstLesson: SessionPlan = {
     unguidedStep,
     step('compare', 7, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
-    challengeStep,
+    challengeStep('chart'),
     step('slack', 3, home('reflection')),
   ],
 }
@@ -66,6 +67,8 @@ interface LessonContents {
   /** The number of the worksheet question to use. */
   question?: number
   hasLab?: true
+  /** Set if the challenge has a start position, whose question then follows its outcome. */
+  hasClosingQuestion?: true
 }
 
 const CONTENTS: { readonly [missionId: string]: LessonContents } = {
@@ -73,14 +76,19 @@ const CONTENTS: { readonly [missionId: string]: LessonContents } = {
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
   'logical-clocks': { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
   cap: { cards: ['cap', 'ladder'], sheet: 'reflection', question: 3 },
-  crdt: { cards: ['or-set', 'crdt', 'ladder'], sheet: 'reflection', question: 3 },
+  crdt: { cards: ['or-set', 'crdt', 'ladder'], sheet: 'reflection', question: 3, hasClosingQuestion: true },
   election: { cards: ['silence', 'lease', 'loop'], sheet: 'leader-map' },
   lease: { cards: ['fencing', 'compared', 'truetime'], sheet: 'reflection', question: 2 },
   'exactly-once': { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
   'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget' },
-  'replicated-log': { cards: ['raft', 'ladder', 'idempotency'], sheet: 'reflection', question: 5 },
-  byzantine: { cards: ['byzantine', 'failures'], sheet: 'reflection' },
+  'replicated-log': {
+    cards: ['raft', 'ladder', 'idempotency'],
+    sheet: 'reflection',
+    question: 5,
+    hasClosingQuestion: true,
+  },
+  byzantine: { cards: ['byzantine', 'failures'], sheet: 'reflection', hasClosingQuestion: true },
   paxos: { cards: ['paxos', 'quorum', 'compared'], sheet: 'reflection', question: 1 },
   truetime: { cards: ['truetime', 'snapshots', 'clocks'], sheet: 'reflection' },
 }
@@ -91,7 +99,7 @@ const DEFAULT_CONTENTS: LessonContents = { cards: [], sheet: 'reflection' }
 /** Returns a mission's lesson of 50 minutes. */
 export function missionLesson(missionId: string): SessionPlan {
   const contents = CONTENTS[missionId] ?? DEFAULT_CONTENTS
-  const { cards, hasLab } = contents
+  const { cards, hasLab, hasClosingQuestion } = contents
   const lab = hasLab ? [whenLate('skip', { kind: 'lab' })] : []
   return {
     format: SESSION_FORMAT,
@@ -103,7 +111,7 @@ export function missionLesson(missionId: string): SessionPlan {
       unguidedStep,
       step('compare', 5, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(contents.sheet, 6, contents.question))),
-      challengeStep,
+      hasClosingQuestion ? challengeStep('chart', 'cause', 'answer') : challengeStep('chart'),
       step('slack', 3, ...cards.slice(2).map(optionalCard), home()),
     ],
   }

@@ -4,6 +4,7 @@
 
 import type { Cue, CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { cueAt, isChallengeCue, roundsBefore } from './cues.ts'
 
 export type ScriptId =
@@ -23,8 +24,8 @@ export type ScriptId =
   | 'challenge'
   | 'challenge-outcome'
 
-/** Returns the id of the script of the cue at `position`, or null if there is no such cue. */
-export function scriptIdAt(plan: SessionPlan, position: CuePosition): ScriptId | null {
+/** Returns the id of the script of the cue at `position`, or null if there is none. `mission` is the plan's. */
+export function scriptIdAt(plan: SessionPlan, position: CuePosition, mission: Mission | null): ScriptId | null {
   const cue = cueAt(plan, position)
   if (cue === undefined) return null
   const earlierRounds = roundsBefore(plan, position)
@@ -41,8 +42,9 @@ export function scriptIdAt(plan: SessionPlan, position: CuePosition): ScriptId |
       return earlierRounds.length > 0 ? 'round-again' : 'round'
     case 'result': {
       const [last, beforeLast] = earlierRounds.toReversed()
-      if (isChallengeCue(last)) return cue.part === 'chart' ? 'challenge-outcome' : cue.part
-      if (last?.position !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
+      if (isChallengeCue(last) && cue.part === 'chart') return 'challenge-outcome'
+      const startPosition = isChallengeCue(last) ? mission?.stages.challenge.position : last?.position
+      if (startPosition !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
       if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
       return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'
     }

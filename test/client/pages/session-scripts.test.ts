@@ -5,6 +5,7 @@ import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
+import { missionOf, missions as allMissions } from '#shared/missions/index.ts'
 
 const spanish = textsIn('es')
 
@@ -12,7 +13,7 @@ const SENTENCE_WORDS_MAX = 16
 
 const scriptIdsOf = (plan: SessionPlan): string =>
   cuePositionsOf(plan)
-    .map(position => scriptIdAt(plan, position))
+    .map(position => scriptIdAt(plan, position, missionOf(plan.mission)))
     .join(' ')
 
 describe('the script of a cue', () => {
@@ -32,6 +33,12 @@ describe('the script of a cue', () => {
       'round round-again compare position position-question',
     )
   })
+
+  test.each(Object.values(allMissions))('asks the closing question if the challenge of $id has one', ({ id, stages }) =>
+    expect(scriptIdsOf(missionLesson(id)).includes('challenge-outcome position-question answer')).toBe(
+      stages.challenge.position !== undefined,
+    ),
+  )
 
   test.each([english, spanish])('has one short sentence to say', ({ scripts, missions, cards }) => {
     const sentences = [

@@ -79,7 +79,7 @@ interface Guidance {
 /** Returns the built-in script of a cue. */
 export function builtInGuidance(plan: SessionPlan, position: CuePosition): Guidance {
   const cue = cueAt(plan, position)
-  const id = scriptIdAt(plan, position)
+  const id = scriptIdAt(plan, position, getMissionIfLoaded(plan.mission.missionId))
   if (id === null) return { students: '', talkingPoints: '' }
   const [students, general] = scriptTexts.scripts[id]
   const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions

@@ -190,6 +190,17 @@ describe('the partition table', () => {
     }
   })
 
+  test.each([
+    ['guided', 1],
+    ['guided', 2],
+    ['unguided', 1],
+    ['unguided', 2],
+    ['unguided', 3],
+  ] as const)('is prefilled from the %s stage with seed %i', (stage, seed) => {
+    const prefill = partitionTableWorksheet.prefill(botsRound('quorum-store', { stage, seed, durationMs: 180_000 }))
+    expect(partitionTableWorksheet.prefillSchema.parse(prefill).states[0]?.isExample).toBe(false)
+  })
+
   test('has no prefill for a round without a partition', () => {
     expect(partitionTableWorksheet.prefill(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
