@@ -139,11 +139,12 @@ function shownPostIds({ self, action }: Decision): string[] {
 /** Marks the posts of the true thread that the reader got, and those that they did not. */
 function withReadersView(picture: Picture, decision: Decision, { pictures }: PlayText): Picture {
   const shownIds = shownPostIds(decision)
+  const noteWithoutPosts = decision.action === 'nothing' ? pictures.stillWaiting : pictures.unserved
   return {
     ...picture,
     heldIds: picture.thread.flatMap(({ id }) => (shownIds.includes(id) ? [] : id)),
     ticksShownPosts: true,
-    note: shownIds.length === 0 ? pictures.unserved : pictures.clientGot,
+    note: shownIds.length === 0 ? noteWithoutPosts : pictures.clientGot,
   }
 }
 

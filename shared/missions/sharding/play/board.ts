@@ -179,11 +179,10 @@ function partitionMarks(scene: Scene): BoardMark[] {
 
 // The key space
 
-/** Returns the distance between the bars of all stacks, which shrinks so that the highest one fits. */
+/** Returns the distance between the bars of all stacks, which shrinks so that the highest stays below any transfer. */
 function barPitchOf({ picture, layout: { stacks } }: Scene): number {
-  const pitches = picture.slots.map(
-    ({ load, transfer }) => (transfer === null ? stacks.height : stacks.heightBelowTransfer) / Math.min(load, BARS_MAX),
-  )
+  const height = picture.slots.some(({ transfer }) => transfer !== null) ? stacks.heightBelowTransfer : stacks.height
+  const pitches = picture.slots.map(({ load }) => height / Math.min(load, BARS_MAX))
   return Math.min(stacks.barPitchMax, ...pitches)
 }
 
@@ -272,7 +271,7 @@ function slotMarks(scene: Scene, slot: Slot): BoardMark[] {
 function routeMarks(scene: Scene, { shardId, transfer }: Slot): BoardMark[] {
   if (transfer === null || transfer.peer === null) return []
   const { peers, transfer: lane } = scene.layout
-  const atPeer: Point = [peerX(scene, transfer.peer), peers.statusY + 0.6 * scene.fontPx]
+  const atPeer: Point = [peerX(scene, transfer.peer), peers.statusY + 0.9 * scene.fontPx]
   const x = slotX(scene, shardId)
   const reach = scene.layout.slots.width / 2 + 4
   const isBelowPeer = Math.abs(atPeer[0] - x) <= reach
