@@ -277,6 +277,12 @@ function fileHeadline(decision: Decision, t: DebriefText): Headline | null {
   return { decision: t.accepted({ token: body.token, node: from }), consequence: ifSound(decision, t.noHigherToken) }
 }
 
+/** Rejecting a write discards a worker's finished work, so the debrief prefers it to a rejected read. */
+export function costOf(decision: Decision): number {
+  const { action } = decision
+  return action !== 'nothing' && action.kind === 'reject' && messageOfDecision(decision)?.body.kind === 'write' ? 1 : 0
+}
+
 function reviewFileServer(decision: Decision, context: Context, t: PlayText): RoleReview {
   const { self } = decision
   const { fence } = self.disk

@@ -8,7 +8,7 @@ import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import { explainDecision } from './explain.ts'
+import { costOf, explainDecision } from './explain.ts'
 
 export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => ({
   goal: t.goal,
@@ -17,6 +17,7 @@ export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => 
   idleStatus: self => describeIdle(self, t.idle),
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),
+  costOf,
   explainCause: (cause: TracedCause<LeaseFactTypes, Mistake>) => explainCause(cause, t.cause),
   closing: t.closing,
 })
