@@ -21,7 +21,7 @@ type Context = ScriptContext<ReplicatedLogTypes>
 /** One missed message in this many arrives after all, once the log has grown beyond it. */
 const MISSED_PER_LATE = 12
 /** The delay on a student's links to the followers that could complete a majority. It invites an early commit. */
-const SLOW_LINK_MS = 7_000
+const SLOW_LINK_MS = 10_000
 
 /** Returns whether the follower hears a student late. Those that hear them at once are one short of a majority. */
 function isOnSlowLink(arrival: Arrival, follower: Self): boolean {
@@ -90,7 +90,7 @@ const BATCH_SIZE = 2
 const REQUEST_GAP_MS = 8_000
 /** A leader gets no ordinary request while it has this many, so the load follows the students' pace. */
 const PENDING_MAX = 2 * BATCH_SIZE
-const REQUESTS_PER_READ = 6
+const REQUESTS_PER_READ = 8
 
 type Request = Omit<ScriptedRequest<ReplicatedLogTypes>, 'atMs'>
 
