@@ -43,7 +43,7 @@ export const stages: StagesDefinition<ReplicatedLogTypes> = {
     favoursPeer: true,
     plans: [
       [...twoPartitions(62_000, ['leader', 'student'], 220_000), ...[62_000, 220_000].map(outdatedCandidateAt)],
-      [...twoPartitions(85_000, ['leader', 'student'], 230_000), outdatedCandidateAt(85_000)],
+      [...twoPartitions(85_000, ['leader', 'student'], 205_000, 'leaders-minority'), outdatedCandidateAt(85_000)],
     ],
   },
   // Raft has no setting that trades safety for anything, so the challenge is its hardest position.
