@@ -1,3 +1,6 @@
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
+import { adversaryBetween } from '#shared/missions/kit/stages.ts'
 import { faults } from '#shared/faults/index.ts'
 import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -41,6 +44,15 @@ export function correctRulesPlan(mission: Mission, seed: Seed): HeadlessOptions 
     chaos: 'random',
     level: seed % 10 === 0 ? 'L0' : 'L2',
   }
+}
+
+/** Like `correctRulesPlan`, with the adversary and the clients of one of the first two stages. */
+export function adversaryPlan(mission: Mission, seed: Seed, durationMs = 600_000): HeadlessOptions {
+  const round = correctRulesPlan(mission, seed)
+  // The last random step ends all faults, the adversary included.
+  const steps = [adversaryBetween(0, durationMs), ...randomStepsForRound(mission, seed, round.nodes, durationMs)]
+  const chaos = { format: PLAN_FORMAT, title: 'adversary', missionId: mission.id, seed, steps } as const
+  return { ...round, durationMs, chaos, stage: seed % 4 < 2 ? 'guided' : 'unguided' }
 }
 
 export interface RoundOutcome {

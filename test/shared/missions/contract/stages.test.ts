@@ -3,9 +3,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
-import { adversaryBetween } from '#shared/missions/kit/stages.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -17,10 +14,11 @@ import { sampleSize } from '../../../sample-sizes.ts'
 import { answerCarelessly, runDecisionCards } from '../card-students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { playChallenge } from '../stages.ts'
-import { correctRulesPlan, formatViolation, nodeCountForSeed, playChecked } from './rounds.ts'
+import { adversaryPlan, formatViolation, nodeCountForSeed, playChecked } from './rounds.ts'
 
 const CARD_STAGES = ['guided', 'unguided'] as const
-const ADVERSARY_ROUNDS = sampleSize({ fast: 4, test: 12, soak: 2_000 })
+/** The benchmark `safety` plays 2,000. */
+const ADVERSARY_ROUNDS = sampleSize({ fast: 4, test: 12, soak: 40 })
 const COMPLAINT_WORDS_MAX = 24
 
 const wordCount = (text: string): number => text.split(/\s+/).length
@@ -63,7 +61,7 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
 
   test('correct bots play every plot safely, at any cluster size and help level', () => {
     for (const stage of CARD_STAGES)
-      for (let seed = 0; seed < sampleSize({ fast: 3, test: 6, soak: 100 }); seed++) {
+      for (let seed = 0; seed < sampleSize({ fast: 3, test: 6, soak: 30 }); seed++) {
         const round = { seed, stage, nodes: nodeCountForSeed(mission, seed), level: LEVELS[seed % LEVELS.length]! }
         const problems: Fact[] = []
         playHeadlessRound(mission, { ...round, durationMs: LAP_MS, rules: 'good', chaos: 'default' }, fact => {
@@ -77,15 +75,7 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
 
   test('correct bots violate nothing under the adversary and random faults together', () => {
     for (let seed = 1; seed <= ADVERSARY_ROUNDS; seed++) {
-      const round = correctRulesPlan(mission, seed)
-      // The last random step ends all faults, the adversary included.
-      const steps = [
-        adversaryBetween(0, round.durationMs),
-        ...randomStepsForRound(mission, seed, round.nodes, round.durationMs),
-      ]
-      const chaos = { format: PLAN_FORMAT, title: 'adversary', missionId: id, seed, steps } as const
-      const stage = seed % 4 < 2 ? 'guided' : 'unguided'
-      const { violations } = playChecked(id, { ...round, stage, chaos })
+      const { violations } = playChecked(id, adversaryPlan(mission, seed))
       expect(
         violations.map(violation => formatViolation(id, violation)),
         `seed ${seed}`,

@@ -1,0 +1,43 @@
+// Checks that the adversary cannot make correct play unsafe. Bots play five-minute rounds of the first two stages, at
+// every cluster size, under the adversary and random faults together. Exits with status 1 on any violation, or on any
+// complaint about an invariant.
+
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { LAP_MS } from '#shared/sim/model/plan.ts'
+import { adversaryPlan } from '../shared/missions/contract/rounds.ts'
+import { printReport } from './measure.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
+
+const { json, missions, seeds } = parseMissionArgs(2_000)
+
+const EXAMPLES_MAX = 5
+
+function measure(mission: Mission) {
+  const problems = new Set<string>()
+  const counts = { replies: 0, held: 0 }
+  for (const seed of seeds)
+    playHeadlessRound(mission, adversaryPlan(mission, seed, LAP_MS), fact => {
+      if (fact.kind === 'replied') counts.replies++
+      if (fact.kind === 'held' && fact.why === 'adversary') counts.held++
+      if ((fact.kind === 'violated' || fact.kind === 'complained') && fact.invariant !== null)
+        problems.add(`seed ${seed} ${fact.kind} ${fact.invariant}`)
+    })
+  return { mission: mission.id, ...counts, problems: [...problems] }
+}
+
+const results = missions.map(measure)
+const ok = results.every(({ problems }) => problems.length === 0)
+
+printReport(
+  json,
+  { bench: 'safety', rounds: seeds.length, results, ok },
+  ['mission', 'replies', 'held by the adversary', 'violations and complaints', 'examples'],
+  results.map(({ mission, replies, held, problems }) => [
+    mission,
+    ...[replies, held, problems.length].map(String),
+    problems.slice(0, EXAMPLES_MAX).join(', '),
+  ]),
+  ['', `${seeds.length} rounds a mission.`],
+)
+process.exitCode = ok ? 0 : 1
