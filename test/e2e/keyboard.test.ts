@@ -168,10 +168,11 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
         await tabTo(page, name)
         await page.keyboard.press('Enter')
       }
-      await page.getByText('1 fault active').waitFor()
+      // The mission's plan has started the adversary.
+      await page.getByText('2 faults active').waitFor()
       await tabTo(page, 'Stop: ')
       await page.keyboard.press('Enter')
-      await page.getByText('No fault is active').waitFor()
+      await page.getByText('1 fault active').waitFor()
       await tabTo(page, 'Pause', 200)
       await page.keyboard.press('Enter')
       await page.evaluate(() => {

@@ -198,7 +198,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
   test('moves, removes, adds and restores planned faults, and shares the plan by link', async () => {
     const page = await startRoundInBrowser('Its plan')
     const planned = page.locator('.band-edit')
-    await expect.poll(() => planned.count()).toBe(3)
+    await expect.poll(() => planned.count()).toBe(2)
     const bandPositions = async (): Promise<number[]> =>
       (await planned.all()).reduce(
         async (all, band) => [...(await all), Math.round((await band.boundingBox())?.x ?? 0)],
@@ -208,14 +208,14 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const first = await bandPositions()
     await planned.first().focus()
     await page.keyboard.press('Enter')
-    // The partition's start time is random.
-    const second = Number(/0:(\d\d)/.exec(await page.getByText(/Partition at 0:\d\d/).innerText())?.[1])
+    // The partition's start time depends on the plot.
+    const [, minute, second] = /(\d):(\d\d)/.exec(await page.getByText(/Partition at \d:\d\d/).innerText()) ?? []
     for (let n = 0; n < 2; n++) await page.keyboard.press('Shift+ArrowLeft')
-    await page.getByText(`Partition at 0:${second - 20}`).waitFor()
+    await page.getByText(`Partition at ${minute}:${Number(second) - 20}`).waitFor()
     await expect.poll(async () => (await bandPositions())[0]).toBeLessThan(first[0]! - 20)
     await expect.poll(() => planned.first().evaluate(band => band === document.activeElement)).toBe(true)
     await page.getByRole('button', { name: 'Later' }).click()
-    await page.getByText(`Partition at 0:${second - 10}`).waitFor()
+    await page.getByText(`Partition at ${minute}:${Number(second) - 10}`).waitFor()
     const last = await planned.last().boundingBox()
     if (last === null) throw new Error('no band')
     await page.mouse.move(last.x + last.width / 2, last.y + 6)
@@ -225,21 +225,21 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await expect.poll(async () => Math.abs(((await bandPositions()).at(-1) ?? 0) - last.x - 60)).toBeLessThan(8)
     await planned.nth(1).focus()
     await page.keyboard.press('Delete')
-    await expect.poll(() => planned.count()).toBe(2)
-    await expect.poll(() => planned.nth(1).evaluate(band => band === document.activeElement)).toBe(true)
+    await expect.poll(() => planned.count()).toBe(1)
+    await expect.poll(() => planned.first().evaluate(band => band === document.activeElement)).toBe(true)
     await openFault(page, 'pause')
     await page.getByRole('combobox', { name: 'When' }).selectOption('120000')
     await page.getByRole('button', { name: 'Start', exact: true }).click()
-    await expect.poll(() => planned.count()).toBe(3)
+    await expect.poll(() => planned.count()).toBe(2)
     // The edit is stored on the server, so it survives a reload.
     await page.waitForTimeout(700)
     await page.reload()
-    await expect.poll(() => planned.count()).toBe(3)
+    await expect.poll(() => planned.count()).toBe(2)
     await planned.first().click()
     await page.getByRole('button', { name: 'Remove' }).click()
-    await expect.poll(() => planned.count()).toBe(2)
+    await expect.poll(() => planned.count()).toBe(1)
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
-    await expect.poll(() => planned.count()).toBe(3)
+    await expect.poll(() => planned.count()).toBe(2)
     await page.waitForTimeout(700)
     await page.getByRole('button', { name: 'A link to this plan' }).click()
     const link = await page.getByRole('dialog').getByRole('textbox').inputValue()

@@ -325,20 +325,18 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page.getByRole('region', { name: 'What B knew' }).waitFor()
   })
 
-  test('shows a diverging older recording from its stored facts, or replays it with a warning', async () => {
+  test('shows a diverging older recording from its stored facts, and refuses it without them', async () => {
     const page = await app.visit('/replay/older')
     await page.getByText('shown from the facts that were kept').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
     await page.keyboard.press('b')
     await page.getByText('Only the facts of this round were kept').waitFor()
     await expect.poll(() => page.locator('.replay-walk, .walk').first().textContent()).toContain('Majority to lead')
+    await page.keyboard.press('w')
+    await page.getByText('but not forked').waitFor()
+    expect(await page.locator('.what-if').count()).toBe(0)
     const bare = await app.visit('/replay/older-bare')
-    await bare.getByText('Its replay may produce different facts').waitFor()
-    for (const tab of [page, bare]) {
-      await tab.keyboard.press('w')
-      await tab.getByText('but not forked').waitFor()
-      expect(await tab.locator('.what-if').count()).toBe(0)
-    }
+    await bare.getByText('Open the recording with the version of Netsplit that made it').waitFor()
   })
 
   test('shows an older recording with a matching digest normally, but disables what-if', async () => {

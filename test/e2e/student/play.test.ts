@@ -90,7 +90,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await openCoach(page)
     await fits(page)
     await skipCoach(page)
-    await page.getByText('Only one node, the leader, may serve').waitFor()
+    await page.getByText('Only the leader may serve').waitFor()
     await fits(page)
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await waitForBoard(page, 'You are a follower')
@@ -159,7 +159,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await page.keyboard.press('?')
     const sheet = page.getByRole('complementary', { name: 'Rules' })
     for (const text of [
-      'Only one node, the leader, may serve',
+      'Only the leader may serve',
       'Vote once per term,',
       'Level 2.',
       'Left to you',
