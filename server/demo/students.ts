@@ -1,5 +1,5 @@
 // The simulated students of the demo class. They join, act and vote with the same messages as a student's page, and
-// decide from their own node's state only.
+// decide from their own node's state. Only the time at which they may lose patience is scripted.
 
 import { createRandom, manualRulesOf, PacedStudent } from '#shared/analysis/paced-student.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
@@ -39,7 +39,7 @@ const BEHAVIOURS: { readonly [student: number]: readonly [first: Behaviour, late
 
 /** The range of the students' mean times for one decision. */
 const PACE_MS = { min: 2_000, max: 6_000 }
-/** Longer than a quorum takes to respond without a partition, despite the adversary. */
+/** Short enough for a stale read to happen within a partition. */
 const PATIENCE_MS = 12_000
 const SLIP_PERCENT = 20
 const VOTE_DELAY_MS = { min: 1_000, max: 12_000 }
@@ -49,17 +49,21 @@ const RIGHT_PERCENT = { first: 25, second: 70 }
 /** A page that nobody looks at. */
 export const createUnseenPage = (): Page => ({ send() {}, close() {} })
 
-/** Goes ahead with each request of `quorum-store` that has waited too long for its quorum. */
+/**
+ * Goes ahead with each request of `quorum-store` that has waited too long for its quorum, but only during a partition.
+ * The adversary can delay a quorum for as long as a partition lasts, so no length of patience tells the two apart.
+ */
 class Impatience {
   /** When each phase of an operation was first seen waiting. Infinity once the student has gone ahead. */
   readonly #waitingSinceMs = new Map<string, SimMs>()
 
-  actionsAt(self: QuorumStoreSelf, nowMs: SimMs): QuorumStoreAction[] {
+  actionsAt(self: QuorumStoreSelf, nowMs: SimMs, isPartitioned: boolean): QuorumStoreAction[] {
     return activeRequests(self).flatMap((active): QuorumStoreAction[] => {
       const { operationId, phase } = active.coordination
       const key = `${operationId} ${phase}`
       const sinceMs = this.#waitingSinceMs.get(key) ?? nowMs
-      const givesUp = nowMs - sinceMs >= PATIENCE_MS && !Object.values(preconditions).some(holds => holds(active))
+      const givesUp =
+        isPartitioned && nowMs - sinceMs >= PATIENCE_MS && !Object.values(preconditions).some(holds => holds(active))
       this.#waitingSinceMs.set(key, givesUp ? Infinity : sinceMs)
       if (!givesUp) return []
       const request = active.request.n
@@ -125,8 +129,9 @@ export class SimulatedStudent {
     for (const fact of cluster.facts.slice(factCount)) player.observe(fact)
     this.#part.factCount = cluster.facts.length
     player.step(simMs)
+    const isPartitioned = cluster.sim.world.faults.some(({ type }) => type === 'partition')
     // The cast is safe because only students in that mission are impatient.
-    for (const action of impatience?.actionsAt(cluster.sim.self(seat) as QuorumStoreSelf, simMs) ?? [])
+    for (const action of impatience?.actionsAt(cluster.sim.self(seat) as QuorumStoreSelf, simMs, isPartitioned) ?? [])
       this.#act(action)
   }
 

@@ -200,7 +200,10 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     const ownRequest = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
     // A wasteful move cannot break a guarantee.
     const later = history.complaints.filter(
-      fact => fact.atMs >= atMs && (mistake.severity === 'unsafe' || fact.invariant === null),
+      fact =>
+        fact.atMs >= atMs &&
+        (mistake.severity === 'unsafe' || fact.invariant === null) &&
+        (mission.play.complaintCauses?.[fact.complaint.code]?.includes(mistake.code) ?? true),
     )
     return (
       later.find(({ before }) => before.some(n => cause?.effect.because.includes(n))) ??

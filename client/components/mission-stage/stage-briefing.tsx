@@ -27,7 +27,12 @@ export function StageBriefing({ mission, round }: { mission: Mission; round: Bri
   if (stage === 'guided' && !hasAdversary) return null
   return (
     <p class="stage-note">
-      {stage === 'unguided' && <b>{texts.unguided}</b>} {hasAdversary && texts.adversary}
+      {stage === 'unguided' && (
+        <b>
+          {texts.unguided} {mission.lesson.unguidedNote}
+        </b>
+      )}{' '}
+      {hasAdversary && texts.adversary}
     </p>
   )
 }

@@ -1,6 +1,7 @@
 // Measures for how much of a round a student was away. In a class, a bot stands in for a student who leaves or idles.
 // A solo round has no stand-in, so a student also counts as away while they leave their cards unanswered.
 
+import { STAND_IN_S_DEFAULT } from '../../classroom/limits.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 
 /** A shorter time without a press is thinking. */
@@ -9,6 +10,8 @@ const SILENCE_MS_MIN = 30_000
 const READING_MS_MAX = 16_000
 /** For how long cards must have needed an answer during a silence, with and without an ignored card. */
 const NEEDED_MS_MIN = { ignored: 10_000, otherwise: 40_000 }
+/** The idle time in a round that is forgiven if the student returns. A class waits as long before a bot stands in. */
+const FORGIVEN_MS_MAX = 1_000 * STAND_IN_S_DEFAULT
 
 /** The time for which a seat was a student's, and the part of it for which they were away. */
 export interface Attendance {
@@ -23,7 +26,10 @@ export class AttendanceTracker {
   #player: 'student' | 'stand-in' | 'bot' = 'bot'
   #nowMs: SimMs = 0
   #seatedMs = 0
-  #awayMs = 0
+  #standInMs = 0
+  /** The total of the past silences in which the student was idle. */
+  #idleMs = 0
+  #forgivenMs = 0
   /** Null until the student changes a setting. */
   #tunedMs: number | null = null
   /** The student's time since the first card after their last press. Null until there is such a card. */
@@ -37,7 +43,7 @@ export class AttendanceTracker {
   advance(nowMs: SimMs, player: 'student' | 'stand-in' | 'bot'): void {
     const elapsedMs = nowMs - this.#nowMs
     if (this.#player !== 'bot') this.#seatedMs += elapsedMs
-    if (this.#player === 'stand-in') this.#awayMs += elapsedMs
+    if (this.#player === 'stand-in') this.#standInMs += elapsedMs
     if (this.#player === 'student' && this.#silentMs !== null) this.#silentMs += elapsedMs
     if (this.#player === 'student' && this.#tunedMs !== null) this.#tunedMs += elapsedMs
     if (player !== this.#player) this.#endSilence()
@@ -53,8 +59,14 @@ export class AttendanceTracker {
     this.#hasIgnoredCard ||= this.#shown.forMs > READING_MS_MAX
   }
 
-  /** Records a press on a card. If it comes soon after an answer was needed, the student was waiting and not away. */
+  /** Records a press on a card, with which an idle student returns. */
   onPress(): void {
+    this.onNothingDue()
+    this.#forgivenMs = Math.min(this.#idleMs, FORGIVEN_MS_MAX)
+  }
+
+  /** Records that the student owes no answer. If one was needed only briefly, they were waiting and not away. */
+  onNothingDue(): void {
     if (this.#neededMs <= READING_MS_MAX) this.#hasIgnoredCard = false
     this.#endSilence()
   }
@@ -65,17 +77,23 @@ export class AttendanceTracker {
   }
 
   #endSilence(): void {
-    this.#awayMs = this.result().awayMs
+    this.#idleMs += this.#currentIdleMs()
     this.#silentMs = this.#shown = null
     this.#hasIgnoredCard = false
     this.#neededMs = 0
   }
 
-  /** Returns the attendance so far. An idle student has been away since the first card that they left unanswered. */
-  result(): Attendance {
+  /** An idle student has been away since the first card that they left unanswered. */
+  #currentIdleMs(): number {
     const silentMs = this.#silentMs ?? 0
     const isIdle =
       silentMs >= SILENCE_MS_MIN && this.#neededMs >= NEEDED_MS_MIN[this.#hasIgnoredCard ? 'ignored' : 'otherwise']
-    return { seatedMs: this.#seatedMs, awayMs: this.#awayMs + (isIdle ? silentMs : 0), tunedMs: this.#tunedMs ?? 0 }
+    return isIdle ? silentMs : 0
+  }
+
+  /** Returns the attendance so far. */
+  result(): Attendance {
+    const awayMs = this.#standInMs + this.#idleMs + this.#currentIdleMs() - this.#forgivenMs
+    return { seatedMs: this.#seatedMs, awayMs, tunedMs: this.#tunedMs ?? 0 }
   }
 }

@@ -117,7 +117,7 @@ export class SeatDecisions {
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
-      if (isAdversary(this.#mission, node.self)) return this.attendance.onPress()
+      if (isAdversary(this.#mission, node.self)) return this.attendance.onNothingDue()
       if (isCardNote(fact.action)) return this.#onNote(fact)
       this.#onMove(fact)
     }

@@ -12,7 +12,21 @@ test.each([
   tracker.advance(0, 'student')
   for (const [index, shownS] of cardsS.entries()) tracker.onCard(String(index), 0, 1_000 * shownS, isAnswerNeeded)
   tracker.advance(1_000 * silentS, 'student')
-  tracker.onPress()
+  expect(tracker.result().awayMs).toBe(1_000 * awayS)
+})
+
+test.each([
+  ['forgives 30 s of a lapse from which the student returns', 1, 'onPress', 13],
+  ['forgives only one lapse', 2, 'onPress', 56],
+  ['forgives nothing without a press', 1, 'onNothingDue', 43],
+] as const)('AttendanceTracker %s', (_title, lapseCount, ending, awayS) => {
+  const tracker = new AttendanceTracker()
+  tracker.advance(0, 'student')
+  for (let lapse = 0; lapse < lapseCount; lapse++) {
+    tracker.onCard('request', 43_000 * lapse, 43_000, true)
+    tracker.advance(43_000 * (lapse + 1), 'student')
+    tracker[ending]()
+  }
   expect(tracker.result().awayMs).toBe(1_000 * awayS)
 })
 

@@ -82,6 +82,16 @@ describe('the reviewed decision', () => {
     expect(complaint?.atMs).toBeGreaterThanOrEqual(atMs)
   })
 
+  test('comes without a complaint that its mistake cannot cause', () => {
+    const recording = playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'] })
+    const mission = {
+      ...quorumStore,
+      play: { ...quorumStore.play, complaintCauses: { writeMissed: [], readUndone: [] } },
+    }
+    const reviews = [0, 1, 2].flatMap(seat => runToCompletion(buildDebriefInSteps(mission, recording, seat)).reviews)
+    expect(reviews.flatMap(({ complaint }) => complaint ?? [])).toEqual([])
+  })
+
   test('is a harmless wrong action rather than an earlier delay that lost a client', () => {
     const { reviews } = debriefOf(
       play(turn => {

@@ -15,7 +15,8 @@ interface ComplaintStripProps {
 
 /**
  * Shows the latest complaint along the top of the board, which makes room for it. It stays for a while on the node's
- * clock and also on the page's, because a student can pause the round or skip ahead.
+ * clock and also on the page's, because a student can pause the round or skip ahead. The room remains afterwards,
+ * so that the board's handles do not move with every complaint.
  */
 export function ComplaintStrip({ seat: { mission, self, level }, complaints, isReadOnly }: ComplaintStripProps) {
   const count = complaints?.count ?? 0
@@ -28,7 +29,7 @@ export function ComplaintStrip({ seat: { mission, self, level }, complaints, isR
   }, [count])
   const isVisible = complaints !== undefined && (isUnread || self.clockMs - complaints.atMs < VISIBLE_MS)
   return (
-    <div class="complaint" role="status">
+    <div class={count > 0 ? 'complaint has-room' : 'complaint'} role="status">
       {isVisible && (
         <p key={count}>
           <ClientGlyph />

@@ -16,6 +16,10 @@ export const createPlay = (t: PlayText, actual: DebriefText['actual']): PlayDefi
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t, actual),
   costOf,
+  complaintCauses: {
+    ranTwice: ['earlySuspicion', 'hastySuspicion', 'shortTimeout'],
+    timeoutErred: ['earlySuspicion', 'shortTimeout'],
+  } satisfies Record<string, Mistake['code'][]>,
   explainCause: cause => explainCause(cause, t),
   discussedLiveness: ['strong-completeness', 'accuracy-returns'],
   closing: t.closing,

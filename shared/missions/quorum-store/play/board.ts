@@ -8,7 +8,7 @@ import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import { activeRequests, localValue, replicaCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
-import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
+import type { ActiveRequest, Coordination, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
 import { drawQuorums, pitchOf, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
 
@@ -24,13 +24,15 @@ export const sizesInFocus = (self: Self, active: ActiveRequest | undefined): Quo
 
 const columnIds = (self: Self): NodeId[] => [self.id, ...self.peers]
 
+const reportedCopy = ({ responses, acks, valueToStore }: Coordination, id: NodeId): Replica['copy'] =>
+  acks.includes(id) ? valueToStore : (responses[id] ?? null)
+
 /** Returns what the node knows of each replica. Without a request, it knows only its own. */
 export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: PlayText): Replica[] {
   const local = localValue(self, keyInFocus(self, active))
   if (active === undefined) return columnIds(self).map(id => ({ id, copy: id === self.id ? local : null }))
-  const { responses, acks, valueToStore } = active.coordination
   return columnIds(self).map(id => {
-    const copy = acks.includes(id) ? valueToStore : (responses[id] ?? null)
+    const copy = reportedCopy(active.coordination, id)
     // A request counts the node's own replica as it was at the query, even if a newer value has arrived since.
     const isSuperseded = id === self.id && copy !== null && isNewerVersion(local.version, copy.version)
     return { id, copy, ...(isSuperseded && { staleLabel: t.board.earlier }) }
@@ -106,7 +108,11 @@ function movableQuorum(self: Self, active: ActiveRequest | undefined, context: C
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const active = requestInFocus(self, context.situation)
   const { readQuorum } = sizesInFocus(self, active)
-  const replicas = knownReplicas(self, active, t)
+  // In the challenge a request ends within a second or two, so its responses stay until the next one.
+  const ended = context.isUnguided && !active ? Object.values(self.memory.coordinations).at(-1) : undefined
+  const replicas = ended
+    ? columnIds(self).map(id => ({ id, copy: reportedCopy(ended, id) }))
+    : knownReplicas(self, active, t)
   const own: Quorum =
     active === undefined
       ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }

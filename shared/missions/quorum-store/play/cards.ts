@@ -18,7 +18,7 @@ import {
 import { quorumSizes } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
 
-type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>
+type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
 
 function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
@@ -64,7 +64,6 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
   activeRequests(self).map(active => {
     const { request, coordination } = active
     const card = cardFor(active, t)
-    const { key } = request.operation
     const isOverdue = isPastHalfOfTimeout(self, request)
     return {
       key: `request ${request.n}`,
@@ -73,7 +72,7 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
       sinceMs: request.atMs,
       deadlineMs: request.deadlineAtMs,
       ...card,
-      ...(isOverdue && { subject: t.cards.subject.overdue({ key, kind: request.operation.kind }) }),
+      ...(isOverdue && { subject: t.cards.subject.overdue({ subject: card.subject }) }),
     }
   })
 

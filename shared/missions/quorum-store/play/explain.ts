@@ -120,7 +120,12 @@ function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
   const caption =
     coordination.phase === 'store'
       ? t.debrief.sawStored({ count: coordination.acks.length, value })
-      : t.debrief.saw({ responses: responseCount(coordination), upToDate: upToDateCount(coordination), value })
+      : t.debrief.saw({
+          responses: responseCount(coordination),
+          upToDate: upToDateCount(coordination),
+          value,
+          writeQuorum: sizes.writeQuorum,
+        })
   return { replicas, quorums: [gatheredQuorum(self, active, t)], caption }
 }
 

@@ -69,6 +69,8 @@ interface RoleText<Timings> {
 export interface Lesson<Timings = never> {
   /** The student's briefing, at most 60 words. */
   brief: string
+  /** One sentence for the briefing of the second stage, if that stage changes something that the first has taught. */
+  unguidedNote?: string
   /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
   ruleCard: RuleCard<Timings>
   /** The roles that `setup.assignRoles` assigns, the most common first. */

@@ -71,7 +71,7 @@ describe('sliders at L3', () => {
     const peerSliders = slidersAt('heartbeat', 5_000, 'C')
     expect(peerSliders.map(({ id, note }) => [id, note])).toEqual([
       ['set-timeout C timeoutMs', 'for C'],
-      ['set-all-timeouts timeoutMs', 'shows the longest'],
+      ['set-all-timeouts timeoutMs', 'for every peer'],
       ['set-interval intervalMs', null],
     ])
     expect(peerSliders[0]?.action).toMatchObject({ kind: 'set-timeout', peer: 'C' })
