@@ -12,6 +12,7 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { RootCause } from '../sim/model/results.ts'
+import { isGuided } from '../sim/model/stages.ts'
 import type { Level, NodeId, RequestId, Self, SimMs } from '../sim/model/types.ts'
 import type { ReviewedDecision } from '../sim/model/view/play.ts'
 import { isWait } from '../sim/model/wait.ts'
@@ -229,6 +230,7 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
       mistake,
       violation: cause?.effect ?? null,
       truth: snapshotGroundTruth(sim),
+      isUnguided: !isGuided(sim.world.settings.stage),
     }
     const complaint = complaintAfter(candidate, choice, sim)
     best.set(key, { atMs: sim.world.nowMs, rank: isCostliest ? 'costly' : rank, decision, complaint })

@@ -33,8 +33,8 @@ const hasWonAndLeads = (node: Self): boolean => isLeader(node) && node.memory.vo
 const TENURE = {
   /** Until then, its predecessor and its rival do not hear it. */
   hidden: { student: 3, bot: 2, loneStudent: 1, fromLoneStudent: 3 },
-  /** Its last heartbeat that arrives. A lone student's round is short, and so are their own and the first tenure. */
-  last: { usual: 6, first: 4, loneStudent: 3 },
+  /** Its last heartbeat that arrives. A lone student's round is short, and so is every tenure in it. */
+  last: { inClass: 6, alone: 3, beforeLoneStudent: 4 },
   /** If nobody has replaced it by then, its tenure starts again. */
   renewed: 16,
 }
@@ -55,12 +55,20 @@ function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term
   }
   const inTurn = others.filter(id => students.includes(id)).toSorted((a, b) => Number(hasLed(a)) - Number(hasLed(b)))
   const isAlone = students.length === 1
-  // In the guided stage, a lone student has led the first term, and votes in the next contested election.
-  const order = isAlone && stage === 'guided' && leader.term <= 2 ? bots : [...inTurn, ...bots]
+  // In the guided stage, a lone student has led the first term, and votes in the next two contested elections.
+  const order = isAlone && stage === 'guided' && leader.term <= 3 ? bots : [...inTurn, ...bots]
   // A split vote would leave a deposed lone student with nothing to do.
   const hasRival = seats.length >= 5 && !(isAlone && students.includes(leader.id))
   return order.filter((_, rank) => rank === 0 || (rank === 2 && hasRival))
 }
+
+/** Returns whether a node has voted for `leader`, and has since refused a rival. */
+const hasDeniedRival = ({ disk, inbox }: Self, leader: Self): boolean =>
+  disk.votedFor === leader.id &&
+  inbox.some(
+    ({ from, body, handled }) =>
+      handled && from !== leader.id && body.kind === 'request-vote' && body.term === leader.disk.term,
+  )
 
 function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: number): AdversaryVerdict {
   const { id, disk, memory, timings } = leader
@@ -75,22 +83,28 @@ function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: num
   // The clients that wait at the predecessor should reach a lone student while their lease lasts.
   const studentKind = isAlone && hasWonAndLeads(leader) ? 'loneStudent' : 'student'
   const isHidden = tenure < TENURE.hidden[students.includes(id) ? studentKind : botKind]
-  if (isHidden && (!isFollower || mayBackRival)) return 'drop'
+  const isSettled =
+    isAlone && students.some(student => hasDeniedRival(observeNode(arrival.cluster, student).self, leader))
+  if (isHidden && !isSettled && (!isFollower || mayBackRival)) return 'drop'
   if (!isFollower && receiver.disk.term <= disk.term) return 'deliver'
-  const kindIfAlone = students.includes(id) ? 'loneStudent' : disk.term === 1 ? 'first' : 'usual'
-  const last = TENURE.last[isAlone ? kindIfAlone : 'usual']
+  const contenders = contendersAfter(arrival, { id, term: disk.term })
+  const kindIfAlone = contenders.some(contender => students.includes(contender)) ? 'beforeLoneStudent' : 'alone'
+  const last = TENURE.last[isAlone ? kindIfAlone : 'inClass']
   const remainingMs = (last - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
   if (remainingMs < 0) return 'drop'
   // A contender should time out just before the others may vote. A student needs time to notice.
   const noticeMs = students.includes(receiver.id) ? (isAlone ? 2 : 1) * timings.heartbeatIntervalMs : 0
-  const isContender = contendersAfter(arrival, { id, term: disk.term }).includes(receiver.id)
+  const isContender = contenders.includes(receiver.id)
   const wouldBeLate = electionTimeoutMs(receiver) + noticeMs > remainingMs + timings.voteDelayMs
   return isContender && wouldBeLate && receiver.memory.leader?.term === disk.term ? 'drop' : 'deliver'
 }
 
 /** Returns the candidate that should win `term`: the intended successor, or else the first to stand. */
 function favouriteOf(arrival: Arrival, nodes: readonly Self[], term: number): NodeId | undefined {
-  const candidates = nodes.filter(({ id, disk }) => disk.term === term && disk.votedFor === id)
+  // A candidate that has also voted for its rival still stands.
+  const candidates = nodes.filter(
+    ({ id, disk, memory }) => disk.term === term && (disk.votedFor === id || memory.role !== 'follower'),
+  )
   const ageOf = ({ clockMs, memory }: Self): number => clockMs - memory.electionTimerStartedAtMs
   const isSuccessor = ({ id, memory: { leader } }: Self): boolean =>
     leader !== null && contendersAfter(arrival, leader)[0] === id
@@ -118,7 +132,15 @@ function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: S
   const awaited = isAlone && nodes.some(node => isLeader(node) && students.includes(node.id)) ? [voter] : nodes
   if (awaited.some(node => node.memory.role === 'follower' && node.disk.term < body.term && isVoteDelayed(node)))
     return 'hold'
-  const needsOldLeader = nodes.filter(({ memory }) => memory.role === 'follower').length + 1 < majority(candidate)
+  const followers = nodes.filter(({ memory }) => memory.role === 'follower')
+  // After a power failure there is no old leader, so a bot that the favourite can spare backs the rival.
+  const hasSpareVote =
+    !nodes.some(node => isLeader(node) && node.disk.term < body.term) &&
+    body.term > 1 &&
+    followers.length >= majority(candidate)
+  if (isAlone && hasSpareVote && voter === followers.findLast(({ id }) => !students.includes(id)))
+    return isFavourite ? delayBy(arrival, candidate.timings.heartbeatIntervalMs) : 'deliver'
+  const needsOldLeader = followers.length + 1 < majority(candidate)
   if (!isLeader(voter) || needsOldLeader) return isFavourite ? 'deliver' : 'hold'
   // The old leader's vote is kept for the rival. A lone student faces a client of the new leader instead.
   if (isAlone && students.includes(voter.id)) return 'hold'
@@ -149,13 +171,13 @@ const POLL_MS = 1_000
 /** A lease that has been expired for this long is unlikely to be renewed. */
 const LAPSE_MS = 3_000
 /** The shortest time between two ordinary requests. */
-const REQUEST_GAP_MS = { alone: 9_000, inClass: 1_000 }
+const REQUEST_GAP_MS = { alone: 18_000, inClass: 1_000, atLeader: 9_000, atLoneLeader: 7_000 }
 /** No client sends an ordinary request while more than this are pending, so the load follows the students' pace. */
 const PENDING_MAX = 3
 /** A lease with this much left outlasts a student's decision. */
 const FRESH_LEASE_MS = 6_500
 /** A lone student whose lease expired this long ago gets a client even if there is no successor yet. */
-const SUCCESSION_MS_MAX = 16_000
+const SUCCESSION_MS_MAX = 32_000
 
 /** Returns whether a request would give a node a decision, without ending up at a leader that is cut off. */
 function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
@@ -173,7 +195,7 @@ function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
 }
 
 const isAboutToLead = (node: Self): boolean =>
-  isCandidate(node) || (!isLeader(node) && Math.abs(electionDueAtMs(node) - node.clockMs) < REQUEST_GAP_MS.alone)
+  isCandidate(node) || (!isLeader(node) && Math.abs(electionDueAtMs(node) - node.clockMs) < REQUEST_GAP_MS.atLeader)
 
 /** Returns a leader whose reply would contradict the one that the node `server` gave in `term`. */
 function findPretender(nodes: readonly Self[], server: NodeId, term: number): Self | undefined {
@@ -187,12 +209,13 @@ function findPretender(nodes: readonly Self[], server: NodeId, term: number): Se
  * Returns the node to contact while a lone student leads. Once their lease runs out, a client comes to them only from
  * the successor, because no other could tell that their reply is stale.
  */
-function chooseAroundLeader(student: Self, nodes: readonly Self[]): NodeId | undefined {
+function chooseAroundLeader(student: Self, nodes: readonly Self[], quietMs: number): NodeId | undefined {
   const successor = nodes.find(node => isLeader(node) && node.disk.term > student.disk.term)
   if (successor !== undefined)
     return successor.requests.length === 0 && (!holdsLease(successor) || student.requests.length === 0)
       ? successor.id
       : undefined
+  if (quietMs < REQUEST_GAP_MS.atLoneLeader) return undefined
   const leftMs = (leaseExpiresAtMs(student) ?? student.clockMs) - student.clockMs
   return (leftMs >= FRESH_LEASE_MS || leftMs <= -SUCCESSION_MS_MAX) && student.requests.length === 0
     ? student.id
@@ -213,7 +236,8 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
     if (inTerm.some(isCandidate) && !inTerm.some(isLeader)) return undefined
   }
   const loneStudent = students.length === 1 ? nodes.find(({ id }) => id === students[0]) : undefined
-  if (loneStudent !== undefined && hasWonAndLeads(loneStudent)) return chooseAroundLeader(loneStudent, nodes)
+  if (loneStudent !== undefined && hasWonAndLeads(loneStudent))
+    return chooseAroundLeader(loneStudent, nodes, sinceLastRequestMs(context))
   const withoutLease = nodes.find(
     node =>
       students.includes(node.id) &&
@@ -235,7 +259,7 @@ function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
   if (current.flatMap(({ requests }) => requests).length > PENDING_MAX) return undefined
   const candidates = current.filter(node => isWorthAsking(node, nodes)).map(({ id }) => id)
   if (candidates.length > 0) return leastBusyOf(context, candidates)
-  return sinceLastRequestMs(context) < REQUEST_GAP_MS.alone ? undefined : current.find(holdsLease)?.id
+  return sinceLastRequestMs(context) < REQUEST_GAP_MS.atLeader ? undefined : current.find(holdsLease)?.id
 }
 
 /** Each client asks whichever node could give it a reply that contradicts its last one. */

@@ -1,5 +1,5 @@
 // The network and the clients that look for mistakes in `logical-clocks`. The network lets effects overtake their
-// causes. Each node has a client that places three operations on an order, at different nodes, and then asks how they
+// causes. Each node has a client that places a batch of three operations at different nodes, and then asks how they
 // are related, which it can check against its own receipts. One more client reads any log that has a gap.
 //
 // Around a lone student, the bots' clients rest, which keeps the clocks small. One of them, the shopper, instead
@@ -13,8 +13,7 @@ import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
-import { PURCHASE_ORDERS, VERBS } from './state.ts'
-import type { Entry, LogicalClocksTypes, Verb } from './state.ts'
+import type { Entry, LogicalClocksTypes, Self, Verb } from './state.ts'
 import { directCauses, logsReadAt, placedEntries } from './workload.ts'
 
 type Context = ScriptContext<LogicalClocksTypes>
@@ -37,8 +36,8 @@ const DELAY_MS = [11_000, 15_000] as const
 /** The delay of a cause that an effect has overtaken by chance. */
 const OVERTAKEN_DELAY_MS = 8_000
 
-/** The time between the arrivals of a held operation's causes. After a short one, it is ready when a student looks. */
-const CAUSE_GAP_MS = [3_000, 10_000] as const
+/** The time between the arrivals of a held operation's causes. It leaves a student time to deliver too early. */
+const CAUSE_GAP_MS = [6_000, 11_000] as const
 const HOLD_MS_MAX = 25_000
 
 /** Holds a shopper's operation until an effect has overtaken it, and then releases the causes one at a time. */
@@ -89,7 +88,10 @@ const MANUAL_REST_MS = 60_000
 /** No order is opened while this many operations are unacknowledged. Their retransmissions would overflow inboxes. */
 const UNACKNOWLEDGED_MAX = 18
 /** The share of operations that a client sends without waiting for its previous one to spread. */
-const RACING_PERCENT = 40
+const RACING_PERCENT = 60
+const BATCH_SIZE = 3
+/** A lone student's client opens with orders at this many nodes, so that no slow link delays its first question. */
+const OPENING_ORDERS = 4
 
 const pollAgain = ({ nowMs }: Context): NextStep => ({ decideAtMs: nowMs + POLL_MS })
 
@@ -99,17 +101,33 @@ const place = (atMs: number, node: NodeId, verb: Verb, order: number, after?: En
   operation: { kind: 'place', verb, order, session: after ? { id: after.id, timestamp: after.timestamp } : null },
 })
 
-/** Places the next operation on an order at another node: either at once, or once that node has the last one. */
-function continueOrder(context: Context, home: NodeId, order: readonly Entry[], last: Entry): NextStep {
+/** Creates an order with a new number. The clients count in steps of the cluster's size, so no two share a number. */
+function createOrder({ nowMs, client, nodes, history }: Context, node: NodeId): NextStep {
+  const next = history.flatMap(({ operation }) => (operation.kind === 'place' ? operation.order + nodes.length : []))
+  return place(nowMs, node, 'create', Math.max(client + 1, ...next))
+}
+
+/**
+ * Places the next operation of a batch, at another node if possible. A payment follows its order, and a shipment its
+ * payment. Only what makes sense without the last operation races with it: a second order, or a cancellation.
+ */
+function continueBatch(context: Context, home: NodeId, batch: readonly Entry[], last: Entry): NextStep {
   const { nowMs, previous, cluster, rng, n, reachableFrom } = context
-  const unused = [home, ...reachableFrom(home)].filter(id => order.every(({ origin }) => origin !== id))
-  const isImpatient = nowMs - (previous?.endedMs ?? 0) >= PATIENCE_MS / 2
-  const races = n <= 2 || unused.length === 0 || isImpatient || rng.between('race', String(n), 1, 100) <= RACING_PERCENT
+  const unused = [home, ...reachableFrom(home)].filter(id => batch.every(({ origin }) => origin !== id))
+  const isImpatient = unused.length === 0 || nowMs - (previous?.endedMs ?? 0) >= PATIENCE_MS / 2
+  const races = n <= 2 || isImpatient || rng.between('race', String(n), 1, 100) <= RACING_PERCENT
+  if (races && batch.length === 1) return createOrder(context, pickOne(context, 'node', unused) ?? home)
   const verb = last.verb === 'create' ? 'pay' : races ? 'cancel' : 'ship'
-  if (races) return place(nowMs, pickOne(context, 'node', unused) ?? home, verb, last.order)
-  const informed = unused.filter(id => hasApplied(observeNode(cluster, id).self, last.id))
-  const node = pickOne(context, 'node', informed)
-  return node === undefined ? pollAgain(context) : place(nowMs, node, verb, last.order, last)
+  const cause = verb === 'cancel' ? (batch[0] ?? last) : last
+  const informed = unused.filter(id => hasApplied(observeNode(cluster, id).self, cause.id))
+  const node = pickOne(context, 'node', informed) ?? (isImpatient || verb === 'cancel' ? cause.origin : undefined)
+  return node === undefined ? pollAgain(context) : place(nowMs, node, verb, cause.order, cause)
+}
+
+/** Returns the latest batch among a client's receipts. A batch begins with one or two new orders. */
+function latestBatch(placed: readonly Entry[]): Entry[] {
+  const index = placed.findLastIndex(({ verb }) => verb === 'create')
+  return placed.slice(placed[index - 1]?.verb === 'create' ? index - 1 : index)
 }
 
 /** Returns the pairs of operations from different nodes about which the client has not asked. */
@@ -126,42 +144,45 @@ function openQuestions({ history }: Context, entries: readonly Entry[]): [string
     .filter(pair => !wasAsked(pair))
 }
 
-/** Opens an order, asks `home` about each pair of its operations, and starts again. */
+/** Places a batch, asks `home` about each pair of its operations, and starts again. */
 function placeAndCompare(context: Context, home: NodeId): NextStep {
   const { nowMs, previous, history, cluster, level, rng, n, reachableFrom } = context
-  const create = (node: NodeId) => place(nowMs, node, 'create', pickOne(context, 'order', PURCHASE_ORDERS) ?? 1)
   const isManual = handlesMessagesManually(level)
   const startMs = isManual ? Math.floor((MANUAL_REST_MS * context.client) / cluster.nodes.length) : 0
-  if (previous === null) return nowMs < startMs ? { decideAtMs: startMs } : create(home)
+  if (previous === null) return nowMs < startMs ? { decideAtMs: startMs } : createOrder(context, home)
   const { self, isUp, playedBy } = observeNode(cluster, home)
   if (!isUp) return pollAgain(context)
   // The client asks only about receipts that it will still remember when the answer comes.
   const placed = placedEntries(history.slice(1 - CLIENT_HISTORY_MAX))
-  const order = placed.slice(placed.findLastIndex(({ verb }) => verb === 'create'))
-  const last = order.at(-1)
+  const isOpening = n <= OPENING_ORDERS && !isManual && soloRoles(context) !== null
+  const unused = reachableFrom(home).filter(id => placed.every(({ origin }) => origin !== id))
+  if (isOpening && unused.length > 0) return createOrder(context, pickOne(context, 'node', unused) ?? home)
+  const batch = latestBatch(placed)
+  const last = batch.at(-1)
   const hasJustAsked = previous.operation.kind === 'compare'
   const idleMs = nowMs - previous.endedMs
   const isAnswerable = (pair: readonly string[]): boolean => pair.every(id => hasApplied(self, id))
-  const questions = openQuestions(context, order)
+  const hasAsked = history.some(({ operation }) => operation.kind === 'compare')
+  const questions = openQuestions(context, hasAsked ? batch : placed)
   const restMs =
     hasJustAsked && questions.length > 0
       ? rng.between('rest', String(n), ...REST_MS) + (playedBy === 'student' ? 0 : BOT_REST_MS)
       : 0
   if (idleMs < restMs) return { decideAtMs: previous.endedMs + restMs }
   const isCongested = cluster.nodes.reduce((sum, node) => sum + node.self.disk.outbox.length, 0) >= UNACKNOWLEDGED_MAX
-  // If the new order is slow to arrive, the client asks about an older one.
+  // If the new batch is slow to arrive, the client asks about an older one.
   const pair =
     pickOne(context, 'pair', questions.filter(isAnswerable)) ??
     ((isCongested || !hasJustAsked) && idleMs >= PATIENCE_MS / 2
       ? openQuestions(context, placed).findLast(isAnswerable)
       : undefined)
   if (pair !== undefined) return { atMs: nowMs, node: home, operation: { kind: 'compare', pair } }
-  if (previous.reply !== null && (last?.verb === 'create' || last?.verb === 'pay'))
-    return continueOrder(context, home, order, last)
+  if (previous.reply !== null && batch.length < BATCH_SIZE && (last?.verb === 'create' || last?.verb === 'pay'))
+    return continueBatch(context, home, batch, last)
   const pauseMs = hasJustAsked && questions.length === 0 ? POLL_MS : PATIENCE_MS
   const isCatchingUp = soloRoles(context) !== null && heldMessage(self) !== undefined && idleMs < HOLD_MS_MAX
   if (isCongested || isCatchingUp || idleMs < (isManual ? MANUAL_REST_MS : pauseMs)) return pollAgain(context)
-  return create(pickOne(context, 'node', [home, ...reachableFrom(home)]) ?? home)
+  return createOrder(context, pickOne(context, 'node', [home, ...reachableFrom(home)]) ?? home)
 }
 
 /** Creates, pays and ships an order at the student's peers, and opens the next once the student has caught up. */
@@ -182,7 +203,16 @@ function shop(context: Context, student: NodeId): NextStep {
   }
   const node = pickOne(context, 'node', peers)
   if (node === undefined || idleMs < (hasLast(student) ? PATIENCE_MS : HOLD_MS_MAX)) return pollAgain(context)
-  return place(nowMs, node, 'create', ((last?.order ?? 0) % PURCHASE_ORDERS.length) + 1)
+  return createOrder(context, node)
+}
+
+/** Returns the causes that a node lacked at one of its latest deliveries, even if they have arrived since. */
+function skippedCauses(self: Self): string[] {
+  const ids = (self.memory.deliveries ?? []).map(({ id }) => id)
+  return ids.flatMap((id, index) => {
+    const entry = findEntry(self, id)
+    return entry ? directCauses(entry).filter(cause => !hasApplied(self, cause) || ids.includes(cause, index)) : []
+  })
 }
 
 /** Reads the log of a node that has just delivered an operation without its cause, once for each gap. */
@@ -193,12 +223,7 @@ function readGaps(context: Context): NextStep {
     logsReadAt(history, at).some(
       ({ dependencies }) => (dependencies[seatOf(cause.charAt(0))] ?? 0) >= Number(cause.slice(1)),
     )
-  const target = cluster.nodes.find(({ self }) =>
-    self.memory.deliveries?.some(({ id }) => {
-      const entry = findEntry(self, id)
-      return entry && directCauses(entry).some(cause => !hasApplied(self, cause) && !hasNoticed(self.id, cause))
-    }),
-  )
+  const target = cluster.nodes.find(({ self }) => skippedCauses(self).some(cause => !hasNoticed(self.id, cause)))
   return target === undefined ? pollAgain(context) : { atMs: nowMs, node: target.self.id, operation: { kind: 'read' } }
 }
 
@@ -224,8 +249,8 @@ export const steadyClient: Clients = {
     return place(
       nowMs + rng.between('rest', String(n), ...STEADY_REST_MS),
       pickOne(context, 'node', students.length > 0 ? students : nodes) ?? 'A',
-      pickOne(context, 'verb', VERBS) ?? 'create',
-      pickOne(context, 'order', PURCHASE_ORDERS) ?? 1,
+      'create',
+      n,
     )
   },
 }

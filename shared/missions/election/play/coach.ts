@@ -49,6 +49,16 @@ const twoLeaders = (rivalTerm: number, ownLabel: string, rivalLabel: string): Cl
   partitionAfter: 2,
 })
 
+/** Returns a picture in which nobody has replaced A, which is just as possible for all that A knows. */
+const slowFollowers = (labelOfB: string, { pictures: t }: PlayText): ClusterPicture => ({
+  ownId: 'A',
+  members: electorate(1, 'A', 'B', 'C', 'D', 'E'),
+  groups: [
+    { first: 0, count: 2, label: labelOfB, color: 'accent-ink' },
+    { first: 2, count: 3, label: t.maybeSlow, color: 'ink-2' },
+  ],
+})
+
 const discardedVotes = ({ pictures: t }: PlayText): ClusterPicture => ({
   ownId: 'A',
   members: ['A', 'B', 'C', 'D', 'E'].map(id => ({ id, term: id === 'A' ? 2 : 1, votedFor: ['A'] })),
@@ -99,11 +109,12 @@ export function createLessons(t: PlayText): Lesson[] {
       },
       drawRisk: (_self, context, option) =>
         drawCluster(
-          twoLeaders(
-            2,
-            option === 'serve' ? pictures.serves({ node: 'A' }) : pictures.sendsBack({ node: 'B' }),
-            pictures.serves({ node: 'D' }),
-          ),
+          option === 'serve'
+            ? twoLeaders(2, pictures.serves({ node: 'A' }), pictures.serves({ node: 'D' }))
+            : slowFollowers(
+                option === 'redirect' ? pictures.sendsBack({ node: 'B' }) : pictures.follows({ node: 'B' }),
+                t,
+              ),
           context,
           t,
         ),

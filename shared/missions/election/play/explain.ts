@@ -156,7 +156,7 @@ function reasoningOf(advice: Advice, { cards: t }: PlayText): { option: string |
 /** Returns the node's board, on which a mistake is marked. */
 function drawSeen(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
   const { self, action, mistake } = decision
-  const board = drawBoard(self, context, t)
+  const board = drawBoard(self, { ...context, isUnguided: decision.isUnguided ?? false }, t)
   if (mistake === null) return board
   const servedBy = kindOf(action) === 'serve' ? self.id : null
   return annotate(board, {
@@ -184,14 +184,21 @@ function drawAdvice(decision: Decision, advice: Advice, context: Context, t: Pla
   })
 }
 
+/** Returns the two candidates that got the node's vote in one term, or null if the decision was no second vote. */
+const doubleVoteOf = ({ mistake }: Decision) => (mistake?.code === 'secondVote' ? mistake.values : null)
+
 function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPicture {
   const { self, truth, mistake } = decision
   const { near, far } = sidesOf(truth, self.id)
   const leaders = leadersIn(decision)
+  const doubleVote = doubleVoteOf(decision)
   const members = nodesInOrder(truth, [...near, ...far]).map(({ self: { id, disk }, state }): Member => ({
     id,
     term: disk.term,
-    votedFor: disk.votedFor === null ? [] : [disk.votedFor],
+    votedFor:
+      doubleVote !== null && id === self.id
+        ? [doubleVote.firstChoice, doubleVote.candidate]
+        : [disk.votedFor ?? []].flat(),
     isLeader: leaders.some(leader => leader.id === id),
     isMistaken: id === self.id && mistake !== null,
     ...(state !== 'ok' && { fault: state }),
@@ -205,11 +212,13 @@ function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPict
   // The student's node is the first member.
   const mistakes: Group[] =
     mistake === null ? [] : [{ first: 0, count: 1, label: labelMove(decision, t), color: 'fault' }]
-  const groups = [...mistakes, ...leases].slice(0, 2)
+  const groups = doubleVote === null ? [...mistakes, ...leases].slice(0, 2) : mistakes
   return { ownId: self.id, members, groups, ...(far.length > 0 && { partitionAfter: near.length }) }
 }
 
 function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefText): string {
+  const doubleVote = doubleVoteOf(decision)
+  if (doubleVote !== null) return t.truth.rivals(doubleVote)
   const nameOf = ({ id }: Self): NodeId | null => (id === decision.self.id ? null : id)
   const [newest, older] = leadersIn(decision)
   return [
@@ -225,6 +234,15 @@ function describeLease(self: Self, { saw: t }: DebriefText): string {
   return holdsLease(self)
     ? t.leaseLeft({ ms: expiresAtMs - self.clockMs })
     : t.leaseExpired({ ms: self.clockMs - expiresAtMs })
+}
+
+function describeLeader(self: Self, { saw: t }: DebriefText): string {
+  const { leader } = self.memory
+  if (leader === null) return t.noLeader
+  if (knowsLeader(self)) return t.followed({ node: leader.id })
+  return leader.term < self.disk.term
+    ? t.formerLeader({ node: leader.id, leaderTerm: leader.term, term: self.disk.term })
+    : t.silentLeader({ node: leader.id, ms: self.clockMs - leader.atMs })
 }
 
 function describeKnowledge(decision: Decision, t: DebriefText): string {
@@ -245,8 +263,7 @@ function describeKnowledge(decision: Decision, t: DebriefText): string {
   }
   if (isLeader(self)) return describeLease(self, t)
   if (isCandidate(self)) return t.saw.votes({ count: memory.votes.length, total: self.peers.length + 1 })
-  if (isAboutClient(decision))
-    return knowsLeader(self) ? t.saw.followed({ node: memory.leader?.id ?? '' }) : t.saw.noLeader
+  if (isAboutClient(decision)) return describeLeader(self, t)
   if (isVoteDelayed(self)) return delay()
   return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timeoutLeft({ ms: electionDueAtMs(self) - clockMs })
 }

@@ -237,7 +237,7 @@ function footnoteOf(self: Self, { answer, picked, events }: ClockPicture, { boar
 }
 
 /** Removes what would answer a card: the signs between the vectors, and the gaps of missing dependencies. */
-const withoutConclusions = ({ gaps: _gaps, held, ...picture }: ClockPicture): ClockPicture => ({
+export const withoutConclusions = ({ gaps: _gaps, held, ...picture }: ClockPicture): ClockPicture => ({
   ...picture,
   ...(held && { held: { entry: held.entry } }),
   annotation: picture.annotation ?? 'none',

@@ -44,23 +44,19 @@ export function evictedOperation(self: Self): string | undefined {
 }
 
 /** Says what has changed since an operation arrived, so that a card that returns does not look the same. */
-function deliveryFacts(
-  self: Self,
-  { atMs, body: { entry } }: OperationMessage,
-  blockedCount: number,
-  t: PlayText['cards'],
-): string {
+function deliveryFacts(self: Self, { atMs, body: { entry } }: OperationMessage, t: PlayText['cards']): string {
   const news = self.memory.deliveries?.findLast(one => one.atMs >= atMs && dependsOn(entry, findEntry(self, one.id)))
   const evictedId = evictedOperation(self)
-  const question = [t.deliverNow({ operation: t.named(entry) }), ...(blockedCount > 0 ? [t.othersWait] : [])].join(' ')
+  const question = t.deliverNow({ operation: t.named(entry) })
   if (news !== undefined) return `${t.nowHave({ id: news.id })} ${question}`
   if (evictedId !== undefined) return `${t.evicted({ id: evictedId })} ${question}`
-  return blockedCount > 0 ? question : t.received(entry)
+  return t.received(entry)
 }
 
 function deliveryCard(self: Self, message: OperationMessage, level: Level, { cards: t }: PlayText): Card {
   const { entry } = message.body
   const blockedCount = pendingMessages(self).filter(({ body }) => dependsOn(body.entry, entry)).length
+  const missing = missingCount(self, entry)
   // At L0 the student computes the new timestamp, and needs both of the old ones.
   const description =
     level === 'L0'
@@ -72,11 +68,11 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
           }),
           rule: t.mergeRule,
         }
-      : { facts: deliveryFacts(self, message, blockedCount, t), rule: t.deliveryRule }
+      : { facts: deliveryFacts(self, message, t), rule: t.deliveryRule }
   return {
     key: `operation ${entry.id}`,
-    // A student who waits for no reason is asked again when that blocks another operation.
-    revision: `${missingCount(self, entry)} ${blockedCount}`,
+    // The card returns when one cause is missing and when none is. From then on, it does whenever it blocks another.
+    revision: missing > 0 ? `lacks ${missing > 1 ? 'several' : 'one'}` : `blocks ${blockedCount}`,
     event: { on: 'message', message },
     sinceMs: message.atMs,
     deadlineMs: null,

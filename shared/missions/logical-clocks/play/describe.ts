@@ -11,7 +11,7 @@ import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { earlierFirst, pairToCompare, orderStatusOf } from '../protocol.ts'
+import { earlierFirst, pairToCompare, orderBookOf } from '../protocol.ts'
 import { lamportClock, PURCHASE_ORDERS } from '../state.ts'
 import type { Action, Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
@@ -29,9 +29,9 @@ function studentView(self: Self, t: ViewText): StudentView {
   return {
     statePanel: [
       { label: t.statePanel.clock, value: String(lamportClock(disk.timestamp)), where: 'disk' },
-      ...PURCHASE_ORDERS.map(order => ({
+      ...[...orderBookOf(disk.log)].slice(-PURCHASE_ORDERS.length).map(([order, status]) => ({
         label: t.statePanel.order({ order }),
-        value: t.statuses[orderStatusOf(disk.log, order)],
+        value: t.statuses[status],
         where: 'disk' as const,
       })),
       { label: t.statePanel.outbox, value: String(disk.outbox.length), where: 'disk' },

@@ -339,11 +339,12 @@ function claimLabelMarks(scene: Scene, t: PlayText): BoardMark[] {
   if (answer?.isClaim !== true || answer.relation === 'concurrent' || upper === undefined || lower === undefined)
     return []
   const { size, lanePitch, firstX, lastX, eventPx } = scene.layout
-  const halfWidth = estimateTextWidth(t.board.yourAnswer, size.fontPxMin) / 2
+  const words = t.board.yourAnswer({ id: scene.diagram.picked[answer.relation === 'before' ? 0 : 1]?.id ?? '' })
+  const halfWidth = estimateTextWidth(words, size.fontPxMin) / 2
   const lineX = upper[0] + ((lower[0] - upper[0]) * lanePitch) / 2 / Math.max(lanePitch, lower[1] - upper[1])
   const [left, right] = [lineX - halfWidth - eventPx, lineX + halfWidth + eventPx]
   const x = (lower[0] > upper[0] && right + halfWidth <= lastX) || left - halfWidth < firstX ? right : left
-  const label = tag(t.board.yourAnswer, { sizePx: size.fontPxMin, color: answer.color })
+  const label = tag(words, { sizePx: size.fontPxMin, color: answer.color })
   return [mark('answer label', [Math.min(x, lastX - halfWidth), upper[1] + lanePitch / 2], label)]
 }
 

@@ -25,7 +25,15 @@ import {
 import type { Mistake } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
-import { comparisonPicture, deliveryPicture, drawClocks, operationOn, ownClockPicture, pairOn } from './board.ts'
+import {
+  comparisonPicture,
+  deliveryPicture,
+  drawClocks,
+  operationOn,
+  ownClockPicture,
+  pairOn,
+  withoutConclusions,
+} from './board.ts'
 import type { ClockPicture } from './board.ts'
 import { pendingMessages } from './cards.ts'
 
@@ -205,5 +213,6 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     board: drawClocks(picture, { size: COMPACT_BOARD, names }, t),
     caption,
   })
-  return { ...sentences, saw: draw(saw), truth: draw(truth), advice: draw(advice) }
+  const seen: Panel = decision.isUnguided ? [withoutConclusions(saw[0]), saw[1]] : saw
+  return { ...sentences, saw: draw(seen), truth: draw(truth), advice: draw(advice) }
 }

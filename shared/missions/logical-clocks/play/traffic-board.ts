@@ -55,8 +55,9 @@ export function drawTraffic(
     { shapes: [text([0, 0], '+1', strong(size.fontPxMin))], label: t.duplicates(counts) },
   ]
   const intervalMs = self.disk.retransmitIntervalMs
+  const tripMs = roundTripMs(traffic)
   const bars = [
-    { ms: roundTripMs(traffic), label: t.roundTrip({ ms: roundTripMs(traffic) }), fill: 'ink-2' },
+    { ms: tripMs, label: traffic.arrivalCount === 0 ? t.noRoundTrip : t.roundTrip({ ms: tripMs }), fill: 'ink-2' },
     { ms: intervalMs, label: t.interval({ ms: intervalMs }), fill: 'accent' },
   ] as const
   const pxPerMs = (right - barX) / Math.max(SCALE_MS_MIN, ...bars.map(({ ms }) => ms))

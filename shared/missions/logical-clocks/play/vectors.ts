@@ -4,7 +4,7 @@
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, Point, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, line, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { eventShapes } from './layout.ts'
 import type { EventStyle, Layout } from './layout.ts'
 
@@ -46,12 +46,13 @@ function panelGeometry({ size, yOf, lanePitch }: Layout, count: number) {
   }
 }
 
-/** Returns the sign for less, equal or greater. It is turned by a quarter on the compact board. */
+/** Returns the sign for less, equal or greater. Less and greater are turned by a quarter on the compact board. */
 function signShapes(difference: number, isCompact: boolean): Shape[] {
   const unit = isCompact ? 4 : 11
   const point = (x: number, y: number): Point => (isCompact ? [y * unit * 1.4, x * unit] : [x * unit, y * unit])
+  const [halfWidth, halfGap] = isCompact ? [6, 2.5] : [unit, 0.4 * unit]
   if (difference === 0)
-    return [-0.4, 0.4].map(y => polyline([point(-1, y), point(1, y)], { stroke: 'ink-3', strokeWidth: 2 }))
+    return [-halfGap, halfGap].map(y => line([-halfWidth, y], [halfWidth, y], { stroke: 'ink-3', strokeWidth: 2 }))
   const tip = Math.sign(difference)
   const points = [point(-tip, -1.1), point(tip, 0), point(-tip, 1.1)]
   return [polyline(points, { stroke: 'ink', strokeWidth: isCompact ? 3 : 5 })]

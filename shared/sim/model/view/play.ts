@@ -128,6 +128,8 @@ export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M exten
   /** The first violation that the decision caused, if any. See also `MissionPlay.reviewsBrokenAssumptions`. */
   violation: FactOf<'violated'> | null
   truth: GlobalState<S>
+  /** Whether the student's board drew no conclusions. See `BoardContext.isUnguided`. */
+  isUnguided?: boolean
 }
 
 /** One of the three pictures of a debrief, in the compact size, with one or two short sentences below it. */

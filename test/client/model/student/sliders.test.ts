@@ -52,7 +52,7 @@ describe('sliders at L3', () => {
     expect(item.map(({ value }) => value)).toEqual([2, 3])
     expect(item[1]?.action).toEqual({ kind: 'set-quorum-sizes', readQuorum: 2, writeQuorum: 3 })
     expect(slidersAt('election', 1_000).map(({ label, min, max }) => [label, min, max])).toEqual([
-      ['Change timeout', 10_000, 80_000],
+      ['Election timeout', 10_000, 80_000],
     ])
   })
 

@@ -204,7 +204,7 @@ describe("changing a decision's values", () => {
       'election',
       { kind: 'set-timeout', timeoutMs: 20_000 },
       { timeoutMs: 40_000 },
-      'A: Change timeout (40 s), not Change timeout (20 s)',
+      'A: Election timeout (40 s), not Election timeout (20 s)',
     ],
   ])('%s: %j can be changed to %j, and the node performs it', (mission, action, values, label) => {
     const { ownRound, decision, open, atMs } = roundWithDecision(mission, action)

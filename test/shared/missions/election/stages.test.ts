@@ -72,6 +72,23 @@ test.each(['guided', 'unguided'] as const)('a lone student who serves without a 
   expect(violated).toContain('no-stale-serve')
 })
 
+test('a lone candidate who also votes for their rival gets a complaint', () => {
+  const codes: (string | null)[] = []
+  runDecisionCards(missions['election']!, {
+    seed: 5,
+    stage: 'unguided',
+    isSolo: true,
+    paceMs: 3_000,
+    untilMs: 90_000,
+    strategy(turn) {
+      const { event } = turn.situation
+      return event.on === 'message' ? { kind: 'grant-vote', message: event.message.n } : answerCorrectly(turn)
+    },
+    onFact: fact => void (fact.kind === 'complained' && codes.push(fact.invariant)),
+  })
+  expect(codes).toContain('election-safety')
+})
+
 test.each([
   [1, 'then back'],
   [2, 'replaced though alive'],

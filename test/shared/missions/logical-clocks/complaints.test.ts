@@ -23,7 +23,7 @@ describe('a client', () => {
   test.each<[CausalRelation, Entry, string | undefined]>([
     ['before', B1, undefined],
     ['concurrent', A1, undefined],
-    ['before', A1, 'My A1 and C1 knew nothing of each other, yet A put A1 first.'],
+    ['before', A1, 'A told me A1 came before C1, but they were concurrent.'],
     ['after', B1, 'I saw B1 before I sent C1, yet A says C1 came first.'],
     ['concurrent', B1, 'My C1 built on B1, yet A calls them concurrent.'],
   ])('checks the answer "%s" against its receipts (%#)', (relation, first, complaint) => {

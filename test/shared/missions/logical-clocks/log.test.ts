@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compareEntries, insertEntry, compareVectors, orderStatusOf } from '#shared/missions/logical-clocks/protocol.ts'
+import { compareEntries, insertEntry, compareVectors, orderBookOf } from '#shared/missions/logical-clocks/protocol.ts'
 import { VERBS } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, OrderStatus, Verb } from '#shared/missions/logical-clocks/state.ts'
 import { entry, logIds, node } from './fixtures.ts'
@@ -38,8 +38,8 @@ describe('statusOf', () => {
     ['cancelled', 'ship', 'cancelled'],
     ['cancelled', 'cancel', 'cancelled'],
   ])('an order that is %s, after "%s", is %s', (status, verb, after) => {
-    expect(orderStatusOf(logOf(...pathTo[status]), 1)).toBe(status)
-    expect(orderStatusOf(logOf(...pathTo[status], verb), 1)).toBe(after)
+    expect(orderBookOf(logOf(...pathTo[status])).get(1)).toBe(status)
+    expect(orderBookOf(logOf(...pathTo[status], verb)).get(1)).toBe(after)
   })
 
   test('ignores operations on other orders', () => {
@@ -48,14 +48,14 @@ describe('statusOf', () => {
       entry('A2', [2, 2, 0, 0], { verb: 'create', order: 1 }),
       entry('A3', [3, 3, 0, 0], { verb: 'pay', order: 2 }),
     ]
-    expect([1, 2, 3].map(order => orderStatusOf(log, order))).toEqual(['open', 'paid', 'none'])
+    expect([1, 2, 3].map(order => orderBookOf(log).get(order))).toEqual(['open', 'paid', 'none'])
   })
 
   test('depends on the order of the operations', () => {
     expect([
-      orderStatusOf(logOf('create', 'pay', 'cancel', 'ship'), 1),
-      orderStatusOf(logOf('create', 'cancel', 'pay', 'ship'), 1),
-      orderStatusOf(logOf('cancel', 'create', 'pay', 'ship'), 1),
+      orderBookOf(logOf('create', 'pay', 'cancel', 'ship')).get(1),
+      orderBookOf(logOf('create', 'cancel', 'pay', 'ship')).get(1),
+      orderBookOf(logOf('cancel', 'create', 'pay', 'ship')).get(1),
     ]).toEqual(['cancelled', 'cancelled', 'shipped'])
   })
 })

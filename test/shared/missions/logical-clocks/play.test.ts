@@ -49,11 +49,12 @@ describe('the delivery card', () => {
   test('says what is new, and returns when the held operation blocks another', () => {
     const steps = [arrives(D1), PAUSE, arrives(C1), PAUSE]
     const [ready, blocking] = [after(...steps), after(...steps, arrives(D2))].map(self => cardsOf(self)[0]!)
-    expect([ready?.facts, blocking?.facts]).toEqual([
-      'You now have C1. Deliver D1 (create order 1)?',
-      'You now have C1. Deliver D1 (create order 1)? Others wait for it.',
-    ])
+    expect(ready?.facts).toBe('You now have C1. Deliver D1 (create order 1)?')
     expect(blocking?.revision).not.toBe(ready?.revision)
+  })
+
+  test('does not return while the same cause is missing', () => {
+    expect(cardsOf(after(arrives(D1), arrives(D2)))[0]?.revision).toBe(cardsOf(after(arrives(D1)))[0]?.revision)
   })
 
   test('says that a full inbox dropped the held operation', () => {
