@@ -23,6 +23,9 @@ type Behaviour = 'careful' | 'impatient' | 'slipping' | 'idle'
 const BEHAVIOURS: { readonly [student: number]: readonly [first: Behaviour, later: Behaviour] } = {
   1: ['impatient', 'careful'],
   3: ['impatient', 'careful'],
+  4: ['impatient', 'careful'],
+  5: ['impatient', 'careful'],
+  6: ['impatient', 'careful'],
   7: ['impatient', 'careful'],
   9: ['impatient', 'careful'],
   12: ['impatient', 'careful'],
@@ -40,7 +43,7 @@ const BEHAVIOURS: { readonly [student: number]: readonly [first: Behaviour, late
 /** The range of the students' mean times for one decision. */
 const PACE_MS = { min: 2_000, max: 6_000 }
 /** Short enough for a stale read to happen within a partition. */
-const PATIENCE_MS = 12_000
+const PATIENCE_MS = 8_000
 const SLIP_PERCENT = 20
 const VOTE_DELAY_MS = { min: 1_000, max: 12_000 }
 /** The share of students who know the answer in the first vote, and after a discussion. The others guess. */
@@ -49,21 +52,17 @@ const RIGHT_PERCENT = { first: 25, second: 70 }
 /** A page that nobody looks at. */
 export const createUnseenPage = (): Page => ({ send() {}, close() {} })
 
-/**
- * Goes ahead with each request of `quorum-store` that has waited too long for its quorum, but only during a partition.
- * The adversary can delay a quorum for as long as a partition lasts, so no length of patience tells the two apart.
- */
+/** Goes ahead with each request of `quorum-store` that has waited too long for its quorum. */
 class Impatience {
   /** When each phase of an operation was first seen waiting. Infinity once the student has gone ahead. */
   readonly #waitingSinceMs = new Map<string, SimMs>()
 
-  actionsAt(self: QuorumStoreSelf, nowMs: SimMs, isPartitioned: boolean): QuorumStoreAction[] {
+  actionsAt(self: QuorumStoreSelf, nowMs: SimMs): QuorumStoreAction[] {
     return activeRequests(self).flatMap((active): QuorumStoreAction[] => {
       const { operationId, phase } = active.coordination
       const key = `${operationId} ${phase}`
       const sinceMs = this.#waitingSinceMs.get(key) ?? nowMs
-      const givesUp =
-        isPartitioned && nowMs - sinceMs >= PATIENCE_MS && !Object.values(preconditions).some(holds => holds(active))
+      const givesUp = nowMs - sinceMs >= PATIENCE_MS && !Object.values(preconditions).some(holds => holds(active))
       this.#waitingSinceMs.set(key, givesUp ? Infinity : sinceMs)
       if (!givesUp) return []
       const request = active.request.n
@@ -129,9 +128,10 @@ export class SimulatedStudent {
     for (const fact of cluster.facts.slice(factCount)) player.observe(fact)
     this.#part.factCount = cluster.facts.length
     player.step(simMs)
-    const isPartitioned = cluster.sim.world.faults.some(({ type }) => type === 'partition')
+    // The adversary can delay a quorum for as long as a partition lasts, so no patience would tell the two apart.
+    if (!cluster.sim.world.faults.some(({ type }) => type === 'partition')) return
     // The cast is safe because only students in that mission are impatient.
-    for (const action of impatience?.actionsAt(cluster.sim.self(seat) as QuorumStoreSelf, simMs, isPartitioned) ?? [])
+    for (const action of impatience?.actionsAt(cluster.sim.self(seat) as QuorumStoreSelf, simMs) ?? [])
       this.#act(action)
   }
 

@@ -27,7 +27,7 @@ import { activeRequests, preconditions } from '#shared/missions/quorum-store/pro
 import type { Self as QuorumStoreSelf } from '#shared/missions/quorum-store/state.ts'
 
 /** Chosen so that the tour's sentences are true: see test/server/demo/tour.test.ts. */
-export const TOUR_SEED = 4
+export const TOUR_SEED = 2
 /** The rounds end soon after the first partition has healed, so that a jump over one takes only a few seconds. */
 const ROUND_MINUTES = 4
 const PLAN: SessionPlan = {
