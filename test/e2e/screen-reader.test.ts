@@ -1,9 +1,11 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../needs.ts'
 import { createTestClass, expectOk, startRound } from '../server/harness/classroom.ts'
 import { startLargeClass } from '../server/harness/large-class.ts'
 import { setUpApp } from './browser.ts'
+import { startRoundWithDefaultPlan } from './student/resume-solo.ts'
 import { chooseMenuItem, openReplay, optionSelector, pressUntil, startSoloRound } from './student/steps.ts'
 
 /** Waits until the element at `selector` has shown `count` texts. Returns what the live regions held meanwhile. */
@@ -35,7 +37,8 @@ describe.skipIf(isMissing('chromium'))('a screen reader', () => {
   }
 
   test('hears about a silent peer once, and again when the timeout has passed', async () => {
-    const page = await playSolo('heartbeat')
+    const page = await app.visit('/healthz')
+    await startRoundWithDefaultPlan(page, missions['heartbeat']!, { seed: 7, durationMs: 180_000 })
     await pressUntil(page, '.skip-ahead', optionSelector('suspect'))
     const heard = await listenWhileTicking(page, '.decision-head h2', 9)
     expect(heard.filter(text => text.includes('has been silent'))).toEqual([

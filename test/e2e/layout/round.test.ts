@@ -92,7 +92,7 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
   describe('the layout check', () => {
     test.each([
       ['clipped', '.decision-head { height: 8px; min-height: 0; overflow: hidden }'],
-      ['overflows', '.decision-option { max-width: 20px; white-space: nowrap }'],
+      ['overflows', '.skip-ahead, .decision-option { max-width: 20px; white-space: nowrap }'],
       ['covered', '.play-board { z-index: 1; translate: 0 100px }'],
       ['overlaps', '.play-bar-centre { position: absolute; left: 60px }'],
       ['outside the window', '.play-bar { position: fixed; top: -30px }'],

@@ -1,19 +1,13 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp, visit } from '../browser.ts'
 import { setUpFlakyStudent, waitUntilSeated, describeFirstSeat } from './flaky-student.ts'
-import {
-  advanceToOption,
-  decisionOption,
-  electionButton,
-  startElection,
-  startSoloRound,
-  waitForBoard,
-  waitForRound,
-} from './steps.ts'
+import { startRoundWithDefaultPlan } from './resume-solo.ts'
+import { advanceToOption, decisionOption, electionButton, startElection, waitForBoard, waitForRound } from './steps.ts'
 
 /** Simulates ten minutes of laptop sleep, during which no timer or event fires. Requires a fake clock. */
 const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
@@ -106,9 +100,9 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
       while ((await overlay.isVisible()) !== isPaused) await page.clock.fastForward(3_000)
     }
     await page.clock.install()
+    await page.goto(`${app.served.url}/healthz`)
     // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
-    await page.goto(`${app.served.url}/solo?mission=heartbeat&level=L0&minutes=10&seed=1&chaos=yes`)
-    await startSoloRound(page)
+    await startRoundWithDefaultPlan(page, missions['heartbeat']!, { seed: 1, level: 'L0', durationMs: 600_000 })
     await fastForwardUntil(true)
     await advanceToOption(page, 'heartbeat')
     await decisionOption(page, 'heartbeat').click()

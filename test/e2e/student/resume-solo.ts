@@ -4,6 +4,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { playSoloRound } from '../../shots/solo-rounds.ts'
 
 /** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
 export async function resumeSoloRound(
@@ -37,4 +38,10 @@ export async function resumeSoloRound(
     [search, untilMs, text].join('\n'),
   )
   await page.goto(new URL(`/solo${search}`, page.url()).href)
+}
+
+/** Starts a solo round without a stage, which has the mission's default fault plan. The page must be on the server. */
+export async function startRoundWithDefaultPlan(page: Page, ...round: Parameters<typeof playSoloRound>): Promise<void> {
+  await resumeSoloRound(page, round[0], playSoloRound(...round).recording, 1)
+  await page.locator('.pause-notice').getByRole('button', { name: 'Resume' }).click()
 }

@@ -21,7 +21,7 @@ const CARD_ROUND_MS = 240_000
 type Round = ReturnType<typeof playPacedClass>
 
 function playCardClass(mission: Mission, seed: number, nodes: number, strategy: Strategy): Round {
-  const recording = playDecisionCards(mission, { seed, nodes, strategy, durationMs: CARD_ROUND_MS })
+  const recording = playDecisionCards(mission, { seed, nodes, strategy, stage: 'guided', durationMs: CARD_ROUND_MS })
   const facts: Fact[] = []
   const replay = watchReplayInSteps(recording, mission, CARD_ROUND_MS, getSim => {
     const watcher = watchResult(mission, recording.header, getSim)
