@@ -3,7 +3,7 @@ import { isMissing } from '../../../needs.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
 import { metricRow, expectSlidersFit, metricValue } from '../../student/locators.ts'
 import { waitForBoard } from '../../student/steps.ts'
-import { beginMission } from './mission-class.ts'
+import { briefStory } from './story.ts'
 import { showSection } from '../../instructor/round-steps.ts'
 
 describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
@@ -13,11 +13,10 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
   const CLIENT_MS = 60_000
 
   test('quorum-store: changing W by keyboard updates the node and the metrics', async () => {
-    const {
-      instructor,
-      students: [ada, bo],
-    } = await beginMission(app, 'quorum-store', 'L3', undefined, minutes)
-    if (ada === undefined || bo === undefined) throw new Error('two students')
+    const story = await briefStory(app, { missionId: 'quorum-store', level: 'L3', clusterSize: 5, minutes })
+    const { a: ada, b: bo } = story
+    await story.start()
+    await story.command({ kind: 'resume' })
     expect([await ada.locator('.decision-option').count(), await ada.locator('.open-slider').count()]).toEqual([0, 2])
     await expect.poll(() => metricValue(ada, 'Write latency').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
     const writes = ada.locator('.policy').getByRole('slider', { name: 'W, write quorum' })
@@ -53,6 +52,7 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
     // The runbook's table of quorum costs must fit at every size. It appears four simulated minutes in, so close the
     // students' pages meanwhile.
     for (const page of [ada, bo]) await page.goto('about:blank')
+    const instructor = await app.visit(`/instructor#${story.code}.${story.secret}`)
     await showSection(instructor, 'lesson')
     await instructor.locator('.runbook-table').waitFor({ timeout: 60_000 })
     expect(await instructor.locator('.runbook-table tbody tr').count()).toBe(5)

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { WARNED_KIND } from '#shared/sim/model/wait.ts'
 import { expectOk, factsOf, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import type { TestApp } from '../../browser.ts'
@@ -38,7 +39,8 @@ export async function briefStory(app: TestApp, setUp: SetUp) {
 
   const facts = <K extends FactKind>(kind: K): FactOf<K>[] =>
     factsOf(instructor, 0).filter((fact: Fact): fact is FactOf<K> => fact.kind === kind)
-  const moves = (): FactOf<'acted'>[] => facts('acted').filter(({ rule }) => rule === null)
+  const moves = (): FactOf<'acted'>[] =>
+    facts('acted').filter(({ rule, action }) => rule === null && action.kind !== WARNED_KIND)
 
   /** Runs the round fast until `wait` resolves, and slowly afterwards. */
   async function runUntil<T>(wait: () => Promise<T>): Promise<T> {
