@@ -6,7 +6,7 @@ import { advanceToOption, boardSummary, waitForBoard } from '../../student/steps
 import { briefStory } from './story.ts'
 
 /** With this seed, the first pages of B and then of A lack a part for more than ten seconds. */
-const SEED = 226
+const SEED = 193
 const B_MISSES_PART_AT_MS = 14_000
 /** Enough pages for the histogram to keep their p99 when a setting changes. */
 const PAGE_COUNT = 40

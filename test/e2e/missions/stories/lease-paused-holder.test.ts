@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../../needs.ts'
 import { setUpApp } from '../../browser.ts'
 import { playUntilWorkBegins } from './lease-class.ts'
-import { reviewRank, SOUND_RANK } from './story.ts'
+import { reviewRank } from './story.ts'
 
 describe.skipIf(isMissing('chromium'))('a paused lease holder in a class', () => {
   const app = setUpApp('lease-sleeper', () => ({ newSeed: () => 1 }))
@@ -17,6 +17,7 @@ describe.skipIf(isMissing('chromium'))('a paused lease holder in a class', () =>
     await story.runToFact('delivered', ({ node, body }) => node === 'B' && body.kind === 'write-ack')
     await story.end()
     expect(await reviewRank(worker)).toMatch(/^(unsound|safety-violation)$/)
-    expect(await reviewRank(lock)).toMatch(SOUND_RANK)
+    // The free lock was granted automatically, so its student has no decision to review.
+    expect(await reviewRank(lock)).toBeNull()
   })
 })
