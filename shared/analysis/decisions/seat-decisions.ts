@@ -80,6 +80,8 @@ export class SeatDecisions {
   readonly #events = new Map<string, { fact: FactNo; isProvoked: boolean }>()
   /** The unprompted moves, by kind and target, that have not cancelled a right answer yet. */
   readonly #unprompted = new Set<string>()
+  /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
+  readonly #handledMessages = new Set<number | undefined>()
   #node: NodeWorld
   #isChallenge = false
   #shown: Situation | null = null
@@ -114,12 +116,15 @@ export class SeatDecisions {
     this.#couldAnswer = isStudent && isRunning
     this.#provocation.onFact(fact, node.self, sim.world.settings.syncMs)
     if (!isOwn) return
+    if (fact.kind === 'crashed') this.#handledMessages.clear()
+    const wasHandled = fact.kind === 'acted' && this.#handledMessages.has(fact.action.message)
+    if (fact.kind === 'acted' && fact.action.message !== undefined) this.#handledMessages.add(fact.action.message)
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
       if (isAdversary(this.#mission, node.self)) return this.attendance.onNothingDue()
       if (isCardNote(fact.action)) return this.#onNote(fact)
-      this.#onMove(fact)
+      this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
     }
     this.#recentStates.onFact(fact, node.self)
     const event = nodeEventOf(node.self, fact)
@@ -232,9 +237,8 @@ export class SeatDecisions {
   }
 
   /** Returns the most favourable verdict of the grace period: a sound one, and then one with a card. */
-  #judgeWithGrace({ action, atMs }: FactOf<'acted'>): Verdict {
-    const { level, self } = this.#node
-    const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, level, stateBefore(state, action), action)
+  #judgeWithGrace({ action, atMs }: FactOf<'acted'>, self: Self): Verdict {
+    const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, this.#node.level, state, action)
     const latest = judgeIn(self)
     if (latest.mistake === null) return latest
     const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
@@ -245,9 +249,9 @@ export class SeatDecisions {
     )
   }
 
-  #onMove(fact: FactOf<'acted'>): void {
+  #onMove(fact: FactOf<'acted'>, before: Self): void {
     const { action, atMs } = fact
-    const verdict = this.#judgeWithGrace(fact)
+    const verdict = this.#judgeWithGrace(fact, before)
     const { self, situation } = verdict
     const decision = this.#toDecision('move', fact, verdict, action)
     if (situation === null) return this.#onUnpromptedMove(fact, decision, self)

@@ -1,9 +1,10 @@
 // Extra presses change a run, so two runs are compared only where the comparison is fair. The student's prompted play
 // is the same in both: none, or the right answers of the first part of the round. In one run the student also presses
-// one kind of action again and again, but only when no rule asks for it.
+// one kind of action again and again, but only when no rule asks for it and no card offers it.
 
 import { describe, expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
+import { actionsOf, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { finishAttemptInSteps, startAttempt } from '#shared/lesson/homework/play.ts'
 import { studentSeatOf } from '#shared/lesson/homework/round.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
@@ -24,6 +25,8 @@ const ROUNDS = sampleCases<[Level, seed: number]>(
   ],
   1,
 )
+/** A student who was away has 0%. Wrong presses can end the absence, but must not earn a star. */
+const FIRST_STAR_PERCENT = 50
 const STEP_MS = 500
 const PRESS_INTERVAL_MS = 1_500
 
@@ -98,7 +101,8 @@ function playRound(
           action['request'] !== undefined ||
           (message !== undefined && message === action['message']),
       )
-      if (!isAnswer) act(action)
+      const offered = situationsOf(mission, level, self).flatMap(({ options }) => actionsOf(options))
+      if (!isAnswer && !offered.some(choice => isSameMove(choice, action))) act(action)
     }
   }
   return runToCompletion(finishAttemptInSteps(mission, attempt)).result.percent ?? null
@@ -120,7 +124,7 @@ describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
           without,
           percent: playRound(mission, level, seed, { answersUntilMs, presses }),
         }))
-        .filter(({ percent }) => (percent ?? 0) > (without ?? 0))
+        .filter(({ percent }) => (percent ?? 0) > (without || FIRST_STAR_PERCENT - 1))
     })
     expect(raised.map(item => JSON.stringify(item))).toEqual([])
   })
