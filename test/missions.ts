@@ -75,6 +75,11 @@ export const thresholds = {
       },
     },
   }),
+  /** Whether rounds with random crashes must contain a request to a node that is down. */
+  contactsCrashedNodes: threshold({
+    default: true,
+    exceptions: { truetime: { value: false, reason: 'Its clients choose among the running nodes.' } },
+  }),
   /** Clues that a hidden misconception leaves while a student plays at a human pace. */
   cluesMin: threshold({
     default: 2,

@@ -42,6 +42,6 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   await press(instructor, 'Set homework')
   await capture('homework-set', instructor, true)
   await press(instructor, 'Set it, and show its address')
-  await instructor.getByText('The grade depends on decision quality').waitFor()
+  await instructor.getByText('A round passes if it is played through').waitFor()
   await capture('homework-address', instructor)
 }

@@ -9,6 +9,7 @@ import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { playDecisionCards } from '../missions/card-students.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -133,7 +134,7 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
   )
 
   test.each(sampleCases([1, 4], 1))('seed %i: a student who plays correctly gets no blame', seed => {
-    const { recording } = playWithStudents(mission, { seed, seats: [seed] })
+    const recording = playDecisionCards(mission, { seed, seats: [seed], stage: 'guided' })
     const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, seed))
     expect(reviews.filter(({ decision }) => decision.mistake !== null)).toEqual([])
   })

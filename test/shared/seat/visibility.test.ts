@@ -13,7 +13,7 @@ import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { possibleFactKinds } from '../missions/fact-kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampledMissions, thresholds } from '../../missions.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates
@@ -94,7 +94,8 @@ describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
       }
     }
     expect(errors.slice(0, 5)).toEqual([])
-    const rare = possibleFactKinds(mission, ['unreachable', 'expired', 'refused', 'resumed', 'lost', 'violated'])
+    const rare = possibleFactKinds(mission, ['expired', 'refused', 'resumed', 'lost', 'violated'])
+    if (thresholds.contactsCrashedNodes(mission.id)) rare.push('unreachable')
     for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 
