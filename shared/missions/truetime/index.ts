@@ -10,7 +10,7 @@ import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import { adversaryBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { adversary } from './adversary.ts'
 import { couldCause } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
@@ -41,7 +41,7 @@ function drawClockOffsets(nodes: readonly NodeId[], rng: Rng): number[] {
 
 /**
  * Every clock is fast for half of the round and slow for the other, because each exposes other mistakes. First A loses
- * the time masters, then B, and then every node.
+ * the time masters, then B, and then every node. At the end, one node's messages are duplicated.
  */
 const faultPlan: readonly MissionStep[] = [
   adversaryBetween(0, 215_000),
@@ -49,6 +49,7 @@ const faultPlan: readonly MissionStep[] = [
   { ...outageStep(['A'], 35_000, 50_000), jitterMs: 15_000 },
   { ...outageStep(['B'], 115_000, 50_000), jitterMs: 15_000 },
   { ...partitionBetween(215_000, 260_000, 'bot-only'), jitterMs: 8_000 },
+  faultBetween(270_000, 290_000, 'duplicate', { from: ['any'], to: ['all'], share: 100 }),
 ].toSorted((a, b) => a.atMs - b.atMs)
 
 /** Random drift spares the time masters, and three drifts at once stay within the bound. */
