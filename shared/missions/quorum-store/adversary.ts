@@ -87,6 +87,8 @@ const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
 /** The watcher's write-backs repair other nodes' mistakes, so it rests for longer the more students there are. */
 const WATCHER_REST_MS_PER_STUDENT = 20_000
+/** In the second stage it visits the students of a class in turn, so that each meets a write-back. */
+const WATCHER_REST_MS_IN_TURN = 40_000
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
 const PENDING_MAX = 3
 
@@ -138,15 +140,17 @@ function writer(context: Context): NextStep {
 
 /** The watcher waits for a write to enter its store phase, reads that key twice, and rests. */
 function watcher(context: Context): NextStep {
-  const { n, nowMs, previous, cluster, nodes } = context
+  const { n, nowMs, previous, cluster, nodes, stage } = context
   if (previous !== null && n % 2 === 0)
     return readAt(context, stalestNode(context, previous.operation.key), previous.operation)
-  if (nowMs === previous?.endedMs)
-    return { decideAtMs: nowMs + WATCHER_REST_MS_PER_STUDENT * studentNodes(cluster).length }
+  const students = studentNodes(cluster)
+  const inTurn = stage === 'unguided' && students.length > 1 ? students[((n - 1) / 2) % students.length] : undefined
+  const restMs = inTurn === undefined ? WATCHER_REST_MS_PER_STUDENT * students.length : WATCHER_REST_MS_IN_TURN
+  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + restMs }
   const writes = cluster.nodes
     .flatMap(({ self }) => activeRequests(self))
     .filter(({ request, coordination }) => request.operation.kind === 'write' && coordination.acks.length === 1)
-  const reader = leastBusyOf(context, nodes)
+  const reader = inTurn ?? leastBusyOf(context, nodes)
   const write = writes.find(({ coordination }) => !coordination.acks.includes(reader))
   return write === undefined ? { decideAtMs: nowMs + POLL_MS } : readAt(context, reader, write.request.operation)
 }
