@@ -7,7 +7,15 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp, visit } from '../browser.ts'
 import { setUpFlakyStudent, waitUntilSeated, describeFirstSeat } from './flaky-student.ts'
 import { startRoundWithDefaultPlan } from './resume-solo.ts'
-import { advanceToOption, decisionOption, electionButton, startElection, waitForBoard, waitForRound } from './steps.ts'
+import {
+  advanceToOption,
+  decisionOption,
+  electionButton,
+  startElection,
+  startSoloRound,
+  waitForBoard,
+  waitForRound,
+} from './steps.ts'
 
 /** Simulates ten minutes of laptop sleep, during which no timer or event fires. Requires a fake clock. */
 const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')

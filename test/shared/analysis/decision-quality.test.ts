@@ -37,7 +37,7 @@ describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
     // At the slow timings of L0, a seat may have only routine work.
     expect(decisionCount).toBeGreaterThanOrEqual(level === 'L0' ? 0 : 1)
     // The script reacts only to events. At L0 it is late for routine work that an old message calls for afterwards.
-    const excusedCount = level === 'L0' ? decisions.filter(({ kind }) => kind === 'late').length : 0
+    const excusedCount = level === 'L0' ? decisions.filter(({ choice }) => choice === 'nothing').length : 0
     expect(soundCount).toBeGreaterThanOrEqual(0.98 * (decisionCount - excusedCount))
   })
 
