@@ -306,7 +306,7 @@ test('the JSON format is stable', () => {
           ? 'null'
           : typeof value
   const eager = buildReport(
-    replay(play(mission, { seed: 9, level: 'L1', strategy: 'double-voter' }).recording),
+    replay(play(mission, { seed: 3, level: 'L1', strategy: 'double-voter' }).recording),
     mission,
   )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
