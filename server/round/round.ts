@@ -268,9 +268,8 @@ export class Round {
    * the class shares one round timer.
    */
   async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
-    const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
-    if (nextMs.length === 0) throw new NotStoredError({ code: 'round-over' })
-    const firstMs = Math.min(...nextMs)
+    if (clusters.every(({ ended }) => ended)) throw new NotStoredError({ code: 'round-over' })
+    const firstMs = clusters.reduce((latestMs, cluster) => cluster.stepMs(latestMs), Infinity)
     const wallMs = this.#ports.now()
     const steps = this.clusters
       .filter(({ ended }) => !ended)

@@ -52,6 +52,11 @@ export interface Simulation {
   /** Returns the true time of the next event or timer, or null if there is none or the round has ended. */
   nextAtMs(): SimMs | null
   /**
+   * Like `nextAtMs`, but skips a bounded number of instants without a fact, such as those at which a client only looks
+   * at the cluster. It runs a copy of the world, so it is meant for a person who steps through a round.
+   */
+  nextFactAtMs(): SimMs | null
+  /**
    * Returns a shallow copy of the node's `self` with the current clock reading. The other fields are shared with the
    * world. Has no side effects.
    */
@@ -83,6 +88,7 @@ export function resumeSimulation(deps: SimulationDeps, world: World): Simulation
     submit: input => submit(run, input),
     runUntil: atMs => runUntil(run, atMs),
     nextAtMs: () => nextEventTime(run),
+    nextFactAtMs: () => nextFactTime(deps, world),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
     botOnlyNodes: run.mission.setup.botOnlyNodes,
     hasReached(milestone) {
@@ -116,6 +122,20 @@ function nextEventTime(run: Run): SimMs | null {
   const eventMs = run.world.queue[0]?.atMs ?? Infinity
   const nextMs = Math.min(timerMs, eventMs)
   return nextMs === Infinity ? null : Math.max(nextMs, run.world.nowMs)
+}
+
+const SKIPPED_INSTANTS_MAX = 100
+
+function nextFactTime(deps: SimulationDeps, world: World): SimMs | null {
+  const seen = { hasFact: false }
+  const run = assembleRun({ ...deps, sink: () => void (seen.hasFact = true) }, cloneJson(world))
+  let atMs = nextEventTime(run)
+  for (let count = 0; atMs !== null && count < SKIPPED_INSTANTS_MAX; count++) {
+    runUntil(run, atMs)
+    if (seen.hasFact) break
+    atMs = nextEventTime(run) ?? atMs
+  }
+  return atMs
 }
 
 function runUntil(run: Run, atMs: SimMs): void {

@@ -381,15 +381,15 @@ export class Cluster {
   }
 
   /**
-   * Returns the target time of a single step: the next event or planned input, ignoring times at which a plan only
-   * checks a condition. Returns null if the cluster has ended.
+   * Returns the target time of a single step: the next fact or planned input, ignoring times at which a plan only
+   * checks a condition. Returns `latestMs` if that is earlier, or if the cluster has ended.
    */
-  stepMs(): SimMs | null {
-    if (this.ended) return null
-    return Math.max(
-      this.nowMs,
-      Math.min(this.sim.nextAtMs() ?? Infinity, this.#planned.nextStepMs(this.nowMs) ?? Infinity),
-    )
+  stepMs(latestMs: SimMs = Infinity): SimMs {
+    if (this.ended) return latestMs
+    // Finding the next fact copies the world, which most clusters of a class can be spared.
+    const factMs = (this.sim.nextAtMs() ?? Infinity) < latestMs ? this.sim.nextFactAtMs() : null
+    const nextMs = Math.min(factMs ?? Infinity, this.#planned.nextStepMs(this.nowMs) ?? Infinity)
+    return Math.min(latestMs, Math.max(this.nowMs, nextMs))
   }
 
   /**

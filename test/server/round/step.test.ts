@@ -61,7 +61,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
   })
   const cluster = round.clusters[0]!
   round.seatPages.sendSnapshot(0, 0, page)
-  const toMs = cluster.stepMs() ?? 0
+  const toMs = cluster.stepMs()
   expect([cluster.nowMs, toMs > 1_500]).toEqual([0, true])
   await round.step(round.clusters, null)
   await expect.poll(() => cluster.nowMs).toBeGreaterThanOrEqual(toMs)
