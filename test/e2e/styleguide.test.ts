@@ -51,6 +51,8 @@ async function openStyleGuide(visit: (path: string) => Promise<Page>): Promise<P
   const page = await visit('/styleguide.html')
   await page.setViewportSize({ width: 1366, height: 900 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
+  // A pooled page keeps the pointer where the previous test left it.
+  await page.mouse.move(0, 0)
   await page.locator('[data-part="fog"]').last().waitFor()
   await page.evaluate(() => document.fonts.ready)
   return page

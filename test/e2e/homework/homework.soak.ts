@@ -67,14 +67,13 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
   })
 
-  // `sharding` lazily loads a counterfactual for its debrief, and `latency-budget` is played at L3.
-  test.each(['sharding', 'latency-budget'])('%s works offline, in Spanish and with its worksheets', async mission => {
+  // `sharding` lazily loads a counterfactual for its debrief, and L3 has a screen of its own.
+  test.each([
+    ['sharding', 'L2'],
+    ['latency-budget', 'L3'],
+  ] as const)('%s works offline at %s, in Spanish and with its worksheets', async (mission, level) => {
     const sheets = sheetsForMission(mission).slice(0, 3)
-    const { exercise, path } = await createClassWithHomework(app.served.url, {
-      mission,
-      sheets,
-      level: taskOf(mission).exercise.level,
-    })
+    const { exercise, path } = await createClassWithHomework(app.served.url, { mission, sheets, level })
     const ana = await app.visit(`${path}&lang=es`)
     const files: string[] = []
     await ana.getByLabel('Tu nombre').fill('Ana')
