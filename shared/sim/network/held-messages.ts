@@ -86,8 +86,17 @@ const RECONSIDER_MS = 1_000
 function consultAdversary(run: Run, { from, to, body, copy }: Packet, heldMs: number, rng: Rng): AdversaryVerdict {
   const { world, ids, mission } = run
   if (heldMs >= ADVERSARY_HOLD_MS_MAX) return 'deliver'
-  const message = { from: ids[from] as NodeId, to: ids[to] as NodeId, body, copy, heldMs }
-  const context = { ...message, nowMs: world.nowMs, stage: world.settings.stage, cluster: world, rng }
+  const context = {
+    from: ids[from] as NodeId,
+    to: ids[to] as NodeId,
+    body,
+    copy,
+    heldMs,
+    nowMs: world.nowMs,
+    stage: world.settings.stage,
+    cluster: world,
+    rng,
+  }
   return mission.faults.adversary?.(context) ?? 'deliver'
 }
 
