@@ -128,7 +128,7 @@ export class SimulatedStudent {
     for (const fact of cluster.facts.slice(factCount)) player.observe(fact)
     this.#part.factCount = cluster.facts.length
     player.step(simMs)
-    // The adversary can delay a quorum for as long as a partition lasts, so no patience would tell the two apart.
+    // The tour shows no violation before its partition, so students stay patient while only the adversary delays them.
     if (!cluster.sim.world.faults.some(({ type }) => type === 'partition')) return
     // The cast is safe because only students in that mission are impatient.
     for (const action of impatience?.actionsAt(cluster.sim.self(seat) as QuorumStoreSelf, simMs) ?? [])

@@ -264,7 +264,7 @@ export class Round {
   }
 
   /**
-   * Advances a paused round to the next event in any of the given clusters. All clusters advance to that time, because
+   * Advances a paused round to the next fact in any of the given clusters. All clusters advance to that time, because
    * the class shares one round timer.
    */
   async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {

@@ -26,7 +26,7 @@ import { watchReplayInSteps } from './watch-replay.ts'
 const STAR_PERCENTS = [50, 80, 100] as const
 /** Students who were away for more than this share of their time get no star. */
 const AWAY_PERCENT_MAX = 20
-/** After a change of a setting, a second star needs one answer for each such period. A huge timeout asks nothing. */
+/** A long timeout prevents cards. After a change of a setting, the second star needs one answer per this period. */
 const TUNED_MS_PER_ANSWER_MAX = 30_000
 
 /** What a result is computed from. */

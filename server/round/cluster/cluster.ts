@@ -386,7 +386,7 @@ export class Cluster {
    */
   stepMs(latestMs: SimMs = Infinity): SimMs {
     if (this.ended) return latestMs
-    // Finding the next fact copies the world, which most clusters of a class can be spared.
+    // Finding the next fact copies the world, so it is skipped if no event precedes `latestMs`.
     const factMs = (this.sim.nextAtMs() ?? Infinity) < latestMs ? this.sim.nextFactAtMs() : null
     const nextMs = Math.min(factMs ?? Infinity, this.#planned.nextStepMs(this.nowMs) ?? Infinity)
     return Math.min(latestMs, Math.max(this.nowMs, nextMs))

@@ -75,7 +75,7 @@ export function leastBusyOf<S extends MissionTypes>(
   }
   const lowest = Math.min(...candidates.map(loadOf))
   const tied = candidates.filter(id => loadOf(id) === lowest)
-  return tied[rng.between('least busy', String(n), 0, tied.length - 1)] ?? fail('a client needs a node to contact')
+  return pickOne({ rng, n }, 'least busy', tied) ?? fail('a client needs a node to contact')
 }
 
 /** Draws one of `items` for a client's next request. Undefined if there are none. */

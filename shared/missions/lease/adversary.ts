@@ -25,7 +25,7 @@ const WAITERS_PER_DELAYED_WAITER = 2
 function delayRetry(arrival: Arrival, acquireId: number): AdversaryVerdict {
   const { from, to, heldMs, cluster, rng } = arrival
   const lock = observeNode(cluster, to)
-  // A cluster with a student as its lock service is slow enough.
+  // A student at the lock service already answers slowly, so the adversary adds no delay.
   if (lock.playedBy === 'student') return 'deliver'
   const isQueued = lock.isUp && activeWaiters(lock.self).some(({ node }) => node === from)
   if (!isQueued) return heldMs > 0 ? 'drop' : 'deliver'

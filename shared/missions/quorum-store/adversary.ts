@@ -31,7 +31,7 @@ const SLOW_COPY_DELAY_MS = 12_000
 /** The delay of a message without which there is a quorum. */
 const SURPLUS_DELAY_MS = 15_000
 
-/** Fresh replicas answer together, this long after the request. A write-back is then mostly needed where it matters. */
+/** The responses of up-to-date replicas are held until a request is this old, so that stale responses come first. */
 const FRESH_RESPONSES_AFTER_MS = 9_000
 
 /** Returns the request that a node is coordinating under this operation id, or undefined if it has ended. */
@@ -87,7 +87,7 @@ const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
 /** The watcher's write-backs repair other nodes' mistakes, so it rests for longer the more students there are. */
 const WATCHER_REST_MS_PER_STUDENT = 20_000
-/** In the second stage it visits the students of a class in turn, so that each meets a write-back. */
+/** The watcher's rest in a class's second stage, where it visits the students in turn to give each a write-back. */
 const WATCHER_REST_MS_IN_TURN = 40_000
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
 const PENDING_MAX = 3

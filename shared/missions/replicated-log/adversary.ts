@@ -23,7 +23,7 @@ const MISSED_PER_LATE = 12
 /** The delay on a student's links to the followers that could complete a majority. It invites an early commit. */
 const SLOW_LINK_MS = 10_000
 
-/** Returns whether the follower hears a student late. Those that hear them at once are one short of a majority. */
+/** Returns whether a student leader's messages to this follower are delayed. The undelayed nodes are no majority. */
 function isOnSlowLink(arrival: Arrival, follower: Self): boolean {
   const quicker = runningNodes(arrival).filter(
     node =>

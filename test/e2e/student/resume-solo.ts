@@ -5,6 +5,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { playSoloRound } from '../../shots/solo-rounds.ts'
+import { resumeRound } from './steps.ts'
 
 /** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
 export async function resumeSoloRound(
@@ -43,5 +44,5 @@ export async function resumeSoloRound(
 /** Starts a solo round without a stage, which has the mission's default fault plan. The page must be on the server. */
 export async function startRoundWithDefaultPlan(page: Page, ...round: Parameters<typeof playSoloRound>): Promise<void> {
   await resumeSoloRound(page, round[0], playSoloRound(...round).recording, 1)
-  await page.locator('.pause-notice').getByRole('button', { name: 'Resume' }).click()
+  await resumeRound(page)
 }
