@@ -1,0 +1,101 @@
+// A sequence diagram as plain data: what happened and when, without any geometry. Time runs to the right, and each node
+// has a lane. Every `id` is unique in its diagram, and the same for the same thing in a fork of the round.
+
+import type { MessageDefinition } from '../mission.ts'
+import type { NodeId, SimMs } from '../types.ts'
+
+/** What a lane's bar shows for a node's state. */
+export interface LaneState {
+  /** At most 18 characters, such as "x = 507" or "leader, term 3". */
+  label: string
+  /**
+   * `idle`: an initial, old or passive state. `active`: a changed or busy one. `strong`: the state that the diagram is
+   * about, such as being the leader. `rival`: one that competes with `active`, such as another value.
+   */
+  tone: 'idle' | 'active' | 'strong' | 'rival'
+}
+
+export interface Lane {
+  node: NodeId
+  /** The name of the node's role. Null in a mission without roles. */
+  role: string | null
+  /** In time order. The first begins with the diagram, and each lasts until the next. */
+  states: readonly (LaneState & { fromMs: SimMs })[]
+}
+
+/** A client's request, from its invocation to its response. */
+export interface RequestBar {
+  id: string
+  /** Counted from 1. */
+  client: number
+  /** The node that answered, or else the last that was asked. */
+  node: NodeId
+  fromMs: SimMs
+  toMs: SimMs
+  label: string
+  /** The reply, or a word for a timeout. Null if the request is still pending when the diagram ends. */
+  reply: string | null
+  isWrong: boolean
+}
+
+/** One copy of a message. */
+export interface MessageArrow {
+  id: string
+  from: NodeId
+  to: NodeId
+  sentMs: SimMs
+  /** When it arrived or was lost, which can be `sentMs`. The end of the diagram if it is still in flight. */
+  endMs: SimMs
+  fate: 'delivered' | 'lost' | 'in-flight'
+  /** Whether a fault or the instructor delayed it. */
+  isDelayed: boolean
+  /** The id of the `FaultSpan` that lost or delayed it. Null if none did, as with a message that was singled out. */
+  fault: string | null
+  /** The content, such as "store 507". */
+  label: string
+  family: MessageDefinition<never>['family']
+}
+
+/** A fault that acts on nodes or on links for some time, clipped to the diagram. */
+export interface FaultSpan {
+  id: string
+  /** `partition` blocks its links, and `link` only degrades them. `node` stops or slows its nodes. */
+  kind: 'partition' | 'link' | 'node' | 'clock'
+  label: string
+  fromMs: SimMs
+  toMs: SimMs
+  nodes: readonly NodeId[]
+  links: readonly (readonly [from: NodeId, to: NodeId])[]
+}
+
+/** An instant on a lane. */
+export interface LaneMark {
+  id: string
+  kind: 'mistake' | 'correct' | 'violation'
+  node: NodeId
+  atMs: SimMs
+  /** At most 28 characters. */
+  label: string
+}
+
+export interface SequenceDiagram {
+  fromMs: SimMs
+  toMs: SimMs
+  /** From top to bottom. The nodes on one side of a partition are adjacent where possible. */
+  lanes: readonly Lane[]
+  requests: readonly RequestBar[]
+  messages: readonly MessageArrow[]
+  faults: readonly FaultSpan[]
+  marks: readonly LaneMark[]
+}
+
+/** The part of a diagram that is shown, so that one figure can be uncovered step by step. */
+export interface DiagramView {
+  diagram: SequenceDiagram
+  /** What happens after this instant is covered. */
+  untilMs: SimMs
+  /** The ids of the items to emphasize. */
+  focus: readonly string[]
+  /** The ids of marks, and of requests whose replies, stay covered although their time has come. */
+  covered: readonly string[]
+}
