@@ -47,6 +47,8 @@ export function replayWarnings(replayed: ReplayResult): string[] {
 
 /** A violation, prepared for printing. */
 interface ViolationReport extends Omit<ReportedViolation, 'witness' | 'invariantName'> {
+  /** The formal argument, if `sentence` only names the anomaly. */
+  proof?: string
   /** The facts that demonstrate the violation, in causal order. */
   witness: { fact: number; atMs: number; description: string }[]
 }
@@ -57,13 +59,15 @@ function describeReportedViolation(
   facts: readonly Fact[],
   mission: Mission,
 ): ViolationReport {
+  const invariant = mission.scoring.invariants[violation.invariant]
   return {
     fact: violation.n,
     atMs: violation.atMs,
     invariant: violation.invariant,
     severity: violation.severity,
     sentence: describeViolation(violation, mission),
-    prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
+    ...(invariant?.proof && { proof: invariant.proof(violation.values) }),
+    prevention: invariant?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined
@@ -142,7 +146,11 @@ export function formatCauses(
         ...formatTable(steps),
         `${resultText.consequences({ violations: facts.length })}:`,
         heading(effect),
-        ...indented([...formatTable(witness), `Prevented by: ${effect.prevention}`]),
+        ...indented([
+          ...formatTable(witness),
+          ...('proof' in effect ? [`Proof: ${effect.proof}`] : []),
+          `Prevented by: ${effect.prevention}`,
+        ]),
         ...others.map(other => `${heading(other)}  ${other.sentence}`),
       ]),
     ]

@@ -3,7 +3,6 @@
 // the rest of the module reduces the history to a witness that is small enough to explain. The reduction has a step
 // budget, and prefers a witness that reproduces the violation from the object's initial state.
 
-import { capitalize } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import { cloneJson } from '../../sim/model/json.ts'
@@ -18,8 +17,6 @@ import { explainViolation } from '../../consistency/linearizable/explain/anomali
 import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
 import { relaxationRulesFor } from '../../consistency/linearizable/relaxation-rules.ts'
 import { findWitness } from '../../consistency/linearizable/explain/witness.ts'
-import { describeOperation } from '../../consistency/linearizable/explain/format.ts'
-import type { ClientNaming } from '../../consistency/linearizable/explain/format.ts'
 import type { Model } from '../../consistency/model.ts'
 import { models } from '../../consistency/models/index.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '../../consistency/online/index.ts'
@@ -63,10 +60,7 @@ const FROM_START_MAX = 6
  * The `shape` (anomaly name) of a violation whose cause lies too far back, so that only the offending response can be
  * reported.
  */
-const TOO_FAR = 'too-far'
-
-/** Clients are numbered from 0 in facts and from 1 in text, as in the descriptions of facts beside a violation. */
-const naming: ClientNaming = { client: client => `client ${client + 1}` }
+export const TOO_FAR = 'too-far'
 
 /**
  * Checks that every client operation takes effect atomically between its invocation and its response (Herlihy and Wing,
@@ -137,13 +131,6 @@ export interface NonLinearizable extends SmallWitness {
   shape: string
 }
 
-/** Returns the checker's detailed reason for a violation. Like the command line, it exists only in English. */
-export function explainNonLinearizable({ object, model, shape, operations, from }: NonLinearizable): string {
-  if (shape === TOO_FAR)
-    return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of the operations on ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
-  return explainViolation(model, { operations, from, before: realTimeOrder }, naming).sentence
-}
-
 type ViolationTest = (subset: readonly Operation[], from: readonly Json[]) => boolean | 'unknown'
 interface SmallWitness {
   operations: readonly Operation[]
@@ -178,9 +165,7 @@ function report(
     )
   }
   const { operations, from } = hasWitness ? minimise() : { operations: [evidence.response], from: [] }
-  const shape = hasWitness
-    ? explainViolation(type, { operations, from, before: realTimeOrder }, naming).anomaly
-    : TOO_FAR
+  const shape = hasWitness ? explainViolation(type, { operations, from, before: realTimeOrder }).anomaly : TOO_FAR
   const last = lastToReturn(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
   checker.reportViolation(
@@ -202,7 +187,7 @@ function createViolationTest(model: Model): ViolationTest {
 }
 
 /** Returns the operation with the latest response. */
-const lastToReturn = (operations: readonly Operation[]): Operation =>
+export const lastToReturn = (operations: readonly Operation[]): Operation =>
   operations.reduce((latest, op) => ((op.ret ?? -1) > (latest.ret ?? -1) ? op : latest))
 
 /**
@@ -251,7 +236,6 @@ function reproducibleWitness(
           before: realTimeOrder,
           violates: createViolationTest(model),
           fromStart: true,
-          naming,
         }).operations,
     ) ??
     candidate(operations => {
@@ -312,7 +296,7 @@ function smallestWitness(
   violates: ViolationTest,
 ): SmallWitness {
   const start = [model.init]
-  const small = findWitness({ type, model, partition, operations, from, before: realTimeOrder, violates, naming })
+  const small = findWitness({ type, model, partition, operations, from, before: realTimeOrder, violates })
   const last = lastToReturn(small.operations)
   if (
     violates(small.operations, start) === true &&

@@ -42,8 +42,9 @@ import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 type ById<T> = { readonly [id: string]: T }
 
 /** An invariant's text. The arguments of `sentence` are the values that the invariant reports with a violation. */
-export interface InvariantEntry extends Omit<InvariantText, 'sentence'> {
+export interface InvariantEntry extends Omit<InvariantText, 'sentence' | 'proof'> {
   sentence: TextMessage<never>
+  proof?: TextMessage<never>
 }
 
 /** The parts of a lesson that join its text with times, faults and facts. */
@@ -165,8 +166,15 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       ...scoring,
       assumptions: text.assumptions ?? {},
       invariants: mapValues(scoring.invariants, (check, id) => {
-        const { name, statement, prevention, sentence } = textOf(invariants, id)
-        return { ...check, name, statement, prevention, sentence: toFormatter(sentence) }
+        const { name, statement, prevention, sentence, proof } = textOf(invariants, id)
+        return {
+          ...check,
+          name,
+          statement,
+          prevention,
+          sentence: toFormatter(sentence),
+          ...(proof !== undefined && { proof: toFormatter(proof) }),
+        }
       }),
       metrics: mapValues(scoring.metrics, (metric, id) => ({ ...metric, title: textOf(text.metrics, id) })),
     },

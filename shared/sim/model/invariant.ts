@@ -61,6 +61,8 @@ export interface InvariantText {
   prevention: string
   /** Explains a violation with this round's names and times. The text must follow from the witness alone. */
   sentence(values: { readonly [name: string]: Json }): string
+  /** The formal argument, if `sentence` only names the anomaly. It is shown with the witness. */
+  proof?(values: { readonly [name: string]: Json }): string
 }
 
 /**

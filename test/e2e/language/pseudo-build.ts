@@ -38,8 +38,7 @@ function translateToken(token: Token): string {
     case 'octothorpe':
       return '#'
     case 'argument':
-      // The description of this argument in `missions/kit.json` asks translators to use the others instead.
-      return token.arg === 'englishReason' ? '{operations}' : `{${token.arg}}`
+      return `{${token.arg}}`
     case 'function':
       return `{${[token.arg, token.key, ...(token.param ?? []).map(({ ctx }) => ctx.text)].join()}}`
     case 'plural':

@@ -24,9 +24,6 @@ const SAME_IN_BOTH_LANGUAGES = new Set(
   [NAMES, TECHNICAL_TERMS, ABBREVIATIONS, LOANWORDS, UNITS, SHARED_WORDS].join(' ').toLowerCase().split(' '),
 )
 
-/** Arguments whose values are English, and which a translation therefore leaves out. */
-const ENGLISH_ARGUMENTS = new Set(['englishReason'])
-
 /** Returns every message of an entry with its key. */
 function messagesOf(entry: Entry, path: readonly string[] = []): [key: string, message: string][] {
   if (typeof entry === 'string') return [[path.join('.'), entry]]
@@ -71,7 +68,7 @@ describe.each(readLocales().catalogues)('the Spanish catalogue $name', ({ name, 
   test('prints every argument that English prints', () => {
     const omitted = readPairs().flatMap(({ key, source, translation }) =>
       printedArguments(source)
-        .filter(argument => !ENGLISH_ARGUMENTS.has(argument) && !printedArguments(translation).includes(argument))
+        .filter(argument => !printedArguments(translation).includes(argument))
         .map(argument => `${key}: {${argument}}`),
     )
     expect(omitted).toEqual([])

@@ -49,5 +49,7 @@ export const violationTextErrors = (missionId: string, { invariant, values }: Vi
   Object.entries(missionsIn).flatMap(([language, missions]) => {
     const text = missions[missionId]?.scoring.invariants[invariant]
     if (text === undefined) return []
-    return sentenceErrors(text.sentence, values, language).map(error => `${invariant} (${language}) ${error}`)
+    return [text.sentence, text.proof]
+      .flatMap(format => (format === undefined ? [] : sentenceErrors(format, values, language)))
+      .map(error => `${invariant} (${language}) ${error}`)
   })

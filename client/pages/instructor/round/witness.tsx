@@ -38,6 +38,7 @@ export function WitnessPanel({
   const cluster = session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)
   const mission = session.mission()
   const { violation, cause } = item
+  const invariant = mission?.scoring.invariants[violation.invariant]
   const chain = cause === undefined || mission === null ? [] : describeChain(cause, mission)
   const chainFacts = chain.flatMap(({ fact }) => fact ?? [])
   const factNumbers = [...new Set([...witnessFactNumbers(violation), ...chainFacts])].toSorted((a, b) => a - b)
@@ -101,8 +102,9 @@ export function WitnessPanel({
             )
           })}
         </ol>
+        {invariant?.proof && <p class="quiet">{invariant.proof(violation.values)}</p>}
         <p class="witness-rule">
-          <b>{texts.prevention}</b> <span>{mission?.scoring.invariants[violation.invariant]?.prevention}</span>
+          <b>{texts.prevention}</b> <span>{invariant?.prevention}</span>
         </p>
       </div>
       <footer>

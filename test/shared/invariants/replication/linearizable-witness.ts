@@ -1,7 +1,7 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
-import { explainNonLinearizable, linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { NonLinearizable } from '#shared/invariants/replication/linearizable.ts'
+import { linearizable } from '#shared/invariants/replication/linearizable.ts'
+import { missions } from '#shared/missions/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import type { OnlineLimits } from '#shared/consistency/online/state.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -29,9 +29,9 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
   return linearizable(spec, limits)
 }
 
-/** Returns the checker's reason for a violation with these values. */
+/** Returns the proof of a violation with these values. */
 export const explain = (values: FactOf<'violated'>['values']): string =>
-  explainNonLinearizable(values as unknown as NonLinearizable)
+  missions['quorum-store']?.scoring.invariants['linearizable']?.proof?.(values) ?? ''
 
 /** Converts the events of a history to facts. */
 function factsOf(events: readonly HistoryEvent[]): Fact[] {

@@ -91,7 +91,7 @@ describe('linearizable', () => {
     ]
     expect(subject.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
     // Clients are numbered from 1, as in the descriptions of facts.
-    expect(explain(subject.verdicts[0]!.values)).toMatch(/client 2 .*client 1/i)
+    expect(explain(subject.verdicts[0]!.values)).toMatch(/client 1 wrote .*client 2 read/)
   })
 
   test('holds when the read is concurrent with the write', () => {

@@ -45,7 +45,7 @@ describe('quorums', () => {
     )
     expect(inversions.length).toBeGreaterThan(0)
     expect(store.scoring.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
-      /^Client \d read "\d+" from ([xy]) .* and after that client \d read "\d+" from \1/,
+      /^A non-monotonic read: client \d got the old value \d+ for key [xy] after \d+ had already been read/,
     )
   })
 
