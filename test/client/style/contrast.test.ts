@@ -37,7 +37,7 @@ function contrast(a: string, b: string): number {
 const SURFACES = ['ground', 'stage', 'panel', 'raised', 'accent-wash', 'key'] as const
 /** Text colours and their backgrounds, which need 4.5:1. */
 const TEXT_PAIRS: readonly (readonly [string, readonly string[]])[] = [
-  ['ink', SURFACES],
+  ['ink', [...SURFACES, 'state-active', 'state-rival']],
   ['ink-2', SURFACES],
   ['ink-3', SURFACES],
   ['fault', ['ground', 'stage', 'panel', 'fault-wash']],

@@ -1,0 +1,114 @@
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { formatClock } from '#shared/i18n/format.ts'
+import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { DiagramView } from '#shared/sim/model/view/sequence.ts'
+import { texts } from '#text/sequence'
+import { readKey } from '../../model/read-key.ts'
+import { cursorAt, layoutSequence } from '../../model/sequence/layout.ts'
+import type { SequenceLayout } from '../../model/sequence/layout.ts'
+import { describeDiagram } from '../../model/sequence/text-form.ts'
+import type { DiagramSentence } from '../../model/sequence/text-form.ts'
+import { useSize } from '../hooks/use-size.ts'
+import { SequenceDrawing } from './drawing.tsx'
+import './figure.css'
+
+export interface SequenceFigureProps {
+  /** Its diagram is laid out again whenever it is a new object. */
+  view: DiagramView
+  /** The viewer's node, which is marked. */
+  ownNode?: NodeId | null | undefined
+  /** Shows the text form in place of the picture. Screen readers always have it. */
+  showsText?: boolean | undefined
+}
+
+function Sentence({ atMs, text }: DiagramSentence) {
+  return (
+    <>
+      <b>{formatClock(atMs, 'm:ss')}</b> {text}
+    </>
+  )
+}
+
+/** Scrolls to the emphasized item that is painted last, or else to the end of what is uncovered. */
+function scrollToFocus(scroller: HTMLElement, layout: SequenceLayout, { untilMs }: DiagramView): void {
+  const item = [...scroller.querySelectorAll<SVGGraphicsElement>('.is-focus')].at(-1)
+  const { x, y, width } = item?.getBBox() ?? { x: cursorAt(layout, untilMs), y: 0, width: 0 }
+  scroller.scrollTo({
+    left: (x + (width - layout.left) / 2) * layout.scale - scroller.clientWidth / 2,
+    top: y * layout.scale - scroller.clientHeight / 2,
+  })
+}
+
+/**
+ * Renders a sequence diagram that fills its container, and scrolls if that is too small. It is one tab stop, in which
+ * Up, Down, Home and End move through the items. All other keys are left to the page.
+ */
+export function SequenceFigure({ view, ownNode = null, showsText = false }: SequenceFigureProps) {
+  const frame = useRef<HTMLDivElement>(null)
+  const scroller = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(frame)
+  const { diagram, untilMs } = view
+  const layout = useMemo(
+    () => (width === 0 ? null : layoutSequence(diagram, { width, height })),
+    [diagram, width, height],
+  )
+  const sentences = describeDiagram(view)
+  const [selection, setSelection] = useState(-1)
+  const selected = sentences[selection]
+  const focus = selected === undefined ? view.focus : [selected.id]
+
+  useLayoutEffect(() => setSelection(-1), [diagram, untilMs, view.focus.join()])
+  useLayoutEffect(() => {
+    if (scroller.current !== null && layout !== null) scrollToFocus(scroller.current, layout, view)
+  }, [layout, untilMs, focus.join(), showsText])
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const last = sentences.length - 1
+    const targets: Record<string, number> = {
+      ArrowDown: selection + 1,
+      ArrowUp: selection < 0 ? last : selection - 1,
+      Home: 0,
+      End: last,
+    }
+    const target = targets[readKey(event)]
+    if (target === undefined || event.ctrlKey || event.altKey || event.metaKey) return
+    event.preventDefault()
+    event.stopPropagation()
+    setSelection(clamp(target, 0, last))
+  }
+
+  return (
+    <div class="sequence-figure" ref={frame}>
+      <div
+        class="seq-scroller"
+        ref={scroller}
+        hidden={showsText}
+        role="group"
+        tabIndex={0}
+        aria-label={texts.instructions}
+        onKeyDown={onKeyDown}
+        onBlur={() => setSelection(-1)}
+        onScroll={({ currentTarget: { style, scrollLeft } }) =>
+          style.setProperty('--scrolled', `${scrollLeft / (layout?.scale ?? 1)}px`)
+        }
+      >
+        {layout && <SequenceDrawing layout={layout} view={{ ...view, focus }} ownNode={ownNode} />}
+      </div>
+      <p class="seq-caption" aria-live="polite" aria-atomic="true" data-hint={texts.instructions}>
+        {selected && <Sentence {...selected} />}
+      </p>
+      <ol
+        class={showsText ? 'seq-sentences' : 'sr-only'}
+        tabIndex={showsText ? 0 : undefined}
+        aria-label={texts.textForm}
+      >
+        {sentences.map(sentence => (
+          <li>
+            <Sentence {...sentence} />
+          </li>
+        ))}
+      </ol>
+    </div>
+  )
+}

@@ -1,0 +1,86 @@
+// What the items of a sequence diagram demand of its time axis. Simulated time is in whole ms, so the fractions of one
+// are free to give a width to what takes no time, such as a request that is answered at once.
+
+import { groupBy } from '#shared/consistency/group-by.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { Lane, LaneState, MessageArrow, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import { MARK_RADIUS, messageWidths, paddedWidth, requestWidths } from './geometry.ts'
+import type { Rows } from './rows.ts'
+import type { Demand } from './time-axis.ts'
+
+const ARROW_WIDTH_MIN = 22
+const FAULT_WIDTH_MIN = 40
+/** The distance between the crosses of two lost messages. */
+const CROSS_PITCH = 20
+
+/** Returns an instant after all that is drawn for the millisecond `atMs`. */
+export const endOfInstant = (atMs: SimMs): SimMs => atMs + 0.9
+
+/** Returns the instant at which the bar of a request or a fault ends. */
+export const barEndOf = ({ fromMs, toMs }: { fromMs: SimMs; toMs: SimMs }): SimMs => Math.max(toMs, fromMs + 0.5)
+
+/** Returns the instant at which an arrow ends. Each lost message has its own, so that the crosses are apart. */
+export function arrowEndOf({ messages }: SequenceDiagram, message: MessageArrow): SimMs {
+  if (message.fate === 'in-flight') return endOfInstant(message.endMs)
+  if (message.fate === 'delivered' && message.endMs > message.sentMs) return message.endMs
+  return message.endMs + 0.2 + (0.01 * messages.indexOf(message)) / messages.length
+}
+
+/** Returns the states of a lane with their ends, without those that are replaced at once. */
+export const spansOf = (diagram: SequenceDiagram, { states }: Lane): (LaneState & { fromMs: SimMs; toMs: SimMs })[] =>
+  states
+    .map((state, index) => ({ ...state, toMs: states[index + 1]?.fromMs ?? endOfInstant(diagram.toMs) }))
+    .filter(({ fromMs, toMs }) => toMs > fromMs)
+
+/** Lists the demands. The labels of `crowded` messages found no good place before, so their arrows get more room. */
+export function listDemands(
+  diagram: SequenceDiagram,
+  rows: Rows,
+  crowded: ReadonlySet<string>,
+): { required: Demand[]; optional: Demand[] } {
+  const { lanes, requests, messages, faults, marks } = diagram
+  const endMs = endOfInstant(diagram.toMs)
+  const arrow = (message: MessageArrow, labelShare: number): Demand => {
+    const { content, delay } = messageWidths(message)
+    const width = ARROW_WIDTH_MIN + delay + labelShare * content
+    return { fromMs: message.sentMs, toMs: arrowEndOf(diagram, message), width }
+  }
+  const lost = messages.filter(({ fate }) => fate === 'lost')
+  const crosses = [...groupBy(lost, message => rows.pathOf(message).endY).values()].flatMap(row =>
+    row
+      .map(message => arrowEndOf(diagram, message))
+      .sort((a, b) => a - b)
+      .map((fromMs, index, all) => ({ fromMs, toMs: all[index + 1] ?? endMs, width: CROSS_PITCH })),
+  )
+  const states = lanes.flatMap(lane =>
+    spansOf(diagram, lane).map(({ fromMs, toMs, label, tone }) => {
+      const marked = marks.filter(({ node, atMs }) => node === lane.node && atMs >= fromMs && atMs <= toMs)
+      const answers = requests.some(({ node, toMs: atMs }) => node === lane.node && atMs >= fromMs && atMs < toMs)
+      const inner = marked.map(({ atMs }) => atMs).filter(atMs => atMs > fromMs)
+      return {
+        fromMs,
+        // A mark divides the bar, and the text must fit before it.
+        toMs: Math.min(toMs, ...inner),
+        width: paddedWidth(label) + MARK_RADIUS * (Math.min(1, inner.length) + 2 * (marked.length - inner.length)),
+        isRequired: marked.length > 0 || answers,
+        isPreferred: tone === 'strong' || fromMs === diagram.fromMs || toMs === endMs,
+      }
+    }),
+  )
+  states.sort((a, b) => Number(b.isPreferred) - Number(a.isPreferred) || a.toMs - a.fromMs - (b.toMs - b.fromMs))
+  return {
+    required: [
+      { fromMs: diagram.fromMs, toMs: endMs, width: 0 },
+      ...requests.map(request => {
+        const { client, label, reply } = requestWidths(request)
+        return { fromMs: request.fromMs, toMs: barEndOf(request), width: client + label + reply + 1 }
+      }),
+      ...messages.map(message => arrow(message, crowded.has(message.id) ? 0.8 : 0)),
+      ...crosses,
+      ...faults.map(fault => ({ fromMs: fault.fromMs, toMs: barEndOf(fault), width: FAULT_WIDTH_MIN })),
+      ...marks.map(({ atMs }) => ({ fromMs: atMs, toMs: endMs, width: 3 * MARK_RADIUS })),
+      ...states.filter(({ isRequired }) => isRequired),
+    ],
+    optional: [...states, ...messages.map(message => arrow(message, 0.4))],
+  }
+}

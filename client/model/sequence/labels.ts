@@ -1,0 +1,89 @@
+// Places the labels of a sequence diagram, one after the other. Each takes the free position that is nearest to what it
+// names and hides the fewest lines. A label without a free position is left out, so labels never overlap.
+
+import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
+import { LABEL_HEIGHT, PADDING, boxAround, centerOf, crosses, grow, overlaps } from './geometry.ts'
+import type { Segment } from './geometry.ts'
+import type { Strip } from './rows.ts'
+
+export interface Label {
+  box: Bounds
+  /** The point that it names. A line joins the two if they are apart. */
+  anchor: Point
+}
+
+/** The space for labels. Placing one adds its box to `taken`. */
+export interface LabelSpace {
+  left: number
+  right: number
+  gaps: readonly Strip[]
+  /** What no label may cover. */
+  taken: Bounds[]
+  /** What labels avoid if they can. */
+  lines: readonly Segment[]
+  arrowEnds: readonly Bounds[]
+}
+
+const CLEARANCE = 2
+/** What each flaw of a position costs, where a unit of distance from the anchor costs 1. */
+const COSTS = { lastAnchor: 8, offCenter: 0.12, hiddenLine: 14, hiddenArrowEnd: 22, missedOwnLine: 5, detached: 14 }
+
+/** Returns how far a label is from the point that it names. */
+export const distanceOf = ({ box, anchor }: Label): number =>
+  Math.hypot(anchor[0] - clamp(anchor[0], box.left, box.right), anchor[1] - clamp(anchor[1], box.top, box.bottom))
+
+/** Places a label in a gap between the lanes, at one of `anchors`, the best of which comes first. */
+export function placeInGap(
+  space: LabelSpace,
+  width: number,
+  anchors: readonly Point[],
+  ownLines: readonly Segment[] = [],
+): Label | null {
+  const inset = LABEL_HEIGHT / 2 + CLEARANCE
+  const shifts = [0, ...[width / 2 - PADDING, width / 2 + 12, width / 2 + 40].flatMap(shift => [shift, -shift])]
+  let best: Label | null = null
+  let bestCost = Infinity
+  const consider = (anchor: Point, x: number, y: number, anchorCost: number): void => {
+    const box = boxAround([clamp(x, space.left + width / 2, space.right - width / 2), y], width, LABEL_HEIGHT)
+    const distance = distanceOf({ box, anchor })
+    let cost = anchorCost + COSTS.offCenter * Math.abs(x - anchor[0]) + (distance > 0 ? COSTS.detached + distance : 0)
+    if (cost >= bestCost) return
+    const padded = grow(box, CLEARANCE)
+    if (space.taken.some(other => overlaps(padded, other))) return
+    for (const line of space.lines) if (crosses(line, box) && !ownLines.includes(line)) cost += COSTS.hiddenLine
+    for (const line of ownLines) if (!crosses(line, box)) cost += COSTS.missedOwnLine
+    for (const end of space.arrowEnds) if (overlaps(end, box)) cost += COSTS.hiddenArrowEnd
+    if (cost >= bestCost) return
+    best = { box, anchor }
+    bestCost = cost
+  }
+  for (const [index, anchor] of anchors.entries()) {
+    const [x, y] = anchor
+    for (const { top, bottom } of space.gaps.filter(gap => y >= gap.top - inset - 1 && y <= gap.bottom + inset + 1))
+      for (const rowY of new Set([0, -3, 3].map(n => clamp(y + n * inset, top + inset, bottom - inset))))
+        for (const shift of shifts) consider(anchor, x + shift, rowY, (COSTS.lastAnchor * index) / anchors.length)
+  }
+  return take(space, best)
+}
+
+function take(space: LabelSpace, label: Label | null): Label | null {
+  if (label !== null) space.taken.push(label.box)
+  return label
+}
+
+/** How far a text may move into its bar to avoid a line. */
+const BAR_SHIFT_MAX = 60
+
+/** Returns a box for a text near the start of a bar, or null if the bar has no room for it. */
+export function placeInBar({ taken, lines }: LabelSpace, width: number, bar: Bounds): Bounds | null {
+  let first: Bounds | null = null
+  for (let left = bar.left + PADDING; left + width < bar.right; left += PADDING / 2) {
+    if (first !== null && left > first.left + BAR_SHIFT_MAX) break
+    const box = boxAround([left + width / 2, centerOf(bar)[1]], width, LABEL_HEIGHT - PADDING)
+    if (taken.some(other => overlaps(box, other))) continue
+    if (!lines.some(line => crosses(line, box))) return box
+    first ??= box
+  }
+  return first
+}

@@ -1,0 +1,343 @@
+// Turns a sequence diagram into geometry, at the largest scale at which its labels fit. The layout does not depend on how
+// much of the diagram is uncovered, so the figure stays still from step to step.
+
+import { groupBy } from '#shared/consistency/group-by.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
+import type {
+  FaultSpan,
+  Lane,
+  LaneMark,
+  LaneState,
+  MessageArrow,
+  RequestBar,
+  SequenceDiagram,
+} from '#shared/sim/model/view/sequence.ts'
+import { arrowEndOf, barEndOf, endOfInstant, listDemands, spansOf } from './demands.ts'
+import {
+  MARK_RADIUS,
+  SMALL_FONT,
+  boxAround,
+  centerOf,
+  grow,
+  messageWidths,
+  overlaps,
+  paddedWidth,
+  pointAlong,
+  requestWidths,
+  textWidth,
+} from './geometry.ts'
+import type { Segment } from './geometry.ts'
+import { distanceOf, placeInBar, placeInGap } from './labels.ts'
+import type { Label, LabelSpace } from './labels.ts'
+import { layoutRows } from './rows.ts'
+import type { Rows } from './rows.ts'
+import { buildTimeAxis, findCompressed, xAt } from './time-axis.ts'
+import type { TimeAxis } from './time-axis.ts'
+
+export interface PlacedLane {
+  lane: Lane
+  box: Bounds
+  states: readonly (LaneState & { fromMs: SimMs; box: Bounds; labelBox: Bounds | null })[]
+}
+
+export interface PlacedRequest {
+  request: RequestBar
+  box: Bounds
+  /** The upper edge of its node's lane. */
+  laneY: number
+}
+
+export interface PlacedArrow {
+  message: MessageArrow
+  line: Segment
+  /** The place for the receiver's name, if the message is lost before that lane. */
+  receiverBox: Bounds | null
+}
+
+/** Identical messages that a node sent at once, or a single one. They share a label. */
+export interface PlacedBroadcast {
+  /** Any one of them. */
+  message: MessageArrow
+  arrows: readonly PlacedArrow[]
+  label: Label | null
+}
+
+export interface PlacedFault {
+  fault: FaultSpan
+  /** The zigzags of a partition, the bars of the affected nodes, or the area of the degraded links. */
+  boxes: readonly Bounds[]
+  label: Label | null
+}
+
+export interface PlacedMark {
+  mark: LaneMark
+  box: Bounds
+  label: Label | null
+}
+
+export interface TextBox {
+  text: string
+  box: Bounds
+}
+
+export interface SequenceLayout {
+  /** The size of the view box. */
+  width: number
+  height: number
+  /** CSS pixels per unit. */
+  scale: number
+  /** Where the lanes begin and end. Their names are further left. */
+  left: number
+  right: number
+  axis: TimeAxis
+  axisY: number
+  ticks: readonly TextBox[]
+  /** The compressed stretches of the axis. The text is the duration, or empty without room for it. */
+  breaks: readonly TextBox[]
+  lanes: readonly PlacedLane[]
+  requests: readonly PlacedRequest[]
+  broadcasts: readonly PlacedBroadcast[]
+  faults: readonly PlacedFault[]
+  marks: readonly PlacedMark[]
+}
+
+/** The space for the figure of a story on a screen of 1366x768, in CSS pixels. */
+const SLIDE = { width: 1366, height: 580 }
+/** The scale of the simplest diagram on such a slide. */
+const SLIDE_SCALE_MAX = 1.5
+/** Below this scale text is too small to read, so the figure scrolls instead. */
+const SCALE_MIN = 0.75
+const SCROLLING_SCALE = 0.85
+const SCALE_STEP = 0.93
+const GUTTER_MIN = 76
+const RIGHT_MARGIN = 20
+const TICK_CLEARANCE = 44
+const ATTEMPTS_MAX = 3
+/** A message's label that is further from its arrow is hard to attribute. */
+const LABEL_DISTANCE_MAX = 14
+/** Where a label may sit along its line, the best first. */
+const ARROW_SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9]
+const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
+
+function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows, axis: TimeAxis): PlacedArrow {
+  const { startY, endY, reachesLane } = rows.pathOf(message)
+  const endX = xAt(axis, arrowEndOf(diagram, message))
+  const beyond: Point = [endX + 3, endY + 16 * Math.sign(endY - startY)]
+  return {
+    message,
+    line: [
+      [xAt(axis, message.sentMs), startY],
+      [endX, endY],
+    ],
+    receiverBox: message.fate === 'lost' && !reachesLane ? boxAround(beyond, SMALL_FONT) : null,
+  }
+}
+
+function faultBoxesOf({ lanes }: SequenceDiagram, fault: FaultSpan, rows: Rows, axis: TimeAxis): Bounds[] {
+  const extent = { left: xAt(axis, fault.fromMs), right: xAt(axis, barEndOf(fault)) }
+  if (fault.kind === 'partition') return rows.zigzagsOf(fault).map(y => ({ ...extent, top: y - 4, bottom: y + 4 }))
+  const nodes = fault.kind === 'link' ? fault.links.flat() : fault.nodes
+  const bars = lanes.filter(({ node }) => nodes.includes(node)).map(({ node }) => rows.laneOf(node))
+  if (fault.kind !== 'link') return bars.map(({ top, bottom }) => ({ ...extent, top: top - 4, bottom: bottom + 4 }))
+  const [first, ...others] = bars
+  const last = others.at(-1)
+  return first === undefined || last === undefined ? [] : [{ ...extent, top: first.bottom, bottom: last.top }]
+}
+
+function placeFaultLabel(space: LabelSpace, { kind, label }: FaultSpan, boxes: readonly Bounds[]): Label | null {
+  const width = paddedWidth(label)
+  const anchors = FAULT_SHARES.flatMap(share =>
+    boxes.flatMap(({ left, top, right, bottom }) => {
+      const inset = Math.min(width, right - left) / 2
+      const x = left + inset + share * (right - left - 2 * inset)
+      const ys = kind === 'partition' ? [(top + bottom) / 2] : kind === 'link' ? [top + 4, bottom - 4] : [top, bottom]
+      return ys.map((y): Point => [x, y])
+    }),
+  )
+  return placeInGap(space, width, anchors)
+}
+
+/** Marks that would cover each other stand side by side. */
+function placeMarkIcons(marks: readonly LaneMark[], rows: Rows, axis: TimeAxis): Omit<PlacedMark, 'label'>[] {
+  const placed: Omit<PlacedMark, 'label'>[] = []
+  for (const mark of marks.toSorted((a, b) => a.atMs - b.atMs)) {
+    const previous = placed.findLast(other => other.mark.node === mark.node)
+    const left = Math.max(xAt(axis, mark.atMs) - MARK_RADIUS, previous?.box.right ?? 0)
+    placed.push({ mark, box: { ...rows.laneOf(mark.node), left, right: left + 2 * MARK_RADIUS } })
+  }
+  return placed
+}
+
+/** Ticks are at events, the most important first, because the time between two of them cannot be read off. */
+function placeTicks({ marks, faults, requests }: SequenceDiagram, axis: TimeAxis, axisY: number): TextBox[] {
+  const ticks: TextBox[] = []
+  const starts = [...faults, ...requests].map(({ fromMs }) => ({ atMs: fromMs }))
+  for (const { atMs } of [...marks, ...starts, ...axis]) {
+    const text = formatClock(atMs, 'm:ss')
+    const box = boxAround([xAt(axis, atMs), axisY + 14], textWidth(text, SMALL_FONT), SMALL_FONT)
+    if (!ticks.some(tick => tick.text === text || overlaps(grow(tick.box, TICK_CLEARANCE), box)))
+      ticks.push({ text, box })
+  }
+  return ticks
+}
+
+const placeBreaks = (axis: TimeAxis, axisY: number): TextBox[] =>
+  findCompressed(axis).map(({ fromMs, toMs, width }) => {
+    const duration = formatSecondsWithUnit(toMs - fromMs, 'whole')
+    const text = paddedWidth(duration, SMALL_FONT) + 8 <= width ? duration : ''
+    const boxWidth = text === '' ? 4 : paddedWidth(text, SMALL_FONT)
+    return { text, box: boxAround([xAt(axis, fromMs) + width / 2, axisY], boxWidth, SMALL_FONT) }
+  })
+
+function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale: number): SequenceLayout {
+  const extentOf = (fromMs: SimMs, toMs: SimMs) => ({ left: xAt(axis, fromMs), right: xAt(axis, toMs) })
+  const extent = extentOf(-Infinity, Infinity)
+  const arrows = diagram.messages.map(message => placeArrow(diagram, message, rows, axis))
+  const icons = placeMarkIcons(diagram.marks, rows, axis)
+  const areas = diagram.faults.map(fault => ({ fault, boxes: faultBoxesOf(diagram, fault, rows, axis) }))
+  const space: LabelSpace = {
+    ...extent,
+    gaps: rows.gaps,
+    taken: [
+      ...icons.map(({ box }) => grow(box, -1)),
+      ...arrows.flatMap(({ line, receiverBox }) => (receiverBox === null ? [] : [receiverBox, boxAround(line[1], 12)])),
+    ],
+    lines: arrows.map(({ line }) => line),
+    arrowEnds: arrows.map(({ line }) => boxAround(line[1], 18)),
+  }
+  const lanes = diagram.lanes.map(lane => ({
+    lane,
+    box: { ...rows.laneOf(lane.node), ...extent },
+    states: spansOf(diagram, lane).map(state => {
+      const box = { ...rows.laneOf(lane.node), ...extentOf(state.fromMs, state.toMs) }
+      return { ...state, box, labelBox: placeInBar(space, textWidth(state.label), box) }
+    }),
+  }))
+  const marks = icons.map(icon => ({
+    ...icon,
+    label: placeInGap(space, paddedWidth(icon.mark.label), [centerOf(icon.box)]),
+  }))
+  // Short arrows go first, because they have the fewest positions to choose from.
+  const heightOf = (group: readonly PlacedArrow[]): number =>
+    Math.max(...group.map(({ line: [start, end] }) => Math.abs(end[1] - start[1])))
+  const groups = groupBy(arrows, ({ message: { from, sentMs, label, family, isDelayed }, line: [start, end] }) =>
+    [from, sentMs, label, family, isDelayed, end[1] > start[1]].join(),
+  )
+  const broadcasts = [...groups.values()]
+    .sort((a, b) => heightOf(a) - heightOf(b))
+    .flatMap(group => {
+      const message = group[0]?.message
+      if (message === undefined) return []
+      const { content, delay } = messageWidths(message)
+      const lines = group.map(({ line }) => line)
+      const anchors = ARROW_SHARES.flatMap(share => lines.map(line => pointAlong(line, share)))
+      return { message, arrows: group, label: placeInGap(space, content + delay, anchors, lines) }
+    })
+  return {
+    ...extent,
+    width: extent.right + RIGHT_MARGIN,
+    height: rows.height,
+    scale,
+    axis,
+    axisY: rows.axisY,
+    ticks: placeTicks(diagram, axis, rows.axisY),
+    breaks: placeBreaks(axis, rows.axisY),
+    lanes,
+    requests: diagram.requests.map(request => ({
+      request,
+      box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
+      laneY: rows.laneOf(request.node).top,
+    })),
+    broadcasts,
+    faults: areas.map(area => ({ ...area, label: placeFaultLabel(space, area.fault, area.boxes) })),
+    marks,
+  }
+}
+
+function buildAxis(diagram: SequenceDiagram, rows: Rows, width: number, crowded: ReadonlySet<string>): TimeAxis {
+  const { required, optional } = listDemands(diagram, rows, crowded)
+  const gutter = Math.max(GUTTER_MIN, ...diagram.lanes.map(({ role }) => paddedWidth(role ?? '', SMALL_FONT)))
+  return buildTimeAxis(required, optional, gutter, width - RIGHT_MARGIN)
+}
+
+const findCrowded = ({ broadcasts }: SequenceLayout): string[] =>
+  broadcasts
+    .filter(({ label }) => label === null || distanceOf(label) > LABEL_DISTANCE_MAX)
+    .map(({ message }) => message.id)
+
+/** Lays out the diagram within `width`, and again with more room for crowded labels. Empty if it is too wide. */
+function attemptLayouts(diagram: SequenceDiagram, rows: Rows, width: number, scale: number): SequenceLayout[] {
+  const attempts: SequenceLayout[] = []
+  const crowded = new Set<string>()
+  while (attempts.length < ATTEMPTS_MAX) {
+    const axis = buildAxis(diagram, rows, width, crowded)
+    if (xAt(axis, Infinity) + RIGHT_MARGIN > width + 0.01) break
+    const layout = placeItems(diagram, rows, axis, scale)
+    attempts.push(layout)
+    const added = findCrowded(layout).filter(id => !crowded.has(id))
+    if (added.length === 0) break
+    for (const id of added) crowded.add(id)
+  }
+  return attempts
+}
+
+/** Rates a layout by its scale, less a share for each label that is missing or hard to attribute. */
+function rate(layout: SequenceLayout): number {
+  const states = layout.lanes.flatMap(lane => lane.states)
+  const blankShare = states.filter(({ labelBox }) => labelBox === null).length / Math.max(1, states.length)
+  return (
+    layout.scale * 0.7 ** findUnlabelled(layout).length * 0.95 ** findCrowded(layout).length * (1 - 0.7 * blankShare)
+  )
+}
+
+/** Lays out a diagram for a space in CSS pixels. The result is larger than that only if it would be unreadable. */
+export function layoutSequence(diagram: SequenceDiagram, { width, height } = SLIDE): SequenceLayout {
+  const scaleForWidth = Math.max(1.1, (SLIDE_SCALE_MAX * width) / SLIDE.width)
+  const scaleMax = Math.max(SCALE_MIN, Math.min(scaleForWidth, height / layoutRows(diagram, 0).height))
+  const layouts: SequenceLayout[] = []
+  for (
+    let scale = scaleMax;
+    layouts.every(layout => rate(layout) < scale);
+    scale = Math.max(SCALE_MIN, scale * SCALE_STEP)
+  ) {
+    layouts.push(...attemptLayouts(diagram, layoutRows(diagram, height / scale), width / scale, scale))
+    if (scale === SCALE_MIN) break
+  }
+  const scale = Math.min(scaleMax, SCROLLING_SCALE)
+  const rows = layoutRows(diagram, height / scale)
+  for (let wider = Math.max(width / scale, SLIDE.width * 0.75); layouts.length === 0; wider *= 1.2)
+    layouts.push(...attemptLayouts(diagram, rows, wider, scale))
+  return layouts.reduce((best, layout) => (rate(layout) > rate(best) ? layout : best))
+}
+
+/** Returns the x up to which a figure is uncovered at an instant. */
+export const cursorAt = ({ axis }: SequenceLayout, untilMs: SimMs): number => xAt(axis, endOfInstant(untilMs))
+
+/** Returns the ids of the messages, faults and marks for whose labels there was no room. */
+export const findUnlabelled = ({ broadcasts, faults, marks }: SequenceLayout): string[] => [
+  ...broadcasts.flatMap(({ arrows, label }) => (label === null ? arrows.map(({ message }) => message.id) : [])),
+  ...faults.flatMap(({ fault, boxes, label }) => (label === null && boxes.length > 0 ? fault.id : [])),
+  ...marks.flatMap(({ mark, label }) => (label === null ? mark.id : [])),
+]
+
+/** Lists every text of the uncovered figure with the box that it takes, apart from the names of the lanes. */
+export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults, marks }: SequenceLayout): TextBox[] {
+  const entry = (text: string | null, box?: Bounds | null): TextBox[] => (text && box ? [{ text, box }] : [])
+  return [
+    ...[...ticks, ...breaks].flatMap(({ text, box }) => entry(text, box)),
+    ...lanes.flatMap(({ states }) => states.flatMap(({ label, labelBox }) => entry(label, labelBox))),
+    ...requests.flatMap(({ request, box }) => {
+      const { client, label, reply } = requestWidths(request)
+      return [
+        ...entry(request.label, { ...box, right: box.left + client + label }),
+        ...entry(request.reply, { ...box, left: box.right - reply }),
+      ]
+    }),
+    ...broadcasts.flatMap(({ message, label }) => entry(message.label, label?.box)),
+    ...broadcasts.flatMap(({ arrows }) => arrows.flatMap(({ message, receiverBox }) => entry(message.to, receiverBox))),
+    ...faults.flatMap(({ fault, label }) => entry(fault.label, label?.box)),
+    ...marks.flatMap(({ mark, label }) => entry(mark.label, label?.box)),
+  ]
+}

@@ -1,0 +1,118 @@
+// The vertical layout of a sequence diagram: rows of requests, then the lanes with gaps for labels, then the time axis.
+
+import { fail } from '#shared/sim/model/assert.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { FaultSpan, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import { BAR_HEIGHT, LABEL_HEIGHT } from './geometry.ts'
+
+/** A horizontal strip of the figure. */
+export interface Strip {
+  top: number
+  bottom: number
+}
+
+export interface Rows {
+  height: number
+  axisY: number
+  /** Gap `n` is above lane `n`, and the last is below all lanes. */
+  gaps: readonly Strip[]
+  laneOf(node: NodeId): Strip
+  rowOf(request: RequestBar): Strip
+  /** Returns the y of each zigzag of a partition. */
+  zigzagsOf(fault: FaultSpan): number[]
+  /** Returns the y at which a message's arrow starts and ends. */
+  pathOf(message: MessageArrow): { startY: number; endY: number; reachesLane: boolean }
+}
+
+const MARGIN = 8
+const REQUEST_PITCH = BAR_HEIGHT + 5
+const AXIS_HEIGHT = 32
+const GAP_MIN = LABEL_HEIGHT + 6
+const GAP_GROWTH_MAX = 110
+
+/** Puts each request into the first row that is free. */
+function packRequests(requests: readonly RequestBar[]): RequestBar[][] {
+  const rows: RequestBar[][] = []
+  for (const request of requests.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const row = rows.find(others => others.every(other => other.toMs < request.fromMs))
+    if (row === undefined) rows.push([request])
+    else row.push(request)
+  }
+  return rows
+}
+
+/** Lays out the rows in `height`, or in more if they need it. A gap grows with the messages that cross it. */
+export function layoutRows({ lanes, requests, messages, faults }: SequenceDiagram, height: number): Rows {
+  const indexOf = (node: NodeId): number => lanes.findIndex(lane => lane.node === node)
+  /** In the order in which a message passes them. */
+  const gapsBetween = (from: NodeId, to: NodeId): number[] => {
+    const [start, end] = [indexOf(from), indexOf(to)]
+    if (start < 0 || end < 0) return []
+    return Array.from({ length: Math.abs(end - start) }, (_, n) => (end > start ? start + 1 + n : start - n))
+  }
+  /** Few gaps, such that each blocked link crosses one. */
+  const blockedGapsOf = ({ kind, links }: FaultSpan): number[] => {
+    const blocked: number[] = []
+    if (kind !== 'partition') return blocked
+    for (const way of links.map(link => gapsBetween(...link)).sort((a, b) => a.length - b.length))
+      if (!way.some(gap => blocked.includes(gap))) blocked.push(...way.slice(0, 1))
+    return blocked
+  }
+  /** Undefined if the message gets as far as its receiver's lane. */
+  const lastGapOf = ({ from, to, fate, fault: id }: MessageArrow): number | undefined => {
+    const way = gapsBetween(from, to)
+    const fault = faults.find(other => other.id === id)
+    if (fate === 'in-flight') return way.at(-1)
+    if (fate === 'delivered' || (fault?.kind === 'node' && fault.nodes.includes(to))) return undefined
+    const blocked = fault === undefined ? [] : blockedGapsOf(fault)
+    return way.find(gap => blocked.includes(gap)) ?? way.at(-1)
+  }
+
+  const requestRows = packRequests(requests)
+  const zigzagGaps = faults.flatMap(blockedGapsOf)
+  const lastGaps = messages.map(lastGapOf)
+  const ways = messages.map(({ from, to }, index) => {
+    const way = gapsBetween(from, to)
+    const last = lastGaps[index]
+    return last === undefined ? way : way.slice(0, way.indexOf(last) + 1)
+  })
+  const needs = Array.from({ length: lanes.length + 1 }, (_, gap) => ({
+    min: GAP_MIN + (zigzagGaps.includes(gap) || lastGaps.includes(gap) ? LABEL_HEIGHT : 0),
+    weight:
+      gap === 0 || gap === lanes.length
+        ? 0.15
+        : Math.sqrt(ways.reduce((labels, way) => labels + (way.includes(gap) ? 1 / way.length : 0), 0.3)),
+  }))
+  const requestsHeight = MARGIN + requestRows.length * REQUEST_PITCH
+  const heightMin = needs.reduce((sum, { min }) => sum + min, requestsHeight + lanes.length * BAR_HEIGHT + AXIS_HEIGHT)
+  const growth = Math.max(0, height - heightMin) / needs.reduce((sum, { weight }) => sum + weight, 0)
+  let bottom = requestsHeight - BAR_HEIGHT
+  const gaps = needs.map(({ min, weight }) => {
+    const top = bottom + BAR_HEIGHT
+    bottom = top + min + Math.min(GAP_GROWTH_MAX, growth * weight)
+    return { top, bottom }
+  })
+
+  const gapAt = (index: number): Strip => gaps[index] ?? fail('an item of the diagram has no lane')
+  const yInGap = (index: number, share: number): number => gapAt(index).top * (1 - share) + gapAt(index).bottom * share
+  const barAt = (top: number): Strip => ({ top, bottom: top + BAR_HEIGHT })
+  const laneOf = (node: NodeId): Strip => barAt(gapAt(indexOf(node)).bottom)
+  return {
+    height: bottom + AXIS_HEIGHT,
+    axisY: bottom + MARGIN,
+    gaps,
+    laneOf,
+    rowOf: request => barAt(MARGIN + REQUEST_PITCH * requestRows.findIndex(row => row.includes(request))),
+    zigzagsOf: fault => blockedGapsOf(fault).map(gap => yInGap(gap, 0.5)),
+    pathOf(message) {
+      const [from, to] = [laneOf(message.from), laneOf(message.to)]
+      const gap = lastGapOf(message)
+      const edgeY = to.top > from.top ? to.top : to.bottom
+      return {
+        startY: to.top < from.top ? from.top : from.bottom,
+        endY: gap === undefined ? edgeY : yInGap(gap, 0.5),
+        reachesLane: gap === undefined,
+      }
+    },
+  }
+}

@@ -1,0 +1,73 @@
+// A sequence diagram in sentences. It gives away nothing that the figure still covers.
+
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { DiagramView, FaultSpan, LaneMark, MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
+import { texts } from '#text/sequence'
+import { spansOf } from './demands.ts'
+
+export interface DiagramSentence {
+  /** The item that it describes. A request has two sentences. */
+  id: string
+  atMs: SimMs
+  text: string
+}
+
+/** Returns an id for a state of a lane, which has none in the diagram. */
+export const stateIdOf = (node: NodeId, fromMs: SimMs): string => `state ${node} ${fromMs}`
+
+export const showsMark = ({ untilMs, covered }: DiagramView, { id, atMs }: LaneMark): boolean =>
+  atMs <= untilMs && !covered.includes(id)
+
+/** Returns the reply to a request, or null while it is pending or covered. */
+export const visibleReplyOf = ({ untilMs, covered }: DiagramView, { id, toMs, reply }: RequestBar): string | null =>
+  toMs <= untilMs && !covered.includes(id) ? reply : null
+
+/** Returns what has become of a message so far. */
+export const visibleFateOf = ({ untilMs }: DiagramView, { endMs, fate }: MessageArrow): MessageArrow['fate'] =>
+  endMs <= untilMs ? fate : 'in-flight'
+
+function describeMessage(view: DiagramView, message: MessageArrow): string {
+  const fate = visibleFateOf(view, message)
+  if (fate === 'in-flight') return message.isDelayed ? texts.message.held(message) : texts.message.inFlight(message)
+  if (fate === 'delivered') return message.isDelayed ? texts.message.late(message) : texts.message.delivered(message)
+  const fault = view.diagram.faults.find(({ id }) => id === message.fault)
+  return fault === undefined
+    ? texts.message.lost(message)
+    : texts.message.lostToFault({ ...message, fault: fault.label })
+}
+
+function describeFault({ kind, label, nodes, links }: FaultSpan): string {
+  if (kind === 'node' || kind === 'clock') return texts.nodeFault({ label, nodes })
+  return texts.linkFault({ label, links: [...new Set(links.map(link => link.toSorted().join('–')))] })
+}
+
+/** Describes the uncovered items in time order. */
+export function describeDiagram(view: DiagramView): DiagramSentence[] {
+  const { diagram, untilMs } = view
+  const { lanes, requests, messages, faults, marks } = diagram
+  return [
+    ...faults.map(fault => ({ id: fault.id, atMs: fault.fromMs, text: describeFault(fault) })),
+    ...faults
+      .filter(({ toMs }) => toMs < diagram.toMs)
+      .map(fault => ({ id: fault.id, atMs: fault.toMs, text: texts.faultEnds(fault) })),
+    ...requests.map(request => ({ id: request.id, atMs: request.fromMs, text: texts.request(request) })),
+    ...lanes.flatMap(lane =>
+      spansOf(diagram, lane).map(({ fromMs, label }) => ({
+        id: stateIdOf(lane.node, fromMs),
+        atMs: fromMs,
+        text: texts.state({ node: lane.node, label }),
+      })),
+    ),
+    ...messages.map(message => ({ id: message.id, atMs: message.sentMs, text: describeMessage(view, message) })),
+    ...requests.flatMap(request => {
+      const reply = visibleReplyOf(view, request)
+      const describe = request.isWrong ? texts.wrongReply : texts.reply
+      return reply === null ? [] : { id: request.id, atMs: request.toMs, text: describe({ ...request, reply }) }
+    }),
+    ...marks
+      .filter(mark => showsMark(view, mark))
+      .map(mark => ({ id: mark.id, atMs: mark.atMs, text: texts.mark[mark.kind](mark) })),
+  ]
+    .filter(({ atMs }) => atMs <= untilMs)
+    .sort((a, b) => a.atMs - b.atMs)
+}
