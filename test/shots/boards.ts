@@ -2,12 +2,10 @@
 // `npm run shots:boards -- MISSION FOLDER [--es] [--light] [--nodes N] [--seed N] [--only SHEET]`.
 
 import type * as PictureModule from '#client/components/stage/board-picture.tsx'
-import { mkdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
-import { chromium } from 'playwright-core'
 import { createServer } from 'vite'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
@@ -20,9 +18,9 @@ import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { inLanguage } from '../in-language.ts'
-import { browserPath } from '../needs.ts'
 import { sampleCauses } from '../shared/missions/cause-samples.ts'
 import { samplePlay } from '../shared/missions/play-samples.ts'
+import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
 
 const ROWS_MAX = 5
 const CAUSE_SEEDS = 4
@@ -31,15 +29,13 @@ const NAMES = { B: 'Maya', C: 'Chen', D: 'Olumide', E: 'Eva' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    es: { type: 'boolean' },
-    light: { type: 'boolean' },
+    ...PICTURE_OPTIONS,
     nodes: { type: 'string', default: '5' },
-    seed: { type: 'string', default: '1' },
     only: { type: 'string' },
   },
 })
 const [id = '', folder = fail('expected a mission and a folder')] = positionals
-const mission = missionsIn[values.es === true ? 'es' : 'en'][id] ?? fail(`there is no mission ${id}`)
+const mission = missionsIn[values.es ? 'es' : 'en'][id] ?? fail(`there is no mission ${id}`)
 const { play } = mission
 
 // Node cannot load JSX itself.
@@ -108,7 +104,7 @@ const debriefs = onePerKind(mistakes, ({ option }) => option).map(
     ),
 )
 
-const language = values.es === true ? 'es' : 'en'
+const language = values.es ? 'es' : 'en'
 const causeSeeds = Array.from({ length: CAUSE_SEEDS }, (_, n) => Number(values.seed) + n)
 const stories = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
   cause => inLanguage(language, () => buildCauseStory(mission, cause)) ?? [],
@@ -137,18 +133,12 @@ const style = `${readFileSync('client/style/tokens.css', 'utf8')}
 @font-face { font-family: Sheet; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }
 body { background: var(--ground); color: var(--ink); font: 15px Sheet } section { display: flex; gap: 12px; margin-bottom: 8px }
 figure, h3 { margin: 0 } svg { display: block; background: var(--stage) }`
-mkdirSync(folder, { recursive: true })
-const browser = await chromium.launch({ executablePath: browserPath('chromium') })
-const page = await browser.newPage({ viewport: { width: 1320, height: 400 } })
 const sheets = Object.entries({ boards, coach, debriefs, causes }).filter(([name]) => name === (values.only ?? name))
-for (const [name, rows] of sheets)
-  for (let first = 0; first < rows.length; first += ROWS_MAX) {
-    const body = renderToString(h('main', null, rows.slice(first, first + ROWS_MAX)))
-    await page.setContent(
-      `<html data-theme="${values.light === true ? 'light' : 'dark'}"><style>${style}</style>${body}`,
-    )
-    const path = join(folder, `${id}-${name}-${first / ROWS_MAX + 1}.png`)
-    await page.screenshot({ path, fullPage: true })
-    process.stdout.write(`${path}\n`)
-  }
-await browser.close()
+await drawPictures(folder, { width: 1320, height: 400 }, async (page, shoot) => {
+  for (const [name, rows] of sheets)
+    for (let first = 0; first < rows.length; first += ROWS_MAX) {
+      const body = renderToString(h('main', null, rows.slice(first, first + ROWS_MAX)))
+      await page.setContent(`<html data-theme="${values.light ? 'light' : 'dark'}"><style>${style}</style>${body}`)
+      await shoot(`${id}-${name}-${first / ROWS_MAX + 1}`)
+    }
+})
