@@ -7,7 +7,7 @@ export interface InboxCardProps {
   /** The message as a sentence: "D asks for your vote in term 3." */
   sentence: ComponentChildren
   explanation?: ComponentChildren
-  /** The message's protocol name, such as `REQUEST_VOTE`. */
+  /** The message's name, as on the stage. */
   kind: string
   age: string
 }

@@ -64,7 +64,7 @@ export function sampleStudentScene(): StageScene {
         from: 'D',
         to: 'C',
         family: 'ask',
-        label: 'vote request',
+        label: 'RequestVote',
         hollow: false,
         departMs: 0,
         arriveMs: 900,

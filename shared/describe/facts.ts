@@ -36,8 +36,13 @@ interface ChainStep {
 /** The decision, the fault that exposed it, and what a client saw. The fault may have begun before the decision. */
 export type Chain = readonly [decision: ChainStep, fault: ChainStep, effect: ChainStep]
 
-const messageName = (mission: Mission, body: { readonly kind: string }): string =>
-  (mission.protocol.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
+/** Returns the name that a message has on all screens. */
+export function messageName(mission: Mission | null, body: FactOf<'sent'>['body']): string {
+  const spec = mission?.protocol.messages[body.kind]
+  if (spec === undefined) return body.kind
+  return spec.isHollow?.(body) ? (spec.hollowLabel ?? spec.label) : spec.label
+}
+
 /** Formats cluster-wide parameters as a list of labels and values. */
 const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { parameters } }: Mission): string =>
   Object.entries(values)

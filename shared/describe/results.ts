@@ -19,19 +19,24 @@ export function shortfallKeyOf({
   return key === 'none' ? 'assumption-none' : key
 }
 
-/** Says in a few words whether a cluster was only lucky, and why it lacks a star. Empty if there is nothing to say. */
+/** Says in a few words whether a cluster was unsafe, lucky or not exercised, and why it lacks a star. */
 export function describeBriefly({
   safety,
   shortfall,
 }: Pick<RoundResult, 'safety'> & Partial<Pick<RoundResult, 'shortfall'>>): string {
   const reasons: { readonly [code: string]: string } = texts.briefShortfall
-  return [safety.isLucky && texts.safety.lucky, reasons[shortfall ?? '']].filter(part => part !== undefined).join(', ')
+  const verdict =
+    safety.isLucky || safety.violations > 0 || !safety.isExercised ? formatSafety(safety, 'short') : undefined
+  return [verdict, reasons[shortfall ?? '']].filter(part => part !== undefined).join(', ')
 }
 
-/** Summarises a round's safety, e.g. `1 cause, 3 violations`. */
-export function formatSafety(safety: RoundResult['safety']): string {
+/** Words a cluster's result for every screen, e.g. `3 violations from 1 cause`. The short form omits the causes. */
+export function formatSafety(safety: RoundResult['safety'], form: 'long' | 'short' = 'long'): string {
   const { causes, violations, isExercised, brokenAssumption, isLucky } = safety
-  if (violations > 0) return texts.safety.violated({ causes, violations })
+  if (violations > 0) {
+    const violated = texts.safety.violated({ violations })
+    return form === 'long' && causes < violations ? texts.safety.withCauses({ violated, causes }) : violated
+  }
   if (brokenAssumption !== undefined) return texts.safety.brokenAssumption
   if (isLucky) return texts.safety.lucky
   return isExercised ? texts.safety.held : texts.safety.notExercised

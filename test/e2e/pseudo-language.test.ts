@@ -33,8 +33,6 @@ const UNTRANSLATED_WORDS = new Set([
   'English',
   // The whole class must call a cluster by one name, whatever each student's language.
   ...CLUSTER_NAMES,
-  // The inbox gives each message its name in the protocol, such as REQUEST_VOTE, below a translated sentence.
-  ...Object.values(missions).flatMap(({ protocol }) => Object.values(protocol.messages).map(({ name }) => name)),
   // A typed name, a key on the keyboard and a unit's symbol.
   'Ana',
   'Esc',

@@ -14,7 +14,7 @@ export const LISTED_MISTAKES_MAX = 3
  */
 function describeTrigger(mission: Mission, about: string): string {
   const [triggerKind = '', name = ''] = about.split(' ')
-  if (triggerKind === 'message') return mission.protocol.messages[name]?.name ?? name
+  if (triggerKind === 'message') return mission.protocol.messages[name]?.label ?? name
   if (triggerKind === 'timer') return texts.decidedOn.timer
   return triggerKind === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }

@@ -20,10 +20,10 @@ export function CardSamples() {
           packet={{ family: 'ask' }}
           sentence="D asks for your vote in term 3"
           explanation="You: Grant."
-          kind="REQUEST_VOTE"
+          kind="RequestVote"
           age="1 s ago"
         />
-        <InboxCard packet={{ family: 'beat' }} sentence="A says it leads term 2" kind="HEARTBEAT" age="7 s ago" />
+        <InboxCard packet={{ family: 'beat' }} sentence="A says it leads term 2" kind="heartbeat" age="7 s ago" />
         <Notice>D wants your vote.</Notice>
         <Notice kind="error">Your network is gone. A bot plays C until you are back.</Notice>
       </section>

@@ -416,8 +416,8 @@ const misconceptions: ProtocolDefinition<ByzantineTypes>['misconceptions'] = {
 
 export const protocol: ProtocolDefinition<ByzantineTypes, Mistake> = {
   messages: {
-    order: { family: 'order', name: 'ORDER', subject: ({ battle }) => String(battle) },
-    relay: { family: 'answer', name: 'RELAY', subject: ({ battle }) => String(battle) },
+    order: { family: 'order', subject: ({ battle }) => String(battle) },
+    relay: { family: 'answer', subject: ({ battle }) => String(battle) },
   },
   initialState,
   onDelivery,

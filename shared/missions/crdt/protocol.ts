@@ -352,7 +352,7 @@ const misconceptions: ProtocolDefinition<CrdtTypes>['misconceptions'] = {
 }
 
 export const protocol: ProtocolDefinition<CrdtTypes, Mistake> = {
-  messages: { state: { family: 'order', name: 'STATE', subject: ({ item }) => item } },
+  messages: { state: { family: 'order', subject: ({ item }) => item } },
   hiddenFields: ['observedByRemoves'],
   initialState,
   onDelivery,

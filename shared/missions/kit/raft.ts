@@ -16,13 +16,11 @@ export type Vote = { kind: 'vote'; term: number; granted: boolean }
 export const voteMessages: { 'request-vote': MessageDefinition<RequestVote>; vote: MessageDefinition<Vote> } = {
   'request-vote': {
     family: 'ask',
-    name: 'REQUEST_VOTE',
     idLabel: 'ask-vote',
     subject: message => `${message.term}`,
   },
   vote: {
     family: 'answer',
-    name: 'VOTE',
     subject: message => `${message.term}`,
     isHollow: message => !message.granted,
   },

@@ -222,13 +222,11 @@ export function withReplication(sharding: Mission<ShardingTypes>): Mission {
         replica: {
           label: 'replica',
           family: 'order',
-          name: 'REPLICA',
           subject: ({ shard, version }) => `${shard.shardId} ${version}`,
         },
         applied: {
           label: 'applied',
           family: 'answer',
-          name: 'APPLIED',
           subject: ({ shardId, version }) => `${shardId} ${version}`,
         },
       },

@@ -460,10 +460,10 @@ const misconceptions: ProtocolDefinition<TrueTimeTypes>['misconceptions'] = {
 
 export const protocol: ProtocolDefinition<TrueTimeTypes, Mistake> = {
   messages: {
-    'time-request': { family: 'ask', name: 'TIME_REQUEST', subject: ({ sentAtMs }) => String(sentAtMs) },
-    'time-reply': { family: 'beat', name: 'TIME_REPLY', subject: ({ sentAtMs }) => String(sentAtMs) },
-    read: { family: 'order', name: 'READ', subject: ({ readId }) => readId },
-    'read-reply': { family: 'answer', name: 'READ_REPLY', subject: ({ readId }) => readId },
+    'time-request': { family: 'ask', subject: ({ sentAtMs }) => String(sentAtMs) },
+    'time-reply': { family: 'beat', subject: ({ sentAtMs }) => String(sentAtMs) },
+    read: { family: 'order', subject: ({ readId }) => readId },
+    'read-reply': { family: 'answer', subject: ({ readId }) => readId },
   },
   initialState,
   onDelivery(self, from) {

@@ -148,8 +148,6 @@ export interface Misconception<S extends MissionTypes> {
 /** The shape and identity of one kind of message. */
 export interface MessageDefinition<M> {
   family: 'beat' | 'ask' | 'answer' | 'order'
-  /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
-  name: string
   /**
    * Stands for the kind in message ids. Default: the kind. Latencies and losses are drawn from the id, so set this to
    * the former name when you rename a kind, and every seeded run stays the same.
@@ -162,7 +160,7 @@ export interface MessageDefinition<M> {
 
 /** A kind of message with its text in one language. */
 export interface MessageSpec<M> extends MessageDefinition<M> {
-  /** One or two words that travel with the message on the stage, such as "vote request". */
+  /** The message's name on all screens, in one or two words, such as "RequestVote". */
   label: string
   /** Replaces `label` if the message is hollow. */
   hollowLabel?: string | undefined

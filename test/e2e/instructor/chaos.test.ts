@@ -69,13 +69,13 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await openFault(page, 'partition')
     // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
     await page.getByRole('button', { name: 'In halves' }).hover()
-    await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
+    await page.getByText('In halves: affects 12 of 20 one-way links, 5 of 5 nodes.').waitFor()
     await expect
       .poll(async () => highlightPixels(await screenshot()), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
-    await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
+    await page.getByText('Isolate the leader: affects 8 of 20 one-way links, 5 of 5 nodes.').waitFor()
     await page.getByText(/^A partition separates [A-E] from the rest\./).waitFor()
     await page.getByText('A partition applies first').waitFor()
     await expect
@@ -166,7 +166,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await chip(page, 'Crash').waitFor()
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Save as a plan' }).click(),
+      page.getByRole('button', { name: 'Save as a fault plan' }).click(),
     ])
     expect(download.suggestedFilename()).toMatch(/^distributed-systems-round-1-heron\.plan\.json$/)
     const file = join(app.folder, download.suggestedFilename())
@@ -196,7 +196,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
   })
 
   test('moves, removes, adds and restores planned faults, and shares the plan by link', async () => {
-    const page = await startRoundInBrowser('Its plan')
+    const page = await startRoundInBrowser('Planned')
     const planned = page.locator('.band-edit')
     await expect.poll(() => planned.count()).toBe(2)
     const bandPositions = async (): Promise<number[]> =>
@@ -241,7 +241,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
     await expect.poll(() => planned.count()).toBe(2)
     await page.waitForTimeout(700)
-    await page.getByRole('button', { name: 'A link to this plan' }).click()
+    await page.getByRole('button', { name: 'A link to this fault plan' }).click()
     const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
     expect(link).toContain('/instructor#plan=')
     const other = await app.visit(new URL(link).pathname + new URL(link).hash)
@@ -251,9 +251,9 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await other.getByRole('combobox', { name: 'Mission' }).selectOption('election')
     await showAdvanced(other)
     await other.getByRole('button', { name: /^Use "Distributed systems/ }).click()
-    await other.getByText('3 faults come by the plan').waitFor()
+    await other.getByText('3 faults come by the fault plan').waitFor()
     const broken = await app.visit('/instructor#plan=AAAA')
-    await broken.getByText('The link carries no plan').waitFor()
+    await broken.getByText('The link carries no fault plan').waitFor()
   })
 
   test('plans and then injects random faults when they are chosen before the round', async () => {

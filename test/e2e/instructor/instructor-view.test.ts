@@ -118,7 +118,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     const count = await panel.locator('li').count()
     expect(count).toBeGreaterThan(1)
     for (let n = 1; n < count; n++) await page.keyboard.press('ArrowDown')
-    expect(await panel.getByRole('status').textContent()).toBe(`Fact ${count} of ${count}`)
+    expect(await panel.getByRole('status').textContent()).toBe(`Event ${count} of ${count}`)
     expect(await page.evaluate(() => document.activeElement?.closest('li')?.getAttribute('aria-current'))).toBe('step')
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
@@ -147,7 +147,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   test('keeps every button visible with a 44 px hit area despite a long title, a plan and a session', async () => {
     const { page } = await startRoundInBrowser({ missionId: 'quorum-store', chaos: true })
     await showSection(page, 'lesson')
-    await page.getByRole('button', { name: 'Session', exact: true }).click()
+    await page.getByRole('button', { name: 'Lesson plans', exact: true }).click()
     await page.getByRole('button', { name: /^Start: First lesson/ }).click()
     await page.locator('.session-strip [aria-current="step"]').waitFor()
     for (const language of ['en', 'es']) {
@@ -211,7 +211,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       page.locator('.frame-step', { hasText: 'on time' }).locator('b', { hasText: step }).waitFor()
     await expectOk(instructor.command({ kind: 'brief' }))
     const runbook = page.getByRole('region', { name: 'Runbook' })
-    await runbook.getByText('Crash one node for half a minute. The plan does this.').waitFor()
+    await runbook.getByText('Crash one node for half a minute. The fault plan does this.').waitFor()
     expect(await runbook.getByRole('listitem').count()).toBe(5)
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
     await expectOk(instructor.command({ kind: 'session', plan: missionLesson('heartbeat') }))
@@ -219,7 +219,10 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await waitForStep('Round 1')
     await page.getByText('Next: Crash one node for half a minute.').waitFor()
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
-    await page.locator('.runbook').getByText('Crash one node for half a minute. The plan does this now.').waitFor()
+    await page
+      .locator('.runbook')
+      .getByText('Crash one node for half a minute. The fault plan does this now.')
+      .waitFor()
     await expectOk(instructor.command({ kind: 'end' }))
 
     await waitForStep('Debrief')

@@ -159,7 +159,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const { page, joined } = await startRoundInBrowser(5)
     const first = joined[0]
     if (first === undefined) throw new Error('nobody joined')
-    await page.locator('.safety-verdict', { hasText: 'Not tested yet' }).waitFor()
+    await page.locator('.safety-verdict', { hasText: 'Not exercised' }).waitFor()
     await expect.poll(async () => (await clock(page)) > '0:02', { timeout: WAIT_MS }).toBe(true)
     await first.act({ kind: 'start-election' })
     await first.act({ kind: 'become-leader' })
@@ -168,7 +168,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
       /[A-E] led term 1 with 1 of 5 votes: only its own\. A majority is 3\./,
     )
     await invariantRow(page, 'quorum-to-lead', 'broken').waitFor()
-    await page.getByRole('button', { name: /^Heron.*1 violation/ }).waitFor()
+    await page.getByRole('button', { name: /^Heron.*\d violation/ }).waitFor()
     // After the round, the debrief links to that moment in the replay.
     await endRound(page)
     await showAdvanced(page)

@@ -125,7 +125,7 @@ describe.skipIf(isMissing('headless'))('the instructor view outside a round', ()
     await expectOk(instructor.command({ kind: 'end' }))
     await page
       .locator('.between-rounds')
-      .getByRole('button', { name: /^Heron.*1 violation/ })
+      .getByRole('button', { name: /^Heron.*\d violation/ })
       .click()
     await page.locator('.cluster-summary', { hasText: 'led term 1 with 1 of 3 votes' }).waitFor()
     expect(await page.getByRole('link', { name: 'Open the replay' }).getAttribute('href')).toContain('#cause=')

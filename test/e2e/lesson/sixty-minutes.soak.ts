@@ -197,7 +197,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await next('A blank projector')
     await onScreens('.slide-blank', [instructorView, projector])
     await shoot('pairs')
-    await next('The five sentences')
+    await next('Key takeaways')
     await Promise.all([projector, ada].map(page => page.getByText(/^Tail latency decides/).waitFor()))
     await shoot('sentences')
     await next(sheetTitle('reflection'))

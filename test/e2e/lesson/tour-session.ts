@@ -16,7 +16,7 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   await instructorView.getByRole('button', { name: 'Change: Concepts lecture, 60 minutes' }).click()
   await instructorView.getByRole('button', { name: 'Concepts 1, 10 min' }).click()
   await capture('session-editor', instructorView)
-  await instructorView.getByRole('button', { name: 'All plans' }).click()
+  await instructorView.getByRole('button', { name: 'All lesson plans' }).click()
   await capture('session-plans', instructorView)
   await instructorView.getByRole('button', { name: 'Start: Concepts lecture, 60 minutes' }).click()
   await instructorView.getByRole('button', { name: 'Run something else' }).waitFor()

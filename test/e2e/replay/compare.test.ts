@@ -42,7 +42,7 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
       expect.stringMatching(/^Otter, with the same seed/),
     ])
     const both = page.getByRole('region', { name: 'Heron and Otter' })
-    await both.getByRole('row', { name: /^Safety no violation [1-9] cause/ }).waitFor()
+    await both.getByRole('row', { name: /^Safety safe [1-9]\d* violation/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
     await both.getByText('Heron violates no invariant.').waitFor()
     const violation = both.getByRole('button', { name: /A made a wrong move/ })

@@ -125,7 +125,7 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
     const ofA = chart.lines(view, { nodes: new Set(['A']), kinds: new Set() }, Infinity)?.length
     await expect.poll(async () => Number(await diagramAttribute(page, 'messages'))).toBe(ofA)
     expect(ofA).toBeLessThan(chart.lines(view, NO_FILTER, Infinity)?.length ?? 0)
-    await page.getByRole('button', { name: 'read request', exact: true }).focus()
+    await page.getByRole('button', { name: 'query', exact: true }).focus()
     await page.keyboard.press('Enter')
     await expect
       .poll(async () => Number(await diagramAttribute(page, 'messages')))

@@ -67,7 +67,7 @@ describe('the custom plan for the next rounds', () => {
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     expect(await instructor.command({ kind: 'start', chaos: true })).toEqual(
-      refusedWith(/^The plan does not fit this round: steps\[0\]\.params\.side must list/),
+      refusedWith(/^The fault plan does not fit this round: steps\[0\]\.params\.side must list/),
     )
     expect(instructor.lobby.phase).toBe('briefing')
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
@@ -131,7 +131,7 @@ describe('a plan started during a round', () => {
       [
         null,
         makePlan([partitionStep(0, { params: { side: ['G'] } })]),
-        /^The plan does not fit this round: steps\[0\]\.params\.side must list/,
+        /^The fault plan does not fit this round: steps\[0\]\.params\.side must list/,
       ],
       [
         null,
@@ -202,7 +202,7 @@ describe('a replacing plan', () => {
         plan: makePlan([partitionStep(0, { params: { side: ['G'] } })]),
         replace: true,
       }),
-    ).toEqual(refusedWith(/^The plan does not fit this round/))
+    ).toEqual(refusedWith(/^The fault plan does not fit this round/))
     await expectOk(
       instructor.command(
         { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]), replace: true },

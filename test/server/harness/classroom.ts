@@ -171,7 +171,7 @@ export function textOf(value: MessagesToClient['nack' | 'notice'] | ServerReason
 /** Formats the rejection of an action, a fault or a plan as it appears in a `Reply`. */
 export function formatRejection(refusal: Rejection): string {
   return refusal.code === 'unfit-plan'
-    ? `The plan does not fit this round: ${formatPlanError(refusal.error)}`
+    ? `The fault plan does not fit this round: ${formatPlanError(refusal.error)}`
     : describeFaultRefusal(refusal)
 }
 

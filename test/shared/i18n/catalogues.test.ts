@@ -13,7 +13,7 @@ type Token = Select['cases'][number]['tokens'][number]
 
 const NAMES = 'Brightspace Canvas Elle Jepsen Moodle Netsplit Paxos Raft ShiViz TrueTime'
 const TECHNICAL_TERMS = 'ABD AppendEntries compare-and-set CRDT FLP RequestVote'
-const ABBREVIATIONS = 'CAP GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
+const ABBREVIATIONS = 'BUSY CAP GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
 /** Terms that the Spanish text keeps as the papers have them. */
 const LOANWORDS =
   'accept acceptor backoff ballot escrow fencing gossip learner livelock prepare proposer sequencer token'
@@ -48,7 +48,9 @@ const needsTranslation = (message: string): boolean =>
     .flatMap(({ text }) => text?.toLowerCase().match(/\p{L}[\p{L}-]*\p{L}/gu) ?? [])
     .some(word => !SAME_IN_BOTH_LANGUAGES.has(word))
 
-describe.each(readLocales().catalogues)('the Spanish catalogue $name', ({ name, english, translations }) => {
+const { catalogues } = readLocales()
+
+describe.each(catalogues)('the Spanish catalogue $name', ({ name, english, translations }) => {
   function readPairs(): { key: string; source: string; translation: string }[] {
     const spanish = new Map(messagesOf(JSON.parse(readFileSync(join(LOCALES_DIRECTORY, 'es', `${name}.json`), 'utf8'))))
     return messagesOf(english).map(([key, source]) => ({ key, source, translation: spanish.get(key) ?? '' }))
@@ -73,4 +75,19 @@ describe.each(readLocales().catalogues)('the Spanish catalogue $name', ({ name, 
     )
     expect(omitted).toEqual([])
   })
+})
+
+/** Second names for things that have one in "Names on screens" of docs/contributors/glossary.md. */
+const RETIRED_NAMES = {
+  en: /(?<!in )\bfacts?\b|session plan|the session\b(?! guarantee)|not tested yet|numbers of the round|nobody there|five sentences|(vote|read) request/i,
+  es: /\b(los|un|este) hechos?\b|plan(es)? de sesión|sin poner a prueba|números de la ronda|nadie allí|cinco frases/i,
+}
+
+test.each(Object.entries(RETIRED_NAMES))('no message in %s uses a retired name', (language, retired) => {
+  const offending = catalogues.flatMap(({ name }) =>
+    messagesOf(JSON.parse(readFileSync(join(LOCALES_DIRECTORY, language, `${name}.json`), 'utf8')))
+      .filter(([, message]) => printedParts(parse(message)).some(({ text = '' }) => retired.test(text)))
+      .map(([key, message]) => `${name} ${key}: ${message}`),
+  )
+  expect(offending).toEqual([])
 })

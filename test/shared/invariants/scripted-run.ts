@@ -128,7 +128,7 @@ function scriptedMission(
       refusals: {},
       initialState: () => ({ disk: { page: null }, memory: {} }),
       messages: {
-        told: { label: 'told', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.payload) },
+        told: { label: 'told', family: 'order', subject: message => JSON.stringify(message.payload) },
       },
       onDelivery() {},
       actions: {

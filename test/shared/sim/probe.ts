@@ -87,7 +87,7 @@ export const probe: Mission<Probe> = {
   protocol: {
     refusals: { 'page-full': ({ value }) => `The page is full: it has ${value}.` },
     initialState: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
-    messages: { note: { label: 'note', family: 'ask', name: 'NOTE', subject: message => message.text } },
+    messages: { note: { label: 'note', family: 'ask', subject: message => message.text } },
     onDelivery(self, from, message) {
       self.memory.notes.push(`${from}:${message.text}`)
     },

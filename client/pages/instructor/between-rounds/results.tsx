@@ -2,7 +2,8 @@
 
 import { pickReplay } from '#shared/analysis/pick-replay.ts'
 import { describeChain } from '#shared/describe/facts.ts'
-import { describeBlame } from '#shared/describe/results.ts'
+import { describeBlame, formatSafety } from '#shared/describe/results.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { CauseChain } from '../../../components/cause.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
@@ -15,7 +16,7 @@ import { describeLoadState } from '../../../model/load-state.ts'
 import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
 import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
-import { servedPercent } from '../round/safety-panel.tsx'
+import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
@@ -42,9 +43,8 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
       {isLoaded ? (
         clustersByStars(session).map(({ cluster, name, result }) => {
           const { causes, brokenAssumption, isLucky } = result.safety
-          const verdict = isLucky ? 'lucky' : brokenAssumption === undefined ? 'safe' : 'brokenAssumption'
           // A row has no room for both.
-          const percent = causes === 0 && verdict !== 'safe' ? null : servedPercent(result)
+          const percent = causes === 0 && (isLucky || brokenAssumption !== undefined) ? null : servedPercent(result)
           return (
             <ClusterRow
               key={cluster}
@@ -54,11 +54,8 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
               onSelect={() => onSelect(cluster)}
             >
               <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
-                <InvariantStatusIcon
-                  state={isLucky ? 'untried' : causes === 0 && verdict === 'safe' ? 'kept' : 'broken'}
-                  sizePx={16}
-                />
-                {causes > 0 ? viewTexts.safety.violations({ count: causes }) : viewTexts.safety[verdict]}
+                <InvariantStatusIcon state={safetyIconOf(result.safety)} sizePx={16} />
+                {capitalize(formatSafety(result.safety, 'short'))}
               </span>
               <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
             </ClusterRow>

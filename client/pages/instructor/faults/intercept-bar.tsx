@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { messageName } from '#shared/describe/facts.ts'
 import type { InterceptMode } from '#shared/sim/model/inputs.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -92,11 +93,8 @@ export function InterceptBar({
     onDone()
   }
   const { body, node, to } = intercepted.fact
-  const name = (
-    session.mission()?.protocol.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
-  )?.[body.kind]?.name
   const statusText = texts.inHand({
-    message: name ?? body.kind,
+    message: messageName(session.mission(), body),
     from: node,
     to,
     seconds: Math.ceil(Math.max(0, remainingMs) / 1_000),

@@ -1,4 +1,6 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { formatSafety } from '#shared/describe/results.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { MiniTopology, ObjectiveVerdict } from '../../../components/index.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
@@ -76,11 +78,11 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
 
 /** Shows the number of violations or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
-  const { causes, brokenAssumption, isLucky } = cluster.result.safety
-  if (causes > 0) return <b class="is-violated">{all.safety.violations({ count: causes })}</b>
+  const { safety } = cluster.result
+  const verdict = capitalize(formatSafety(safety, 'short'))
+  if (safety.violations > 0) return <b class="is-violated">{verdict}</b>
   if (need !== null) return <b class="needs-help">{need}</b>
-  if (isLucky) return <b>{all.safety.lucky}</b>
-  return <>{brokenAssumption === undefined ? all.safety.safe : all.safety.brokenAssumption}</>
+  return safety.isLucky ? <b>{verdict}</b> : <>{verdict}</>
 }
 
 /** Returns two words on why a cluster needs help, or null if it needs none. */

@@ -1,7 +1,8 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
 import { describeChain } from '#shared/describe/facts.ts'
-import { formatClock } from '#shared/i18n/format.ts'
+import { formatSafety } from '#shared/describe/results.ts'
+import { capitalize, formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -80,23 +81,16 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
   )
 }
 
-function Verdict({ safety: { causes, isExercised, brokenAssumption, isLucky } }: Pick<RoundResult, 'safety'>) {
-  if (causes > 0)
-    return (
-      <p class="safety-verdict is-violated">
-        <InvariantStatusIcon state="broken" sizePx={24} /> {texts.violations({ count: causes })}
-      </p>
-    )
-  if (brokenAssumption !== undefined)
-    return (
-      <p class="safety-verdict">
-        <InvariantStatusIcon state="broken" sizePx={24} /> {texts.brokenAssumption}
-      </p>
-    )
+/** Returns the icon that goes with `formatSafety`. */
+export function safetyIconOf({ violations, isExercised, brokenAssumption, isLucky }: RoundResult['safety']) {
+  if (violations > 0 || brokenAssumption !== undefined) return 'broken'
+  return isExercised && !isLucky ? 'kept' : 'untried'
+}
+
+function Verdict({ safety }: Pick<RoundResult, 'safety'>) {
   return (
-    <p class="safety-verdict">
-      <InvariantStatusIcon state={isExercised && !isLucky ? 'kept' : 'untried'} sizePx={24} />{' '}
-      {isLucky ? texts.lucky : isExercised ? texts.safe : texts.notTested}
+    <p class={safety.violations > 0 ? 'safety-verdict is-violated' : 'safety-verdict'}>
+      <InvariantStatusIcon state={safetyIconOf(safety)} sizePx={24} /> {capitalize(formatSafety(safety, 'short'))}
     </p>
   )
 }
@@ -126,7 +120,7 @@ function describeStatus(
     case 'due':
       return formatInvariantStatus(status, nowMs)
     case 'untried':
-      return NEEDS_RIVAL_CANDIDATES.has(invariant) ? texts.states.noRival : texts.states.notTested
+      return NEEDS_RIVAL_CANDIDATES.has(invariant) ? texts.states.noRival : formatInvariantStatus(status, nowMs)
   }
 }
 

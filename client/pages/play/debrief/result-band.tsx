@@ -32,17 +32,10 @@ function describeOwnResult(mission: Mission, { result, moves, metrics }: Debrief
   ]
 }
 
-/**
- * One mistake can mislead several clients, so the causes are counted too if there are fewer of them. The result is the
- * cluster's, so it must not call a safe reviewed move lucky.
- */
+/** The result is the cluster's, so it must not call a safe reviewed move lucky. */
 function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null): string {
   if (safety.isLucky && reviewed?.severity !== 'unsafe') return texts.result.luckElsewhere
-  if (safety.violations === 0) return formatSafety(safety)
-  const violations = texts.result.violations({ count: safety.violations })
-  return safety.causes < safety.violations
-    ? `${violations} ${texts.result.fromCauses({ count: safety.causes })}`
-    : violations
+  return formatSafety(safety)
 }
 
 /** Returns the remarks below the count of answers. */

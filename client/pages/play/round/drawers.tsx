@@ -14,6 +14,7 @@ import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
 import { texts } from '#text/play'
+import { packetAppearance } from '../../../model/packet-appearance.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { RuleList } from './rule-card.tsx'
 import { briefingOf } from '../../../components/mission-stage/stage-briefing.tsx'
@@ -57,15 +58,16 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
         {self.inbox.toReversed().map(message => {
           const spec = mission.protocol.messages[message.body.kind]
           if (spec === undefined) return null
+          const { label, ...packet } = packetAppearance(spec, message.body)
           const answer = student.answerLabels.get(message.n)
           const text = mission.view.describeMessage(self, message)
           return (
             <InboxCard
               key={message.n}
-              packet={{ family: spec.family, hollow: spec.isHollow?.(message.body) ?? false }}
+              packet={packet}
               sentence={<GlossaryText text={text} glossary={mission.lesson.glossary} />}
               explanation={answer && texts.youDid({ label: answer })}
-              kind={spec.name}
+              kind={label}
               age={texts.ago({ ms: self.clockMs - message.atMs })}
             />
           )

@@ -112,7 +112,7 @@ function ToolbarControls({
               key={kind}
               class="diagram-kind"
               aria-pressed={filter.kinds.has(kind)}
-              title={texts.only({ what: spec.name })}
+              title={texts.only({ what: spec.label })}
               onClick={() => onFilter({ ...filter, kinds: toggled(filter.kinds, kind) })}
             >
               <PacketGlyph family={spec.family} sizePx={11} />

@@ -92,10 +92,10 @@ function rowsAt(
   return nodes.map(({ self }) => {
     const current = localValue(self, key)
     const { value, version } = responses[self.id] ?? current
-    const note =
-      value === current.value
-        ? t.cause.version({ label: versionLabel(cause, key, version) })
-        : t.cause.whenAsked({ label: versionLabel(cause, key, version) })
+    const label = versionLabel(cause, key, version)
+    const describeVersion = /[b-z]$/.test(label) ? t.cause.winsTie : t.cause.version
+    const values = { label, counter: version[0] }
+    const note = value === current.value ? describeVersion(values) : t.cause.whenAsked(values)
     const fill = replies.some(({ reply }) => isNewerVersion(reply.version, version)) ? 'outlined' : 'solid'
     return { node: self.id, cells: [{ label: `${key} = ${value}`, note, fill }] }
   })
@@ -123,7 +123,7 @@ function describeMove(action: Action, coordination: Coordination | undefined, t:
   if (coordination === undefined || ('durable' in action && !action.durable))
     return { heading: t.keepsValueIn, value: t.memory }
   return action.kind === 'store'
-    ? { heading: t.newVersion, value: String(nextVersionCounter(coordination)) }
+    ? { heading: t.newVersion, value: t.version({ label: nextVersionCounter(coordination) }) }
     : { heading: t.result, value: resultOf(coordination).value }
 }
 

@@ -40,7 +40,7 @@ function packetAt(n: number, nowMs: number): StagePacket {
     from: ids[from] ?? '',
     to: ids[to === from ? (to + 1) % 7 : to] ?? '',
     family: families[n % 4] ?? 'beat',
-    label: ['heartbeat', 'vote request', 'vote', 'write'][n % 4] ?? '',
+    label: ['heartbeat', 'RequestVote', 'vote', 'write'][n % 4] ?? '',
     hollow: false,
     departMs,
     arriveMs: departMs + flightMs,

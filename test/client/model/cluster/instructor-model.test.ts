@@ -348,14 +348,14 @@ describe('fault form', () => {
     const apply = (type: string, params: { [name: string]: Json }) => previewFault(faultOf(type), params, ids, open)
     expect(apply('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
-      touches: 'Touches 1 of 5 nodes.',
+      touches: 'Affects 1 of 5 nodes.',
       aim: { nodes: ['B'], links: [] },
     })
     expect(apply('partition', { side: ['A', 'B'] })).toMatchObject({
-      touches: 'Touches 12 of 20 directions, 5 of 5 nodes.',
+      touches: 'Affects 12 of 20 one-way links, 5 of 5 nodes.',
     })
     expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
-      touches: 'Touches 2 of 20 directions, 3 of 5 nodes.',
+      touches: 'Affects 2 of 20 one-way links, 3 of 5 nodes.',
       sentence: 'Nothing from A reaches B and C. The reverse direction works.',
       aim: {
         nodes: [],
@@ -367,7 +367,7 @@ describe('fault form', () => {
     })
     expect(apply('partition', { side: [] }).refusal).toBe('One side: choose at least one node.')
     expect(apply('partition', { side: ids }).refusal).toMatch(/some, not all/)
-    expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
+    expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This affects no node.')
   })
   test("reports the mission's restrictions before other errors", () => {
     expect(previewFault(faultOf('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(

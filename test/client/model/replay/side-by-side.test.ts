@@ -76,7 +76,7 @@ describe('comparing two clusters', () => {
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => buildReport(round.replayed, election)) as [Report, Report]
     expect(rowOf('stars')).toEqual([heron, other].map(({ result }) => `${result?.stars} of 3 stars`))
-    expect(rowOf('safety')).toEqual(['no violation', expect.stringMatching(/^\d causes?, \d+ violations?$/)])
+    expect(rowOf('safety')).toEqual(['safe', expect.stringMatching(/^\d+ violations?( from \d causes?)?$/)])
     // There are too few responses for a p99, so the slowest is shown instead.
     expect(ours.metrics.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()

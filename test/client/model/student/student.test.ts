@@ -183,7 +183,7 @@ describe('StudentModel', () => {
     ])
     expect(student.packets().map(item => [item.from, item.to, item.label, item.fate])).toEqual([
       ['A', 'B', 'heartbeat', 'fades'],
-      ['C', 'A', 'vote request', 'arrives'],
+      ['C', 'A', 'RequestVote', 'arrives'],
     ])
     nowMs += 10_000
     expect(student.packets()).toEqual([])
