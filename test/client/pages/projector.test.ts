@@ -63,7 +63,14 @@ test('says on the chart that a cluster was lucky, and why it lacks a star', () =
   expect(describeBriefly({ shortfall: 'under-half', safety: { ...result.safety, isLucky: true } })).toBe(
     'safe by luck, under 50% right',
   )
-  expect(describeBriefly(result)).toBe('')
+})
+
+test.each([
+  [{ causes: 0, violations: 0, isExercised: true }, ''],
+  [{ causes: 0, violations: 0, isExercised: false }, 'not exercised'],
+  [{ causes: 1, violations: 2, isExercised: true }, '2 violations'],
+])('words the result %j on the chart as on the other screens', (safety, note) => {
+  expect(describeBriefly({ safety })).toBe(note)
 })
 
 test.each([true, false])('says that some cards are not scored only if one was not: %s', isCounted => {
