@@ -11,6 +11,8 @@ export interface Label {
   box: Bounds
   /** The point that it names. A line joins the two if they are apart. */
   anchor: Point
+  /** How poor the position is: see `COSTS`. */
+  cost: number
 }
 
 /** The space for labels. Placing one adds its box to `taken`. */
@@ -27,11 +29,21 @@ export interface LabelSpace {
 
 const CLEARANCE = 2
 /** What each flaw of a position costs, where a unit of distance from the anchor costs 1. */
-const COSTS = { lastAnchor: 8, offCenter: 0.12, hiddenLine: 14, hiddenArrowEnd: 22, missedOwnLine: 5, detached: 14 }
+const COSTS = { lastAnchor: 8, offCenter: 0.12, hiddenLine: 14, hiddenArrowEnd: 30, missedOwnLine: 5, detached: 14 }
 
 /** Returns how far a label is from the point that it names. */
-export const distanceOf = ({ box, anchor }: Label): number =>
+const distanceOf = (box: Bounds, anchor: Point): number =>
   Math.hypot(anchor[0] - clamp(anchor[0], box.left, box.right), anchor[1] - clamp(anchor[1], box.top, box.bottom))
+
+function costOfCovering({ taken, lines, arrowEnds }: LabelSpace, box: Bounds, ownLines: readonly Segment[]): number {
+  const padded = grow(box, CLEARANCE - 0.5)
+  if (taken.some(other => overlaps(padded, other))) return Infinity
+  let cost = 0
+  for (const line of lines) if (crosses(line, box) && !ownLines.includes(line)) cost += COSTS.hiddenLine
+  for (const line of ownLines) if (!crosses(line, box)) cost += COSTS.missedOwnLine
+  for (const end of arrowEnds) if (overlaps(end, box)) cost += COSTS.hiddenArrowEnd
+  return cost
+}
 
 /** Places a label in a gap between the lanes, at one of `anchors`, the best of which comes first. */
 export function placeInGap(
@@ -42,34 +54,27 @@ export function placeInGap(
 ): Label | null {
   const inset = LABEL_HEIGHT / 2 + CLEARANCE
   const shifts = [0, ...[width / 2 - PADDING, width / 2 + 12, width / 2 + 40].flatMap(shift => [shift, -shift])]
+  const rowsNear = (y: number): Set<number> =>
+    new Set(
+      space.gaps
+        .filter(({ top, bottom }) => bottom - top >= 2 * inset && y >= top - inset - 1 && y <= bottom + inset + 1)
+        .flatMap(({ top, bottom }) => [0, -3, 3].map(n => clamp(y + n * inset, top + inset, bottom - inset))),
+    )
   let best: Label | null = null
-  let bestCost = Infinity
-  const consider = (anchor: Point, x: number, y: number, anchorCost: number): void => {
-    const box = boxAround([clamp(x, space.left + width / 2, space.right - width / 2), y], width, LABEL_HEIGHT)
-    const distance = distanceOf({ box, anchor })
-    let cost = anchorCost + COSTS.offCenter * Math.abs(x - anchor[0]) + (distance > 0 ? COSTS.detached + distance : 0)
-    if (cost >= bestCost) return
-    const padded = grow(box, CLEARANCE)
-    if (space.taken.some(other => overlaps(padded, other))) return
-    for (const line of space.lines) if (crosses(line, box) && !ownLines.includes(line)) cost += COSTS.hiddenLine
-    for (const line of ownLines) if (!crosses(line, box)) cost += COSTS.missedOwnLine
-    for (const end of space.arrowEnds) if (overlaps(end, box)) cost += COSTS.hiddenArrowEnd
-    if (cost >= bestCost) return
-    best = { box, anchor }
-    bestCost = cost
-  }
-  for (const [index, anchor] of anchors.entries()) {
-    const [x, y] = anchor
-    for (const { top, bottom } of space.gaps.filter(gap => y >= gap.top - inset - 1 && y <= gap.bottom + inset + 1))
-      for (const rowY of new Set([0, -3, 3].map(n => clamp(y + n * inset, top + inset, bottom - inset))))
-        for (const shift of shifts) consider(anchor, x + shift, rowY, (COSTS.lastAnchor * index) / anchors.length)
-  }
-  return take(space, best)
-}
-
-function take(space: LabelSpace, label: Label | null): Label | null {
-  if (label !== null) space.taken.push(label.box)
-  return label
+  for (const [index, anchor] of anchors.entries())
+    for (const y of rowsNear(anchor[1]))
+      for (const shift of shifts) {
+        const x = clamp(anchor[0] + shift, space.left + width / 2, space.right - width / 2)
+        const box = boxAround([x, y], width, LABEL_HEIGHT)
+        const distance = distanceOf(box, anchor)
+        let cost = (COSTS.lastAnchor * index) / anchors.length + COSTS.offCenter * Math.abs(shift)
+        if (distance > 0) cost += COSTS.detached + distance
+        if (best !== null && cost >= best.cost) continue
+        cost += costOfCovering(space, box, ownLines)
+        if (cost < (best?.cost ?? Infinity)) best = { box, anchor, cost }
+      }
+  if (best !== null) space.taken.push(best.box)
+  return best
 }
 
 /** How far a text may move into its bar to avoid a line. */

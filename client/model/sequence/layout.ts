@@ -29,7 +29,7 @@ import {
   textWidth,
 } from './geometry.ts'
 import type { Segment } from './geometry.ts'
-import { distanceOf, placeInBar, placeInGap } from './labels.ts'
+import { placeInBar, placeInGap } from './labels.ts'
 import type { Label, LabelSpace } from './labels.ts'
 import { layoutRows } from './rows.ts'
 import type { Rows } from './rows.ts'
@@ -103,6 +103,11 @@ export interface SequenceLayout {
   marks: readonly PlacedMark[]
 }
 
+interface Size {
+  width: number
+  height: number
+}
+
 /** The space for the figure of a story on a screen of 1366x768, in CSS pixels. */
 const SLIDE = { width: 1366, height: 580 }
 /** The scale of the simplest diagram on such a slide. */
@@ -110,13 +115,20 @@ const SLIDE_SCALE_MAX = 1.5
 /** Below this scale text is too small to read, so the figure scrolls instead. */
 const SCALE_MIN = 0.75
 const SCROLLING_SCALE = 0.85
+const SCROLLING_WIDTH_MIN = 1_000
+/** A narrower figure, as on a phone, always scrolls. */
+const FITTED_WIDTH_MIN = 500
 const SCALE_STEP = 0.93
 const GUTTER_MIN = 76
 const RIGHT_MARGIN = 20
 const TICK_CLEARANCE = 44
 const ATTEMPTS_MAX = 3
-/** A message's label that is further from its arrow is hard to attribute. */
-const LABEL_DISTANCE_MAX = 14
+/** A message's label that costs more hides an arrowhead, or is hard to attribute to its arrow. */
+const CROWDED_COST = 30
+/** The cost of all labels that is as bad as halving the scale. */
+const HALVING_COST = 1_000
+/** The height beyond the minimum that leaves the arrows visible around their labels. */
+const HEADROOM = 1.15
 /** Where a label may sit along its line, the best first. */
 const ARROW_SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9]
 const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
@@ -197,6 +209,11 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   const arrows = diagram.messages.map(message => placeArrow(diagram, message, rows, axis))
   const icons = placeMarkIcons(diagram.marks, rows, axis)
   const areas = diagram.faults.map(fault => ({ fault, boxes: faultBoxesOf(diagram, fault, rows, axis) }))
+  const requests = diagram.requests.map(request => ({
+    request,
+    box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
+    laneY: rows.laneOf(request.node).top,
+  }))
   const space: LabelSpace = {
     ...extent,
     gaps: rows.gaps,
@@ -205,7 +222,10 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
       ...arrows.flatMap(({ line, receiverBox }) => (receiverBox === null ? [] : [receiverBox, boxAround(line[1], 12)])),
     ],
     lines: arrows.map(({ line }) => line),
-    arrowEnds: arrows.map(({ line }) => boxAround(line[1], 18)),
+    arrowEnds: [
+      ...arrows.map(({ line }) => boxAround(line[1], 18)),
+      ...requests.map(({ box, laneY }) => boxAround([box.left, laneY], 4, 12)),
+    ],
   }
   const lanes = diagram.lanes.map(lane => ({
     lane,
@@ -245,11 +265,7 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
     ticks: placeTicks(diagram, axis, rows.axisY),
     breaks: placeBreaks(axis, rows.axisY),
     lanes,
-    requests: diagram.requests.map(request => ({
-      request,
-      box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
-      laneY: rows.laneOf(request.node).top,
-    })),
+    requests,
     broadcasts,
     faults: areas.map(area => ({ ...area, label: placeFaultLabel(space, area.fault, area.boxes) })),
     marks,
@@ -263,9 +279,7 @@ function buildAxis(diagram: SequenceDiagram, rows: Rows, width: number, crowded:
 }
 
 const findCrowded = ({ broadcasts }: SequenceLayout): string[] =>
-  broadcasts
-    .filter(({ label }) => label === null || distanceOf(label) > LABEL_DISTANCE_MAX)
-    .map(({ message }) => message.id)
+  broadcasts.filter(({ label }) => label === null || label.cost > CROWDED_COST).map(({ message }) => message.id)
 
 /** Lays out the diagram within `width`, and again with more room for crowded labels. Empty if it is too wide. */
 function attemptLayouts(diagram: SequenceDiagram, rows: Rows, width: number, scale: number): SequenceLayout[] {
@@ -283,33 +297,39 @@ function attemptLayouts(diagram: SequenceDiagram, rows: Rows, width: number, sca
   return attempts
 }
 
-/** Rates a layout by its scale, less a share for each label that is missing or hard to attribute. */
+/** Rates a layout by its scale, less a share for the labels that are missing or poorly placed. */
 function rate(layout: SequenceLayout): number {
-  const states = layout.lanes.flatMap(lane => lane.states)
+  const { scale, lanes, broadcasts, marks } = layout
+  const states = lanes.flatMap(lane => lane.states)
   const blankShare = states.filter(({ labelBox }) => labelBox === null).length / Math.max(1, states.length)
-  return (
-    layout.scale * 0.7 ** findUnlabelled(layout).length * 0.95 ** findCrowded(layout).length * (1 - 0.7 * blankShare)
-  )
+  const cost = [...broadcasts, ...marks].reduce((total, { label }) => total + (label?.cost ?? 0), 0)
+  return scale * 0.5 ** (findUnlabelled(layout).length + cost / HALVING_COST + blankShare)
+}
+
+const bestOf = (layouts: readonly SequenceLayout[]): SequenceLayout | undefined =>
+  layouts.toSorted((a, b) => rate(b) - rate(a))[0]
+
+/** Returns the best layout that needs no scrolling sideways, if there is one. */
+function fitLayout(diagram: SequenceDiagram, { width, height }: Size, scaleMax: number): SequenceLayout | undefined {
+  const layouts: SequenceLayout[] = []
+  for (let scale = scaleMax; ; scale = Math.max(SCALE_MIN, scale * SCALE_STEP)) {
+    layouts.push(...attemptLayouts(diagram, layoutRows(diagram, height / scale), width / scale, scale))
+    const best = bestOf(layouts)
+    // A layout never rates higher than its scale.
+    if (scale === SCALE_MIN || (best !== undefined && rate(best) >= scale * SCALE_STEP)) return best
+  }
 }
 
 /** Lays out a diagram for a space in CSS pixels. The result is larger than that only if it would be unreadable. */
-export function layoutSequence(diagram: SequenceDiagram, { width, height } = SLIDE): SequenceLayout {
-  const scaleForWidth = Math.max(1.1, (SLIDE_SCALE_MAX * width) / SLIDE.width)
-  const scaleMax = Math.max(SCALE_MIN, Math.min(scaleForWidth, height / layoutRows(diagram, 0).height))
-  const layouts: SequenceLayout[] = []
-  for (
-    let scale = scaleMax;
-    layouts.every(layout => rate(layout) < scale);
-    scale = Math.max(SCALE_MIN, scale * SCALE_STEP)
-  ) {
-    layouts.push(...attemptLayouts(diagram, layoutRows(diagram, height / scale), width / scale, scale))
-    if (scale === SCALE_MIN) break
-  }
+export function layoutSequence(diagram: SequenceDiagram, size: Size = SLIDE): SequenceLayout {
+  const scaleForWidth = Math.max(1, (SLIDE_SCALE_MAX * size.width) / SLIDE.width)
+  const scaleForHeight = size.height / (HEADROOM * layoutRows(diagram, 0).height)
+  const scaleMax = Math.max(SCALE_MIN, Math.min(scaleForWidth, scaleForHeight))
+  let layout = size.width < FITTED_WIDTH_MIN ? undefined : fitLayout(diagram, size, scaleMax)
   const scale = Math.min(scaleMax, SCROLLING_SCALE)
-  const rows = layoutRows(diagram, height / scale)
-  for (let wider = Math.max(width / scale, SLIDE.width * 0.75); layouts.length === 0; wider *= 1.2)
-    layouts.push(...attemptLayouts(diagram, rows, wider, scale))
-  return layouts.reduce((best, layout) => (rate(layout) > rate(best) ? layout : best))
+  for (let width = Math.max(size.width / scale, SCROLLING_WIDTH_MIN); layout === undefined; width *= 1.2)
+    layout = bestOf(attemptLayouts(diagram, layoutRows(diagram, size.height / scale), width, scale))
+  return layout
 }
 
 /** Returns the x up to which a figure is uncovered at an instant. */

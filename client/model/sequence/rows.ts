@@ -28,6 +28,9 @@ const MARGIN = 8
 const REQUEST_PITCH = BAR_HEIGHT + 5
 const AXIS_HEIGHT = 32
 const GAP_MIN = LABEL_HEIGHT + 6
+const OUTER_GAP_MIN = 16
+/** The least distance from a cross to the lane beyond it, which holds the receiver's name. */
+const CROSS_CLEARANCE = 25
 const GAP_GROWTH_MAX = 110
 
 /** Puts each request into the first row that is free. */
@@ -42,7 +45,7 @@ function packRequests(requests: readonly RequestBar[]): RequestBar[][] {
 }
 
 /** Lays out the rows in `height`, or in more if they need it. A gap grows with the messages that cross it. */
-export function layoutRows({ lanes, requests, messages, faults }: SequenceDiagram, height: number): Rows {
+export function layoutRows({ lanes, requests, messages, faults, marks }: SequenceDiagram, height: number): Rows {
   const indexOf = (node: NodeId): number => lanes.findIndex(lane => lane.node === node)
   /** In the order in which a message passes them. */
   const gapsBetween = (from: NodeId, to: NodeId): number[] => {
@@ -76,13 +79,14 @@ export function layoutRows({ lanes, requests, messages, faults }: SequenceDiagra
     const last = lastGaps[index]
     return last === undefined ? way : way.slice(0, way.indexOf(last) + 1)
   })
-  const needs = Array.from({ length: lanes.length + 1 }, (_, gap) => ({
-    min: GAP_MIN + (zigzagGaps.includes(gap) || lastGaps.includes(gap) ? LABEL_HEIGHT : 0),
-    weight:
-      gap === 0 || gap === lanes.length
-        ? 0.15
-        : Math.sqrt(ways.reduce((labels, way) => labels + (way.includes(gap) ? 1 / way.length : 0), 0.3)),
-  }))
+  const needs = Array.from({ length: lanes.length + 1 }, (_, gap) => {
+    const markCount = marks.filter(({ node }) => [gap - 1, gap].includes(indexOf(node))).length
+    if (gap === 0 || gap === lanes.length)
+      return { min: markCount > 0 ? GAP_MIN : OUTER_GAP_MIN, weight: 0.1 + 0.3 * markCount }
+    const labelCount = ways.reduce((count, way) => count + (way.includes(gap) ? 1 / way.length : 0), markCount / 2)
+    const isDivided = zigzagGaps.includes(gap) || lastGaps.includes(gap)
+    return { min: GAP_MIN + (isDivided ? LABEL_HEIGHT : 0), weight: Math.sqrt(0.2 + labelCount) }
+  })
   const requestsHeight = MARGIN + requestRows.length * REQUEST_PITCH
   const heightMin = needs.reduce((sum, { min }) => sum + min, requestsHeight + lanes.length * BAR_HEIGHT + AXIS_HEIGHT)
   const growth = Math.max(0, height - heightMin) / needs.reduce((sum, { weight }) => sum + weight, 0)
@@ -94,7 +98,13 @@ export function layoutRows({ lanes, requests, messages, faults }: SequenceDiagra
   })
 
   const gapAt = (index: number): Strip => gaps[index] ?? fail('an item of the diagram has no lane')
-  const yInGap = (index: number, share: number): number => gapAt(index).top * (1 - share) + gapAt(index).bottom * share
+  /** Where zigzags lie and arrows stop. If all those arrows come from one side, that side gets more room. */
+  const stopYOf = (gap: number): number => {
+    const { top, bottom } = gapAt(gap)
+    const sides = new Set(messages.filter((_, n) => lastGaps[n] === gap).map(({ from }) => indexOf(from) < gap))
+    const clearance = sides.size === 1 ? Math.max(CROSS_CLEARANCE, (bottom - top) / 3) : (bottom - top) / 2
+    return sides.has(true) ? bottom - clearance : top + clearance
+  }
   const barAt = (top: number): Strip => ({ top, bottom: top + BAR_HEIGHT })
   const laneOf = (node: NodeId): Strip => barAt(gapAt(indexOf(node)).bottom)
   return {
@@ -103,14 +113,14 @@ export function layoutRows({ lanes, requests, messages, faults }: SequenceDiagra
     gaps,
     laneOf,
     rowOf: request => barAt(MARGIN + REQUEST_PITCH * requestRows.findIndex(row => row.includes(request))),
-    zigzagsOf: fault => blockedGapsOf(fault).map(gap => yInGap(gap, 0.5)),
+    zigzagsOf: fault => blockedGapsOf(fault).map(stopYOf),
     pathOf(message) {
       const [from, to] = [laneOf(message.from), laneOf(message.to)]
       const gap = lastGapOf(message)
       const edgeY = to.top > from.top ? to.top : to.bottom
       return {
         startY: to.top < from.top ? from.top : from.bottom,
-        endY: gap === undefined ? edgeY : yInGap(gap, 0.5),
+        endY: gap === undefined ? edgeY : stopYOf(gap),
         reachesLane: gap === undefined,
       }
     },

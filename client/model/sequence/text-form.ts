@@ -52,11 +52,13 @@ export function describeDiagram(view: DiagramView): DiagramSentence[] {
       .map(fault => ({ id: fault.id, atMs: fault.toMs, text: texts.faultEnds(fault) })),
     ...requests.map(request => ({ id: request.id, atMs: request.fromMs, text: texts.request(request) })),
     ...lanes.flatMap(lane =>
-      spansOf(diagram, lane).map(({ fromMs, label }) => ({
-        id: stateIdOf(lane.node, fromMs),
-        atMs: fromMs,
-        text: texts.state({ node: lane.node, label }),
-      })),
+      spansOf(diagram, lane)
+        .filter(({ label }) => label !== '')
+        .map(({ fromMs, label }) => ({
+          id: stateIdOf(lane.node, fromMs),
+          atMs: fromMs,
+          text: texts.state({ node: lane.node, label }),
+        })),
     ),
     ...messages.map(message => ({ id: message.id, atMs: message.sentMs, text: describeMessage(view, message) })),
     ...requests.flatMap(request => {

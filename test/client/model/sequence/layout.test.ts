@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest'
+import { centerOf, overlaps } from '#client/model/sequence/geometry.ts'
+import { findUnlabelled, layoutSequence, listLabels } from '#client/model/sequence/layout.ts'
+import type { SequenceLayout } from '#client/model/sequence/layout.ts'
+import { xAt } from '#client/model/sequence/time-axis.ts'
+import { STALE_READ, message } from './examples.ts'
+
+function findOverlaps(layout: SequenceLayout): string[] {
+  return listLabels(layout).flatMap(({ text, box }, index, all) =>
+    all.slice(0, index).flatMap(other => (overlaps(box, other.box) ? `${text} and ${other.text}` : [])),
+  )
+}
+
+describe('layoutSequence', () => {
+  const layout = layoutSequence(STALE_READ)
+  const endOf = (id: string) =>
+    layout.broadcasts.flatMap(({ arrows }) => arrows).find(arrow => arrow.message.id === id)!.line[1]
+  const laneOf = (node: string) => layout.lanes.find(({ lane }) => lane.node === node)!.box
+
+  test.each([
+    [1920, 820],
+    [1366, 580],
+    [680, 500],
+    [1366, 330],
+  ])('fits all labels into %i by %i without overlap', (width, height) => {
+    const fitted = layoutSequence(STALE_READ, { width, height })
+    expect(Math.round(fitted.width * fitted.scale)).toBe(width)
+    expect(Math.round(fitted.height * fitted.scale)).toBeLessThanOrEqual(height)
+    expect(findUnlabelled(fitted)).toEqual([])
+    expect(findOverlaps(fitted)).toEqual([])
+    expect(
+      listLabels(fitted).filter(
+        ({ box }) => box.left < 0 || box.top < 0 || box.right > fitted.width || box.bottom > fitted.height,
+      ),
+    ).toEqual([])
+  })
+
+  test('outgrows a phone rather than shrink the text', () => {
+    const { width, scale } = layoutSequence(STALE_READ, { width: 390, height: 500 })
+    expect(scale).toBeGreaterThan(0.8)
+    expect(width * scale).toBeGreaterThan(390)
+  })
+
+  test('keeps the order of time', () => {
+    const xs = Array.from({ length: 521 }, (_, n) => xAt(layout.axis, n * 100))
+    expect([...new Set(xs)].sort((a, b) => a - b)).toEqual(xs)
+  })
+
+  test('compresses a quiet stretch, and says how long it is', () => {
+    expect(xAt(layout.axis, 47_000) - xAt(layout.axis, 7_000)).toBeLessThan(layout.width / 5)
+    expect(layout.breaks.map(({ text }) => text)).toEqual([expect.stringMatching(/^40\ss$/)])
+  })
+
+  test('ends the messages that a partition lost on its zigzag, apart from each other', () => {
+    const zigzag = layout.faults[0]!.boxes[0]!
+    expect(zigzag.top).toBeGreaterThan(laneOf('B').bottom)
+    expect(zigzag.bottom).toBeLessThan(laneOf('C').top)
+    expect(endOf('CA 3000')[1]).toBeCloseTo(centerOf(zigzag)[1])
+    expect(endOf('CB 3000')[0] - endOf('CA 3000')[0]).toBeGreaterThan(15)
+  })
+
+  test('ends a message to a crashed node at its bar', () => expect(endOf('AE 48000')[1]).toBe(laneOf('E').top))
+
+  test('ends a message that was singled out on the way', () =>
+    expect(endOf('AD 48000')[1]).toBeLessThan(laneOf('D').top - 10))
+
+  test('gives the messages of a broadcast one label', () =>
+    expect(listLabels(layout).filter(({ text }) => text === 'x?')).toHaveLength(1))
+
+  test('makes room for a request that is answered at once', () => {
+    const requests = STALE_READ.requests.map(request => ({ ...request, fromMs: request.toMs }))
+    const instant = layoutSequence({ ...STALE_READ, requests })
+    for (const { box } of instant.requests) expect(box.right - box.left).toBeGreaterThan(100)
+  })
+
+  test('labels the state at a mark among more states than fit', () => {
+    const states = Array.from({ length: 70 }, (_, n) => ({
+      fromMs: n * 730,
+      label: `term ${n}`,
+      tone: 'idle' as const,
+    }))
+    const busy = layoutSequence({ ...STALE_READ, lanes: STALE_READ.lanes.with(0, { node: 'A', role: null, states }) })
+    expect(listLabels(busy).map(({ text }) => text)).toContain('term 68')
+  })
+
+  test('reports the labels without room, rather than overlap them', () => {
+    const messages = Array.from({ length: 60 }, (_, n) => message('A', 'B', 3_000, `append entry ${n}`, { id: `${n}` }))
+    const crowded = layoutSequence({ ...STALE_READ, messages })
+    expect(findUnlabelled(crowded)).not.toEqual([])
+    expect(findOverlaps(crowded)).toEqual([])
+  })
+})
