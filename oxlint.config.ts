@@ -10,6 +10,7 @@ const LAYERS: Record<string, string[][]> = {
   shared: [
     ['lesson'],
     ['missions'],
+    ['story'],
     ['report', 'debrief'],
     ['wire', 'shrink', 'export'],
     ['analysis', 'fork'],

@@ -8,17 +8,18 @@
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
 //   4. the latest late decision of the node that the violation names.
-// Violations that one node caused with one kind of action have the same root cause.
+// Violations that one node caused with one kind of action have the same root cause. `involvement.ts` finds its fault.
 
-import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { Blame, Interference, RootCause } from '../sim/model/results.ts'
-import type { FactNo, NodeId, RequestId, SimMs } from '../sim/model/types.ts'
+import type { Blame, RootCause } from '../sim/model/results.ts'
+import type { FactNo, NodeId, SimMs } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
 import type { NodeDecision } from './decisions/decision.ts'
+import { findExposure, incidentOf } from './involvement.ts'
+import type { RoundTrace } from './round-trace.ts'
 
 type Violation = FactOf<'violated'>
 
@@ -58,37 +59,33 @@ type WrongMove = Extract<Blame, { kind: 'wrong-move' }>
 interface Traced {
   violation: Violation
   blame: Blame
+  /** Computed when first needed. */
+  exposure?: Pick<RootCause, 'fault' | 'interference'>
 }
 
-/** Finds the root causes of one cluster's violations. It retains all facts. */
+/** Finds the root causes of one cluster's violations. */
 export class RootCauseFinder {
   readonly #mission: Mission
   readonly #nodes: readonly NodeId[]
-  readonly #facts: Fact[] = []
+  readonly #round: RoundTrace
+  readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
-  readonly #faults: { start: FactOf<'fault-started'>; endMs: SimMs }[] = []
-  /** The fact at which each request last reached a node. */
-  readonly #arrivals = new Map<RequestId | null, FactNo>()
   readonly #untraced: Violation[] = []
   readonly #groups = new Map<string, Traced[]>()
   #causes: readonly RootCause[] = []
 
-  constructor(mission: Mission, nodes: readonly NodeId[]) {
+  constructor(mission: Mission, trace: RoundTrace) {
     this.#mission = mission
-    this.#nodes = nodes
-    this.#clocks = new VectorClocks([], nodes)
+    this.#round = trace
+    this.#nodes = trace.nodes
+    this.#facts = trace.facts
+    this.#clocks = new VectorClocks([], trace.nodes)
   }
 
-  /** Call with every fact, in order from fact 0. */
+  /** Call with every fact, in order from fact 0, after the trace has received it. */
   onFact(fact: Fact): void {
-    this.#facts.push(fact)
     this.#clocks.add(fact)
     if (fact.kind === 'violated') this.#untraced.push(fact)
-    if (fact.kind === 'requested') this.#arrivals.set(fact.request, fact.n)
-    if (fact.kind === 'fault-started') this.#faults.push({ start: fact, endMs: Infinity })
-    if (fact.kind !== 'fault-ended') return
-    const ended = this.#faults.findLast(({ start }) => start.fault === fact.fault)
-    if (ended !== undefined) ended.endMs = fact.atMs
   }
 
   /**
@@ -161,76 +158,21 @@ export class RootCauseFinder {
     const [first] = ranked
     if (first === undefined) return []
     const atMs = timeOf(first)
-    const { violation: effect } =
+    const chosen =
       ranked.find(
         traced => timeOf(traced) === atMs && this.#witnessOf(traced.violation).some(({ kind }) => kind === 'replied'),
       ) ?? first
     const violations = group.map(({ violation }) => violation)
-    return [{ atMs, decision: first.blame, ...this.#findFault(first.blame, effect), effect, violations }]
+    chosen.exposure ??= this.#findFault(chosen)
+    return [{ atMs, decision: chosen.blame, ...chosen.exposure, effect: chosen.violation, violations }]
   }
 
-  /** Returns the losses and holds of messages to or from `nodes`, between two facts. */
-  #interferencesWith(nodes: ReadonlySet<NodeId | null>, from: FactNo, to: FactNo): Interference[] {
-    return this.#facts
-      .slice(from, to)
-      .filter(fact => fact.kind === 'lost' || fact.kind === 'held')
-      .filter(fact => nodes.has(fact.from) || nodes.has(fact.to))
-  }
-
-  /**
-   * Returns the fault that did most to expose a decision. It is the first of these that exists, where a severe fault of
-   * 2 or 3 comes before a mild one, and a later before an earlier:
-   *   1. one that the witness cites;
-   *   2. one that dropped or held the node's messages while it handled the request, even if it has ended since;
-   *   3. one that was active between the decision and its effect, and hit a node that is involved;
-   *   4. one that dropped or held a message of such a node since the witness began.
-   */
-  #findFault(blame: Blame, effect: Violation): Pick<RootCause, 'fault' | 'interference'> {
-    const witness = this.#witnessOf(effect)
-    const witnessStart = Math.min(effect.n, ...witness.map(({ n }) => n))
-    // A minimal witness omits the power failure that made a node forget what it had done in the first step.
-    const lostWrites = this.#facts
-      .slice(witnessStart, effect.n)
-      .filter(fact => fact.kind === 'crashed' && fact.lostWrite && 'node' in blame && fact.node === blame.node)
-    const cited = new Set([...witness, ...lostWrites].flatMap(({ n, because }) => [n, ...because]))
-    const fromMs = 'atMs' in blame ? blame.atMs : Math.min(effect.atMs, ...witness.map(({ atMs }) => atMs))
-    const involved = new Set([...witness.map(({ node }) => node), 'node' in blame ? blame.node : null])
-    const isInvolved = ({ nodes, links }: FactOf<'fault-started'>): boolean =>
-      [...nodes, ...links.flat()].some(node => involved.has(node))
-    const move = 'move' in blame ? blame.move : undefined
-    const begun = this.#faults.filter(
-      ({ start }) => start.n < effect.n && (this.#mission.scoring.couldExpose?.(start, effect, move) ?? true),
-    )
-    const { exposesForMs = 0 } = this.#mission.scoring
-    const active = begun.filter(({ start, endMs }) => endMs + exposesForMs >= fromMs && isInvolved(start))
-    const duringRequest =
-      move === undefined
-        ? []
-        : this.#interferencesWith(new Set([move.node]), this.#arrivals.get(move.request) ?? move.n, move.n)
-    const duringWitness = this.#interferencesWith(involved, witnessStart, effect.n)
-    const faultsBehind = (facts: readonly Interference[]) =>
-      begun.filter(({ start }) => facts.some(({ because }) => because.includes(start.n)))
-    const candidates = [...active, ...faultsBehind(duringRequest)]
-    // A plan may add a little latency or loss throughout. A crash, a pause or a partition explains more.
-    const severe = candidates.findLast(({ start }) => this.#isSevere(start))
-    const found =
-      begun.findLast(({ start }) => cited.has(start.n)) ??
-      severe ??
-      candidates.at(-1) ??
-      faultsBehind(duringWitness).at(-1)
-    const fault = found?.start ?? null
-    if (fault?.type !== 'adversary') return { fault }
-    const aimed = [...duringWitness, ...duringRequest].filter(({ because }) => because.includes(fault.n))
-    const interference = aimed.find(({ from, to }) => involved.has(from) && involved.has(to)) ?? aimed[0]
-    return { fault, ...(interference && { interference }) }
-  }
-
-  /** Returns whether a fault affects a node itself, or blocks a link completely. */
-  #isSevere(fault: FactOf<'fault-started'>): boolean {
-    const context = { ids: this.#nodes, phase: 0 }
-    return (
-      fault.links.length === 0 || fault.links.some(([from, to]) => blocksLink(linkEffectOf(fault, from, to, context)))
-    )
+  #findFault({ blame, violation }: Traced): Pick<RootCause, 'fault' | 'interference'> {
+    const exposure = findExposure(this.#mission, this.#round, incidentOf(this.#facts, blame, violation))
+    const fault = exposure?.fault?.start ?? null
+    const fact = fault === null || fault.type === 'adversary' ? exposure?.disturbances[0]?.fact : undefined
+    const isInterference = fact?.kind === 'lost' || fact?.kind === 'held' || fact?.kind === 'caught'
+    return isInterference ? { fault, interference: fact } : { fault }
   }
 }
 

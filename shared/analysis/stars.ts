@@ -19,6 +19,7 @@ import { createMetricFold, meetsObjective } from './mission-metrics.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { ChallengeOutcome, RoundResult, RootCause, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
+import { RoundTrace } from './round-trace.ts'
 import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
@@ -176,6 +177,8 @@ export interface ResultWatcher {
   causes(): readonly RootCause[]
   /** Returns each violation so far as a cause of its own. */
   occurrences(): readonly RootCause[]
+  /** All facts so far, with their messages, requests and faults. */
+  readonly trace: RoundTrace
   /** The decisions of each seat. */
   readonly quality: DecisionQualityWatcher
 }
@@ -184,7 +187,8 @@ export interface ResultWatcher {
 export function watchResult(mission: Mission, round: RoundStart, getSim: () => Simulation): ResultWatcher {
   const quality = watchDecisionQuality(mission, getSim)
   const coverage = watchCoverage(mission, round)
-  const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
+  const trace = new RoundTrace(NODE_IDS.slice(0, round.settings.nodes), () => getSim().world)
+  const finder = new RootCauseFinder(mission, trace)
   const service = watchService(mission, round)
   const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.excusedMistakes()])
   const inputs = (): ResultInputs => ({
@@ -195,6 +199,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
     isExercised: coverage.isSafetyExercised(),
   })
   return {
+    trace,
     quality,
     causes,
     occurrences() {
@@ -204,6 +209,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
     onFact(fact) {
       quality.onFact(fact)
       coverage.onFact(fact)
+      trace.onFact(fact)
       finder.onFact(fact)
       service.onFact(fact)
     },

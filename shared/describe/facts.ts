@@ -202,5 +202,9 @@ export function describeChain(
   return [{ ...step, sentence }, describeExposure(), stepAt(effect, describeViolation(effect, mission))]
 }
 
-/** Says what the adversary did to a message. */
-export const describeInterference = (fact: Interference): string => t.chain.adversary[fact.kind](fact)
+/** Says what the adversary or the instructor did to a message. */
+export function describeInterference(fact: Interference): string {
+  if (fact.kind === 'caught') return t.chain.instructor(fact)
+  const isByHand = fact.kind === 'lost' && fact.reason === 'caught'
+  return isByHand ? t.chain.instructor({ ...fact, how: 'lose' }) : t.chain.adversary[fact.kind](fact)
+}

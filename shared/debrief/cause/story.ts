@@ -15,7 +15,8 @@ import { drawScene } from './picture.ts'
 import type { RowOrder, ScenePicture } from './picture.ts'
 
 /** One of the three moments. Its pictures have the size `CAUSE_BOARD`. */
-interface StoryMoment extends Pick<CauseScene, 'title' | 'sentence'> {
+interface StoryMoment extends Pick<CauseScene, 'title'> {
+  sentence: string
   /** `context` takes the place of `fault` if that moment shows no fault. */
   step: 'decision' | 'fault' | 'context' | 'effect'
   atMs: SimMs
@@ -39,12 +40,20 @@ export const SENTENCE_WORDS_MAX = 18
 export const countWords = (sentence: string): number =>
   sentence.split(' ').filter(word => /[\p{L}\d]/u.test(word)).length
 
-const FAULT_KINDS: readonly FactKind[] = ['fault-started', 'crashed', 'paused', 'lost', 'held', 'clock-changed']
+const FAULT_KINDS: readonly FactKind[] = [
+  'fault-started',
+  'crashed',
+  'paused',
+  'lost',
+  'held',
+  'caught',
+  'clock-changed',
+]
 
 /** Returns the scene of the fault or, if there was none, of the last message that the node sent or received before. */
 function faultSceneOf(cause: TracedCause, mission: Mission): CauseScene {
   const { fault, interference, facts, node, decision } = cause
-  if (fault?.type === 'adversary' && interference !== undefined) {
+  if ((fault === null || fault.type === 'adversary') && interference !== undefined) {
     const notes = { [interference.from]: [t.sendsTo(interference)] }
     return {
       fact: interference,
@@ -100,7 +109,7 @@ export function buildCauseStory(mission: Mission, cause: TracedCause): CauseStor
     [...scenes.filter(({ step }) => step === 'fault'), ...scenes].map(({ fact }) => cause.stateAt(fact)),
     cause.node,
   )
-  const moments = scenes.map(({ step, fact, title, sentence, evidence, ...scene }): StoryMoment => {
+  const moments = scenes.map(({ step, fact, title, sentence = '', evidence, ...scene }): StoryMoment => {
     const state = cause.stateAt(fact)
     const rows = scene.rows ?? rowsOf(state)
     const isBlocked = step === 'fault' && blockedNote !== undefined && isValueBlocked({ rows, state }, cause.node)

@@ -43,7 +43,6 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       metrics,
       couldCause,
       // Gossip takes this long to bring every item across a healed partition.
-      exposesForMs: 30_000,
       // The plan loses a few messages throughout, and a client can outrun its own add without any fault.
       couldExpose: ({ type }, { invariant }) => type !== 'loss' && invariant !== 'read-your-writes',
     },

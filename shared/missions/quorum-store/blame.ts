@@ -2,8 +2,9 @@
 // operations in one witness may have broken a rule.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
 import { isNewerVersion } from './state.ts'
-import type { Key, QuorumStoreTypes, Version } from './state.ts'
+import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
 type StoreFact = Fact<QuorumStoreTypes>
 export type Reply = FactOf<'replied', QuorumStoreTypes> & { reply: { key: Key; version: Version } }
@@ -39,4 +40,43 @@ export function couldCause(
   // A query that had a quorum misses only a value that was itself returned or acknowledged without one.
   const isMissed = replies.some(reply => reply.request === request && outranks(reply, outranked))
   return isMissed && !action.kind.startsWith('store') && !hadTooFewResponses(outranked, facts)
+}
+
+/** Returns the two replies of a witness that contradict each other: `older` came later, but has the older version. */
+export function findConflict(witness: readonly StoreFact[]): { newer: Reply; older: Reply } | undefined {
+  const replies = witness.filter(isReply)
+  const missedBy = (later: Reply) =>
+    replies.findLast(other => other.reply.key === later.reply.key && outranks(other, later))
+  const older = findStaleRead(replies) ?? replies.findLast(missedBy)
+  const newer = older && missedBy(older)
+  return older && newer && { newer, older }
+}
+
+/**
+ * Narrows an incident to the decision's operation and the two that conflict, and to the phase of each that matters: the
+ * stores of a value that was missed, and the queries that missed it.
+ */
+export function involvedFacts(
+  { decision, witness }: Incident<QuorumStoreTypes>,
+  defaults: readonly StoreFact[],
+): readonly StoreFact[] {
+  const conflict = findConflict(witness)
+  if (conflict === undefined) return defaults
+  const { newer, older } = conflict
+  const messagesOf = ({ node, local, n }: Reply, phase: Coordination['phase']): StoreFact[] =>
+    defaults.filter(
+      fact =>
+        fact.kind === 'sent' &&
+        fact.n < n &&
+        fact.body.operationId === `${node}${local}` &&
+        fact.body.kind.startsWith(phase),
+    )
+  const stores = messagesOf(newer, 'store')
+  return [
+    decision,
+    older,
+    newer,
+    ...messagesOf(older, 'query'),
+    ...(stores.length > 0 ? stores : messagesOf(newer, 'query')),
+  ]
 }

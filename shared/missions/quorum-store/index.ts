@@ -11,7 +11,7 @@ import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause } from './blame.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -19,6 +19,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -84,6 +85,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       invariants,
       metrics,
       couldCause,
+      involvedFacts,
       // If the wrong move used the clock as a version, name only clock faults. Otherwise, name only other faults.
       couldExpose: (fault, _violation, move) =>
         fault.type.startsWith('clock-') === (move?.action.kind === 'store-with-timestamp'),
@@ -96,6 +98,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
     play: createPlay(t.play),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),

@@ -11,6 +11,7 @@ import type { MissionStep } from './plan.ts'
 import type { StartPosition } from './start-position.ts'
 import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
+import type { Incident, MissionStory } from './view/story.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type { Mistake, MistakeDescription } from './mistake.ts'
@@ -340,15 +341,16 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
     mistake: Mistake,
   ): boolean
   /**
-   * Returns whether a fault can help to explain this violation. Use it to rule out faults that merely coincide with it.
-   * `move` is the wrong move that caused the violation, if there is one. Default: every fault can.
+   * Returns whether a fault can help to explain this violation. A fault that cannot is named only if it disturbed the
+   * messages involved and no other had a part. `move` is the decision, if it was an action. Default: every fault can.
    */
   couldExpose?(fault: FactOf<'fault-started'>, violation: FactOf<'violated'>, move?: FactOf<'acted', S>): boolean
   /**
-   * For how long after its end a fault can still expose a decision, in ms, as a partition does for the merges that
-   * follow it. Default: 0.
+   * Returns the facts whose messages and requests an incident involves, the most important first. Its cause names a
+   * fault that disturbed them, and its story draws them. `involvementOf` documents the `defaults`. The server calls it
+   * during the round, so it must read no fact after the violation, and take at most linear time.
    */
-  exposesForMs?: number
+  involvedFacts?(incident: Incident<S>, defaults: readonly Fact<S>[]): readonly Fact<S>[]
   /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.
@@ -408,5 +410,6 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   scoring: Scoring<S>
   view: MissionView<S>
   play: MissionPlay<S>
+  story: MissionStory<S>
   debrief: MissionDebrief<S>
 }

@@ -29,6 +29,8 @@ export interface MistakeDescription {
   headline?: string
   /** What to do instead, for the debrief and the projector. `**` marks bold text. Every unsafe mistake has it. */
   advice?: string
+  /** Completes "What if A had …?" with what a correct node does, such as "waited for a quorum". */
+  correction?: string
   /** What the student's debrief says followed. After a violation, the mission's own account takes precedence. */
   consequence?: string
   /** What the move caused. Use it instead of `consequence` for a sentence that also holds after a violation. */

@@ -85,8 +85,8 @@ export type Blame =
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
 
-/** The fact that a fault dropped or held a message. */
-export type Interference = FactOf<'lost' | 'held'>
+/** The fact that a fault or the instructor dropped, held or duplicated a message. */
+export type Interference = FactOf<'lost' | 'held' | 'caught'>
 
 /**
  * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
@@ -98,7 +98,7 @@ export interface RootCause {
   decision: Blame
   /** The fault that exposed the decision. Null if none did. */
   fault: FactOf<'fault-started'> | null
-  /** What the fault did to the nodes involved, if it is the adversary, whose start explains nothing. */
+  /** What the adversary, whose start explains nothing, did to a message. Without `fault`, what the instructor did. */
   interference?: Interference | undefined
   /** The first violation by that decision that a client saw, or else the first. */
   effect: FactOf<'violated'>

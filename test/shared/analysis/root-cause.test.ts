@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { RootCauseFinder } from '#shared/analysis/root-cause.ts'
+import { RoundTrace } from '#shared/analysis/round-trace.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { createWorld } from '#shared/sim/create-world.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scoring } from '#shared/sim/model/mission.ts'
@@ -13,7 +16,9 @@ const NODES = ['A', 'B', 'C']
 /** Builds a history by hand, one fact per second. Each fact of a node follows that node's previous fact. */
 function createHistory(scoring: Partial<Scoring> = {}) {
   const mission = missions['quorum-store']!
-  const finder = new RootCauseFinder({ ...mission, scoring: { ...mission.scoring, ...scoring } }, NODES)
+  const world = createWorld(mission, 1, createSettings(mission, 1, NODES.length, 60_000, 'L2', ['bot', 'bot', 'bot']))
+  const trace = new RoundTrace(NODES, () => world)
+  const finder = new RootCauseFinder({ ...mission, scoring: { ...mission.scoring, ...scoring } }, trace)
   const decisions: NodeDecision[] = []
   const lastFacts = new Map<string | null, FactNo>()
   let count = 0
@@ -21,7 +26,9 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     const n = count++
     const previous = node === null ? undefined : lastFacts.get(node)
     const before = previous === undefined ? after : [previous, ...after]
-    finder.onFact({ n, atMs: n * 1_000, node, before, because: [], ...fields } as unknown as Fact)
+    const fact = { n, atMs: n * 1_000, node, before, because: [], ...fields } as unknown as Fact
+    trace.onFact(fact)
+    finder.onFact(fact)
     lastFacts.set(node, n)
     return n
   }
@@ -53,9 +60,6 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
     fault: (fault: string, node: string, type = 'pause') =>
       add(null, { kind: 'fault-started', fault, type, nodes: [node], links: [] }),
-    request: (node: string, request: string) => add(node, { kind: 'requested', request }),
-    interfere: (kind: 'lost' | 'held', from: string, to: string, fault: FactNo) =>
-      add(null, { kind, from, to, because: [fault] }),
     heal: (fault: string) => add(null, { kind: 'fault-ended', fault }),
     violate: (because: FactNo[], fields: object = {}) =>
       add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
@@ -166,20 +170,6 @@ describe('the list of causes', () => {
     expect(history.causes()[0]?.fault?.n).toBe(relevant)
   })
 
-  test.each([
-    [999, undefined],
-    [1_000, 'over'],
-  ])(
-    'names a fault that ended a second earlier only if `exposesForMs` (%i) reaches that far',
-    (exposesForMs, fault) => {
-      const history = createHistory({ exposesForMs })
-      history.fault('over', 'A')
-      history.heal('over')
-      history.violate([history.wrong('A')])
-      expect(history.causes()[0]?.fault?.fault).toBe(fault)
-    },
-  )
-
   test('names the fault that is closest to the effect', () => {
     const history = createHistory()
     const move = history.wrong('A')
@@ -199,30 +189,5 @@ describe('the list of causes', () => {
     history.fault('last', 'A', type === 'pause' ? 'clock-bump' : 'pause')
     history.violate([history.wrong('A', kind)])
     expect(history.causes()[0]?.fault?.type).toBe(type)
-  })
-})
-
-describe('a fault that ended before the wrong move', () => {
-  /** Returns the cause of A's wrong reply, after a fault hit one message while A's request was waiting. */
-  function causeAfter(type: string, kind: 'lost' | 'held', from: string) {
-    const history = createHistory()
-    const fault = history.fault('f', 'A', type)
-    history.request('A', 'c0/1')
-    history.interfere(kind, from, 'C', fault)
-    history.heal('f')
-    history.violate([history.wrong('A', 'reply-ok', 'c0/1')])
-    return history.causes()[0]
-  }
-
-  test("is named if it dropped the operation's messages", () => {
-    expect(causeAfter('partition', 'lost', 'A')?.fault?.type).toBe('partition')
-  })
-
-  test('is not named if it dropped only messages of other nodes', () => {
-    expect(causeAfter('partition', 'lost', 'B')?.fault).toBeNull()
-  })
-
-  test('comes with the message that it held, if it is the adversary', () => {
-    expect(causeAfter('adversary', 'held', 'A')?.interference).toMatchObject({ kind: 'held', from: 'A', to: 'C' })
   })
 })

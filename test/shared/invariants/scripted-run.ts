@@ -10,7 +10,7 @@ import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
-import { EMPTY_PLAY, EMPTY_STAGES } from '../missions/empty-play.ts'
+import { EMPTY_PLAY, EMPTY_STAGES, EMPTY_STORY } from '../missions/empty-play.ts'
 
 /** All facts of a run, and its cluster. */
 export interface RunFacts {
@@ -191,6 +191,7 @@ function scriptedMission(
       describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
     },
     play: EMPTY_PLAY,
+    story: EMPTY_STORY,
     stages: EMPTY_STAGES,
     faults: {
       allowsClockFaults: true,

@@ -18,3 +18,9 @@ export const EMPTY_STAGES = {
   challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '', hints: {} },
   isCentralDecision: () => false,
 }
+
+export const EMPTY_STORY = {
+  labels: () => ({ state: () => ({ label: '', tone: 'idle' }), message: () => '', request: () => '', reply: () => '' }),
+  describeKnowledge: () => '',
+  safeguardOf: () => null,
+} satisfies MissionStory

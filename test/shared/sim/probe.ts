@@ -16,7 +16,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { EMPTY_PLAY, EMPTY_STAGES } from '../missions/empty-play.ts'
+import { EMPTY_PLAY, EMPTY_STAGES, EMPTY_STORY } from '../missions/empty-play.ts'
 
 /**
  * A minimal mission that exercises every mechanism of the simulation: messages, a number on disk, a timer and clients.
@@ -186,6 +186,7 @@ export const probe: Mission<Probe> = {
     describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
   },
   play: EMPTY_PLAY,
+  story: EMPTY_STORY,
   stages: EMPTY_STAGES,
   faults: {
     allowsClockFaults: true,

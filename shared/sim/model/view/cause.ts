@@ -4,6 +4,7 @@
 
 import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'
+import type { Interference } from '../results.ts'
 import type { MissionTypes, NodeId } from '../types.ts'
 import type { GlobalState } from './screen.ts'
 
@@ -17,7 +18,7 @@ export interface TracedCause<S extends MissionTypes = MissionTypes, M extends Mi
   mistake: M
   fault: FactOf<'fault-started'> | null
   /** As in `RootCause`. */
-  interference?: FactOf<'lost' | 'held'> | undefined
+  interference?: Interference | undefined
   violation: FactOf<'violated'>
   /** The facts that prove the violation, in order. */
   witness: readonly Fact<S>[]
@@ -52,8 +53,7 @@ export interface CauseScene<S extends MissionTypes = MissionTypes> {
   fact: Fact<S>
   /** What happens, without a verdict, such as "Node B answers a write". */
   title: string
-  /** What happened and why it mattered, in at most 18 words. Shown with the answer. */
-  sentence: string
+  sentence?: string
   /** Replaces `CauseExplanation.rowsOf` for this moment. */
   rows?: readonly CauseRow[]
   /**

@@ -80,7 +80,7 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
   describeHarm?(incident: Incident<S>): Statement<S> | null
   /**
    * Completes "Had A waited, …" from the facts of a fork without the violation, in which those before `firstChanged`
-   * are the round's own. Default: what the harmed client got instead, or else that the invariant held.
+   * are the round's own. Default: what the harmed client got instead, or else that the violation is gone.
    */
   describeAlternative?(incident: Incident<S>, fork: readonly Fact<S>[], firstChanged: number): Statement<S> | null
   /** Called for each correct action and each expired request of a safe round, with the node's state just before it. */

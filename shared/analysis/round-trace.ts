@@ -1,0 +1,178 @@
+// Indexes the facts of a round by message, request and fault, and records which fault disturbed which message.
+//
+// Messages are grouped into exchanges, as spans are into traces (Sigelman et al., "Dapper", 2010). An exchange begins
+// with a client's request or with an action that responds to nothing. It includes every message that was sent for the
+// request, in response to one of its messages, or as a retransmission for the request.
+
+import { linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { FactNo, MessageId, NodeId, RequestId, SimMs } from '../sim/model/types.ts'
+import type { World } from '../sim/model/world.ts'
+import { faultFreeLatencyMs } from '../sim/network/links.ts'
+
+/** A fault from its start to its end. `endMs` is infinite while it is active. */
+export interface TracedFault {
+  start: FactOf<'fault-started'>
+  endMs: SimMs
+}
+
+/** What a fault did to a message. `fault` is null if the instructor did it by hand. */
+export interface Disturbance {
+  kind: 'lost' | 'delayed' | 'duplicated'
+  fault: TracedFault | null
+  message: TracedMessage
+  /** The fact at which it began. */
+  fact: Fact
+}
+
+export interface TracedMessage {
+  sent: FactOf<'sent'>
+  /** The id of the request, or the number of the action, with which its exchange began. */
+  exchange: RequestId | FactNo
+  /** The delivery or loss of each copy. */
+  endings: FactOf<'delivered' | 'lost'>[]
+  disturbances: Disturbance[]
+}
+
+export interface TracedRequest {
+  start: FactOf<'asked' | 'requested'>
+  /** The node that it reached last. */
+  node: NodeId
+  end: FactOf<'replied' | 'expired' | 'unreachable'> | null
+}
+
+/** Returns what a message's id has in common with those of its retransmissions. */
+export const withoutAttempt = (message: MessageId): string => message.slice(0, message.lastIndexOf('#'))
+
+export class RoundTrace {
+  readonly facts: Fact[] = []
+  readonly faults: TracedFault[] = []
+  /** In the order of sending. */
+  readonly messages: TracedMessage[] = []
+  readonly requests = new Map<RequestId, TracedRequest>()
+  readonly nodes: readonly NodeId[]
+  readonly #getWorld: () => World
+  readonly #messagesById = new Map<MessageId, TracedMessage>()
+  readonly #messagesByFact = new Map<FactNo, TracedMessage>()
+  readonly #exchanges = new Map<TracedMessage['exchange'], TracedMessage[]>()
+  /** The request for which a message was sent, by `withoutAttempt`. */
+  readonly #requestsByMessage = new Map<string, RequestId>()
+  readonly #lastActions = new Map<NodeId, Fact>()
+  /** The action behind each message that waits for an fsync, by the message's body. */
+  readonly #deferredSenders = new WeakMap<object, Fact>()
+
+  /** `getWorld` returns the live world whose facts are traced. */
+  constructor(nodes: readonly NodeId[], getWorld: () => World) {
+    this.nodes = nodes
+    this.#getWorld = getWorld
+  }
+
+  /** Call from the simulation's sink with every fact, in order from fact 0. */
+  onFact(fact: Fact): void {
+    this.facts.push(fact)
+    if (fact.kind === 'sent') this.#onSent(fact)
+    const message = 'message' in fact ? this.#messagesById.get(fact.message ?? '') : undefined
+    if (message !== undefined) this.#onMessageFact(message, fact)
+    if (fact.kind === 'acted') this.#onActed(fact)
+    if (fact.kind === 'fault-started') this.faults.push({ start: fact, endMs: Infinity })
+    const ended = fact.kind === 'fault-ended' ? this.faultBehind(fact.n) : undefined
+    if (ended !== undefined) ended.endMs = fact.atMs
+    const request = this.requestOf(fact)
+    if (fact.kind === 'asked' || fact.kind === 'requested') {
+      const node = fact.kind === 'asked' ? fact.to : fact.node
+      if (request === undefined) this.requests.set(fact.request, { start: fact, node, end: null })
+      else request.node = node
+    }
+    if (request && (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable'))
+      request.end ??= fact
+  }
+
+  /** Returns the message that a fact is about or responds to. */
+  messageOf({ n }: Fact): TracedMessage | undefined {
+    return this.#messagesByFact.get(n)
+  }
+
+  /** Returns the request that a fact is about or responds to. */
+  requestOf(fact: Fact): TracedRequest | undefined {
+    return 'request' in fact ? this.requests.get(fact.request ?? '') : undefined
+  }
+
+  /** Returns the messages of the exchange to which a fact belongs, in the order of sending. */
+  exchangeOf(fact: Fact): readonly TracedMessage[] {
+    return this.#exchanges.get(this.#exchangeIdOf(fact)) ?? []
+  }
+
+  /** Returns the fault that a fact starts, toggles or ends. */
+  faultBehind(n: FactNo | undefined): TracedFault | undefined {
+    const fact = this.facts[n ?? -1]
+    if (fact === undefined || !('fault' in fact)) return undefined
+    return this.faults.findLast(({ start }) => start.n <= fact.n && start.fault === fact.fault)
+  }
+
+  #exchangeIdOf(fact: Fact): TracedMessage['exchange'] {
+    return this.requestOf(fact)?.start.request ?? this.messageOf(fact)?.exchange ?? fact.n
+  }
+
+  #onActed(fact: FactOf<'acted'>): void {
+    const previous = this.#lastActions.get(fact.node)
+    this.#lastActions.set(fact.node, fact)
+    if (previous === undefined) return
+    for (const { out } of this.#getWorld().nodes[this.nodes.indexOf(fact.node)]?.pendingSyncs ?? [])
+      for (const item of out)
+        if (item.kind === 'send' && !this.#deferredSenders.has(item.body))
+          this.#deferredSenders.set(item.body, previous)
+  }
+
+  #onSent(sent: FactOf<'sent'>): void {
+    const action = this.#deferredSenders.get(sent.body) ?? this.#lastActions.get(sent.node) ?? sent
+    const key = withoutAttempt(sent.message)
+    const earlier = this.requests.get(this.#requestsByMessage.get(key) ?? '')
+    const own = this.#exchangeIdOf(action)
+    const exchange = own === action.n && earlier?.end === null ? earlier.start.request : own
+    if (typeof exchange === 'string') this.#requestsByMessage.set(key, exchange)
+    const message: TracedMessage = { sent, exchange, endings: [], disturbances: [] }
+    this.messages.push(message)
+    this.#messagesById.set(sent.message, message)
+    const siblings = this.#exchanges.get(exchange)
+    if (siblings === undefined) this.#exchanges.set(exchange, [message])
+    else siblings.push(message)
+  }
+
+  #onMessageFact(message: TracedMessage, fact: Fact): void {
+    this.#messagesByFact.set(fact.n, message)
+    const disturb = (kind: Disturbance['kind'], fault: TracedFault | null | undefined, since = fact): void => {
+      if (fault !== undefined) message.disturbances.push({ kind, fault, message, fact: since })
+    }
+    const cited = this.faultBehind(fact.because[0])
+    if (fact.kind === 'sent') {
+      disturb('duplicated', cited)
+      disturb('delayed', this.#findSlowLink(fact))
+    }
+    if (fact.kind === 'held') disturb('delayed', cited)
+    if (fact.kind === 'caught' && fact.how === 'hold') disturb('delayed', null)
+    if (fact.kind === 'caught' && fact.how === 'double') disturb('duplicated', null)
+    if (fact.kind === 'lost')
+      disturb('lost', fact.reason === 'caught' ? null : (cited ?? this.#findStall(message, fact)))
+    if (fact.kind === 'delivered') disturb('delayed', this.#findStall(message, fact), message.sent)
+    if (fact.kind === 'delivered' || fact.kind === 'lost') message.endings.push(fact)
+  }
+
+  /** Returns the fault that added latency to a message. No fact says so, so the latency is compared with its draw. */
+  #findSlowLink({ node, to, message, arrivals: [latencyMs = 0] }: FactOf<'sent'>): TracedFault | undefined {
+    const world = this.#getWorld()
+    if (world.faults.length === 0 || latencyMs <= faultFreeLatencyMs(world, message)) return undefined
+    const slow = world.faults.findLast(
+      fault => linkEffectOf(fault, node, to, { ids: this.nodes, phase: fault.phase })?.latency !== undefined,
+    )
+    return this.faultBehind(slow?.fact)
+  }
+
+  /** Returns the pause or slowness of the receiver because of which a message waited, or found the backlog full. */
+  #findStall({ sent }: TracedMessage, { kind, atMs, copy }: FactOf<'delivered' | 'lost'>): TracedFault | undefined {
+    if (kind === 'delivered' && atMs <= sent.atMs + (sent.arrivals[copy] ?? Infinity)) return undefined
+    return this.faults.findLast(({ start, endMs }) => {
+      const effect = endMs >= atMs ? nodeEffectOf(start, sent.to, { ids: this.nodes, phase: 0 }) : null
+      return effect?.power === 'pause' || effect?.workMs !== undefined
+    })
+  }
+}

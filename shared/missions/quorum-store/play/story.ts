@@ -1,0 +1,151 @@
+// The story of a round of `quorum-store`: each replica's value of one key, and the replicas that a coordinator heard.
+
+import type { StoryText } from '#text/missions/quorum-store'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findConflict, isReply } from '../blame.ts'
+import type { Reply } from '../blame.ts'
+import {
+  findActiveRequest,
+  localValue,
+  newestResponse,
+  replicaCount,
+  responseCount,
+  resultOf,
+  upToDateCount,
+} from '../protocol.ts'
+import { isNewerVersion, keyInEpoch } from '../state.ts'
+import type { ActiveRequest, QuorumStoreTypes, Self } from '../state.ts'
+
+type StoreFact = Fact<QuorumStoreTypes>
+type StoreIncident = Incident<QuorumStoreTypes>
+
+const operationOf = (facts: readonly StoreFact[], about: StoreFact) =>
+  facts.filter(fact => fact.kind === 'requested').find(({ request }) => 'request' in about && request === about.request)
+    ?.operation
+
+/** Returns the value that a client wrote or read, with what a sentence needs to say so. */
+function valuesOf(facts: readonly StoreFact[], fact: Reply) {
+  const { node, client, reply } = fact
+  const operation = operationOf(facts, fact)
+  const written = operation?.kind === 'write' ? operation.value : ''
+  const isRead = reply.kind === 'value'
+  return {
+    node,
+    client: client + 1,
+    key: reply.key,
+    version: reply.version[0],
+    isRead,
+    value: isRead ? reply.value : written,
+  }
+}
+
+function createLabels({ facts, witness, decision }: StoreIncident, t: StoryText): SequenceLabels<QuorumStoreTypes> {
+  const own = facts.filter(isReply).find(({ request }) => 'request' in decision && request === decision.request)
+  const subject = (findConflict(witness)?.newer ?? witness.findLast(isReply) ?? own)?.reply
+  const key = subject?.key ?? operationOf(facts, decision)?.key ?? keyInEpoch(1, 0)
+  return {
+    state(self) {
+      const { value, version } = localValue(self, key)
+      const label = t.state({ key, value, version: version[0] })
+      if (subject === undefined || isNewerVersion(subject.version, version)) return { label, tone: 'idle' }
+      return { label, tone: isNewerVersion(version, subject.version) ? 'rival' : 'active' }
+    },
+    message: body =>
+      formatByKind(t.messages, { ...body, value: 'versionedValue' in body ? body.versionedValue.value : '' }),
+    request: operation => formatByKind(t.requests, operation),
+    reply: reply => formatByKind(t.replies, reply),
+  }
+}
+
+function requestOfDecision(self: Self, decision: StoreFact): ActiveRequest | undefined {
+  if (decision.kind === 'acted' && 'request' in decision.action) return findActiveRequest(self, decision.action.request)
+  return 'local' in decision ? findActiveRequest(self, decision.local ?? -1) : undefined
+}
+
+function progressOf(self: Self, { request: { operation }, coordination }: ActiveRequest) {
+  const heard = coordination.phase === 'query' ? Object.keys(coordination.responses) : coordination.acks
+  const peers = heard.filter(node => node !== self.id).toSorted()
+  return {
+    ...operation,
+    node: self.id,
+    replicas: replicaCount(self),
+    peers,
+    count: heard.length,
+    holders: upToDateCount(coordination),
+    value: resultOf(coordination).value,
+    version: newestResponse(coordination).version[0],
+  }
+}
+
+function describeKnowledge(self: Self, { decision, mistake }: StoreIncident, { knowledge: t }: StoryText): string {
+  const values = { node: self.id, replicas: replicaCount(self) }
+  if (mistake?.code === 'notPersisted') return t.inMemory(values)
+  const active = requestOfDecision(self, decision)
+  return active === undefined ? t.cluster(values) : t[active.coordination.phase](progressOf(self, active))
+}
+
+function describeHarm({ facts, witness }: StoreIncident, t: StoryText): Statement<QuorumStoreTypes> | null {
+  const conflict = findConflict(witness)
+  if (conflict === undefined) return null
+  const [newer, older] = [valuesOf(facts, conflict.newer), valuesOf(facts, conflict.older)]
+  const values = { ...older, newer: newer.value, wasRead: newer.isRead }
+  return { text: older.isRead ? t.staleRead(values) : t.lostWrite(values), facts: [conflict.newer, conflict.older] }
+}
+
+/** Says what the harmed client reads next in a fork, or on how many replicas a write is acknowledged. */
+function describeAlternative(
+  { facts, witness, decision }: StoreIncident,
+  fork: readonly StoreFact[],
+  firstChanged: number,
+  t: StoryText,
+): Statement<QuorumStoreTypes> | null {
+  const harmed = findConflict(witness)?.older ?? witness.findLast(isReply)
+  const replies = fork.slice(firstChanged).filter(isReply)
+  const own = replies.find(({ request }) => 'request' in decision && request === decision.request)
+  const same = replies.find(({ request, reply }) => request === harmed?.request && reply.kind === harmed.reply.kind)
+  if (harmed && same && isNewerVersion(same.reply.version, harmed.reply.version)) {
+    const values = { ...valuesOf(fork, same), actual: valuesOf(facts, harmed).value }
+    return { text: values.isRead ? t.wouldRead(values) : t.wouldReplace(values), facts: own ? [own, same] : [same] }
+  }
+  const writeQuorum = own && operationOf(fork, own)?.writeQuorum
+  if (own === undefined || writeQuorum === undefined) return null
+  return { text: t.wouldReachQuorum({ ...valuesOf(fork, own), writeQuorum }), facts: [own] }
+}
+
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', QuorumStoreTypes>,
+  { safeguards }: StoryText,
+): Safeguard | null {
+  const active = requestOfDecision(self, fact)
+  if (active === undefined) return null
+  const progress = progressOf(self, active)
+  const safeguard = (id: keyof typeof safeguards, misconception: string, priority: number): Safeguard => {
+    const { sentence, ...text } = safeguards[id]
+    return { ...text, sentence: sentence(progress), misconception, priority }
+  }
+  const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
+  if (kind === 'reply-fail')
+    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 'no-overlap', 1) : null
+  if (progress.readQuorum + progress.writeQuorum <= progress.replicas) return null
+  if (kind === 'write-back') return safeguard('writeBack', 'no-write-back', 2)
+  if (kind === 'reply-ok') return safeguard('writeQuorum', 'write-one', 0)
+  return kind === 'reply-value' && active.coordination.phase === 'query'
+    ? safeguard('readQuorum', 'no-overlap', 0)
+    : null
+}
+
+export const createStory = (t: StoryText): MissionStory<QuorumStoreTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext({ facts, witness, decision }) {
+    const newer = findConflict(witness)?.newer
+    const isOwn = 'request' in decision && decision.request === newer?.request
+    return newer === undefined || isOwn ? [] : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
+  },
+  describeHarm: incident => describeHarm(incident, t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})

@@ -1,0 +1,241 @@
+// Turns the messages and requests that matter in a run into a sequence diagram. The states of the lanes come from
+// another replay, because facts do not hold them.
+
+import { texts as t } from '#text/story'
+import { actsOnNodes, blocksAnyLink } from '../analysis/involvement.ts'
+import type { Involvement } from '../analysis/involvement.ts'
+import { withoutAttempt } from '../analysis/round-trace.ts'
+import type { RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../analysis/round-trace.ts'
+import { groupBy } from '../consistency/group-by.ts'
+import { replayWithObservers } from '../debrief/observed-replay.ts'
+import { faultTitle } from '../describe/faults.ts'
+import { nodeEffectOf } from '../faults/effects.ts'
+import { recordingEndMs } from '../recording/format.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
+import type {
+  FaultSpan,
+  Lane,
+  LaneMark,
+  LaneState,
+  MessageArrow,
+  RequestBar,
+  SequenceDiagram,
+} from '../sim/model/view/sequence.ts'
+import type { SequenceLabels } from '../sim/model/view/story.ts'
+import type { Simulation } from '../sim/simulation.ts'
+
+/** A computation that yields often, so that a page stays responsive. */
+export type Steps<Result> = Generator<unknown, Result, void>
+
+/** A round or a fork that has been replayed. */
+export interface TracedRun {
+  mission: Mission
+  recording: Recording
+  trace: RoundTrace
+}
+
+/** About as many as stay readable at 1366 by 768 pixels. */
+const MESSAGES_MAX = 21
+const REQUESTS_MAX = 4
+/** With more nodes, those that take no part are left out. */
+const LANES_MAX = 5
+/** The time that is shown before the first event and after the last. */
+const MARGIN_MS = 500
+/** How long after the last event the diagram waits for messages to arrive. */
+const ARRIVAL_MS = 3_000
+
+/** What a diagram shows. */
+export interface Scene extends Involvement {
+  labels: SequenceLabels
+  marks: readonly LaneMark[]
+  /** Further instants that the diagram must include. */
+  instantsMs: readonly SimMs[]
+  /** A fault to draw even if it disturbed none of the messages. */
+  fault: TracedFault | null
+  /** The request whose reply is wrong. */
+  harmed: TracedRequest | undefined
+  /** The lanes, so that a fork looks like its round. Default: by the sides of the partition. */
+  nodes?: readonly NodeId[]
+}
+
+export const messageIdOf = ({ sent }: TracedMessage): string => sent.message
+export const requestIdOf = ({ start }: TracedRequest): string => start.request
+export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.fault} ${start.atMs}`
+
+/**
+ * Returns all that is `essential`, and as much of `wanted` as fits. The messages of one kind in one exchange are taken
+ * or left together, so that no broadcast seems to have skipped a node. A retransmission is left out if an earlier
+ * attempt had the same content and fate.
+ */
+export function fitToDiagram(essential: Involvement, wanted: Involvement): Involvement {
+  const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
+    JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
+  const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
+  const distinct = [...attempts.values()].flatMap(group => group.slice(0, 1))
+  const messages = new Set(essential.messages)
+  for (const group of groupBy(distinct, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values())
+    if (new Set([...messages, ...group]).size <= MESSAGES_MAX) for (const message of group) messages.add(message)
+  const requests = [...new Set([...essential.requests, ...wanted.requests])]
+  return {
+    messages: [...messages].toSorted((a, b) => a.sent.n - b.sent.n),
+    requests: requests
+      .slice(0, Math.max(REQUESTS_MAX, essential.requests.length))
+      .toSorted((a, b) => a.start.n - b.start.n),
+  }
+}
+
+type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
+
+function intervalOf({ messages, requests, marks, instantsMs }: Scene, endMs: SimMs): Interval {
+  const timesMs = [
+    ...instantsMs,
+    ...marks.map(({ atMs }) => atMs),
+    ...messages.map(({ sent }) => sent.atMs),
+    ...requests.map(({ start }) => start.atMs),
+  ]
+  const lastMs = Math.max(...timesMs)
+  const arrivalsMs = [...messages.flatMap(({ endings }) => endings), ...requests.flatMap(({ end }) => end ?? [])]
+    .map(({ atMs }) => atMs)
+    .filter(atMs => atMs <= lastMs + ARRIVAL_MS)
+  return {
+    fromMs: Math.max(0, Math.min(...timesMs) - MARGIN_MS),
+    toMs: Math.min(endMs, Math.max(lastMs, ...arrivalsMs) + MARGIN_MS),
+  }
+}
+
+/** The adversary is active everywhere and throughout, so only the messages that it singles out are marked. */
+const hasSpan = (fault: TracedFault | null | undefined): fault is TracedFault =>
+  fault !== null && fault !== undefined && fault.start.type !== 'adversary'
+
+function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
+  const { sent } = message
+  const disturbances = message.disturbances.filter(({ fact }) => fact.atMs <= toMs)
+  const delay = disturbances.findLast(({ kind }) => kind === 'delayed')
+  const endings = message.endings.filter(({ atMs }) => atMs <= toMs)
+  return (endings.length > 0 ? endings : [undefined]).map((ending, index) => {
+    const fault = (disturbances.find(({ fact }) => fact === ending) ?? delay)?.fault
+    return {
+      id: index === 0 ? messageIdOf(message) : `${messageIdOf(message)} copy ${index}`,
+      from: sent.node,
+      to: sent.to,
+      sentMs: sent.atMs,
+      endMs: ending?.atMs ?? toMs,
+      fate: ending?.kind ?? 'in-flight',
+      isDelayed: delay !== undefined,
+      fault: hasSpan(fault) ? faultIdOf(fault) : null,
+      label: labels.message(ending?.kind === 'delivered' ? ending.body : sent.body),
+      family: mission.protocol.messages[sent.body.kind]?.family ?? 'order',
+    }
+  })
+}
+
+/** Returns the label of the way in which a request ended. */
+export const labelEnding = (end: NonNullable<TracedRequest['end']>, labels: SequenceLabels): string =>
+  end.kind === 'replied' ? labels.reply(end.reply) : t.labels[end.kind]
+
+function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): RequestBar {
+  const { start, node } = request
+  const end = request.end !== null && request.end.atMs <= toMs ? request.end : null
+  return {
+    id: requestIdOf(request),
+    client: start.client + 1,
+    node,
+    fromMs: start.atMs,
+    toMs: end?.atMs ?? toMs,
+    label: labels.request(start.operation),
+    reply: end && labelEnding(end, labels),
+    isWrong: request === harmed,
+  }
+}
+
+function kindOfFault(fault: TracedFault, ids: readonly NodeId[]): FaultSpan['kind'] {
+  if (!actsOnNodes(fault)) return blocksAnyLink(fault, ids) ? 'partition' : 'link'
+  return ids.some(node => nodeEffectOf(fault.start, node, { ids, phase: 0 }) !== null) ? 'node' : 'clock'
+}
+
+/** Returns the scene's fault, those that disturbed its messages, and those that stopped or slowed a node. */
+function toSpans({ faults, nodes: ids }: RoundTrace, scene: Scene, { fromMs, toMs }: Interval): FaultSpan[] {
+  const disturbers = new Set(scene.messages.flatMap(({ disturbances }) => disturbances.map(({ fault }) => fault)))
+  return faults
+    .filter(fault => hasSpan(fault) && fault.start.atMs <= toMs && fault.endMs >= fromMs)
+    .filter(fault => fault === scene.fault || disturbers.has(fault) || kindOfFault(fault, ids) === 'node')
+    .map(fault => ({
+      id: faultIdOf(fault),
+      kind: kindOfFault(fault, ids),
+      label: faultTitle(fault.start.type),
+      fromMs: Math.max(fromMs, fault.start.atMs),
+      toMs: Math.min(toMs, fault.endMs),
+      nodes: fault.start.nodes,
+      links: fault.start.links,
+    }))
+}
+
+/** Returns the nodes to draw. The side of a partition that has the first of them comes first. */
+function orderLanes(ids: readonly NodeId[], scene: Scene, spans: readonly FaultSpan[]): NodeId[] {
+  const { messages, requests, marks, fault } = scene
+  const active = new Set([
+    ...messages.flatMap(({ sent }) => [sent.node, sent.to]),
+    ...[...requests, ...marks].map(({ node }) => node),
+    ...(fault !== null && actsOnNodes(fault) ? fault.start.nodes : []),
+  ])
+  const nodes = ids.length <= LANES_MAX || active.size < 2 ? ids : ids.filter(node => active.has(node))
+  if (scene.nodes !== undefined) return [...new Set([...scene.nodes, ...active])]
+  const partitions = spans.filter(({ kind }) => kind === 'partition')
+  const partition = partitions.find(({ id }) => fault !== null && id === faultIdOf(fault)) ?? partitions.at(-1)
+  const [first = ''] = nodes
+  const isBeyond = (node: NodeId): boolean =>
+    node !== first && partition?.links.some(link => link.includes(first) && link.includes(node)) === true
+  return nodes.toSorted((a, b) => Number(isBeyond(a)) - Number(isBeyond(b)))
+}
+
+function* readLanes(run: TracedRun, labels: SequenceLabels, { fromMs, toMs }: Interval): Steps<Lane[]> {
+  const { mission, recording, trace } = run
+  const lanes = trace.nodes.map((node): Lane & { states: Lane['states'][number][] } => ({
+    node,
+    role: null,
+    states: [],
+  }))
+  let nowMs = -1
+  function onSample(sim: Simulation): void {
+    nowMs = sim.world.nowMs
+    if (nowMs < fromMs) return
+    for (const [seat, lane] of lanes.entries()) {
+      const self = sim.self(seat)
+      const state: LaneState = sim.world.nodes[seat]?.isUp ? labels.state(self) : { label: '', tone: 'idle' }
+      const last = lane.states.at(-1)
+      if (state.label !== last?.label || state.tone !== last.tone) lane.states.push({ ...state, fromMs: nowMs })
+      if (last === undefined) lane.role = mission.lesson.roles?.[self.role ?? '']?.name ?? null
+    }
+  }
+  const instantsMs = trace.facts.map(({ atMs }) => atMs).filter(atMs => atMs > fromMs && atMs < toMs)
+  const observer = { onSample, extraSampleTimesMs: [fromMs, ...instantsMs, toMs] }
+  for (const step of replayWithObservers(mission, recording, [observer])) {
+    if (nowMs >= toMs) break
+    yield step
+  }
+  return lanes
+}
+
+/** Returns the diagram of a scene, which must have at least one mark or instant. */
+export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagram> {
+  const interval = intervalOf(scene, recordingEndMs(run.recording))
+  const spans = toSpans(run.trace, scene, interval)
+  const nodes = orderLanes(run.trace.nodes, scene, spans)
+  const lanes = yield* readLanes(run, scene.labels, interval)
+  return {
+    ...interval,
+    lanes: nodes.flatMap(node => lanes.filter(lane => lane.node === node)),
+    requests: scene.requests.map(request => toBar(request, scene, interval.toMs)),
+    messages: scene.messages.flatMap(message => toArrows(run.mission, message, scene.labels, interval.toMs)),
+    faults: spans
+      .map(span => ({
+        ...span,
+        nodes: span.nodes.filter(node => nodes.includes(node)),
+        links: span.links.filter(link => link.every(node => nodes.includes(node))),
+      }))
+      .filter(span => span.nodes.length + span.links.length > 0),
+    marks: scene.marks,
+  }
+}

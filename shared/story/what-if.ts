@@ -1,0 +1,285 @@
+// Asks what would have happened instead, and answers with a real fork of the round.
+
+import { texts as t } from '#text/story'
+import { incidentOf, subjectsOf } from '../analysis/involvement.ts'
+import type { Involvement } from '../analysis/involvement.ts'
+import { isUnsafe } from '../analysis/root-cause.ts'
+import { RoundTrace } from '../analysis/round-trace.ts'
+import type { TracedFault, TracedRequest } from '../analysis/round-trace.ts'
+import { watchReplayInSteps } from '../analysis/watch-replay.ts'
+import { faultTitle } from '../describe/faults.ts'
+import { invariantName } from '../describe/invariant-name.ts'
+import type { ForkChange, ForkPlan } from '../fork/change.ts'
+import { factComparisonKey } from '../fork/divergence.ts'
+import { forkToRecording, runForkIncrementally } from '../fork/run.ts'
+import { inputsOf, recordingEndMs } from '../recording/format.ts'
+import { createWorld } from '../sim/create-world.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { NodeId, SimMs } from '../sim/model/types.ts'
+import type { SequenceDiagram } from '../sim/model/view/sequence.ts'
+import type { Incident, Statement, StoryStep } from '../sim/model/view/story.ts'
+import { drawInSteps, faultIdOf, fitToDiagram, labelEnding, messageIdOf, requestIdOf } from './diagram.ts'
+import type { Scene, Steps, TracedRun } from './diagram.ts'
+import { draftHarm, sceneOf } from './steps.ts'
+
+/** What really happened, with which a fork is compared. */
+export interface Reality extends TracedRun {
+  incident: Incident
+  scene: Scene
+  diagram: SequenceDiagram
+}
+
+export interface WhatIfQuestion {
+  /** Such as "What if A had waited for a quorum?" */
+  text: string
+  /** How the answer begins, such as "Had A waited for a quorum". */
+  premise: string
+  plan: ForkPlan
+  /** The fork is followed until then, because later violations have other causes. */
+  untilMs: SimMs
+  /** The node whose decision the fork corrects, if any. */
+  corrected: NodeId | null
+}
+
+export interface WhatIfAnswer {
+  step: StoryStep
+  /** Whether the fork is free of the story's violation or, for a safe round, of any. */
+  isSafe: boolean
+}
+
+/** How long a fork is followed after the story's last event, at least. */
+const SEQUEL_MS = 30_000
+
+const horizonOf = ({ mission, recording, diagram }: Reality): SimMs =>
+  Math.min(recordingEndMs(recording), diagram.toMs + Math.max(SEQUEL_MS, mission.workload.deadlineMs))
+
+const playAs = (seats: Iterable<number>, misconception: string | null): ForkChange[] =>
+  Array.from(seats, seat => ({ kind: 'play', seat, misconception }))
+
+/** Returns the last instant before a decision. A paused or slow node acts some time after its student's press. */
+function timeBefore({ recording, incident: { decision } }: Reality, seat: number): SimMs {
+  const kind = decision.kind === 'acted' && decision.rule === null ? decision.action.kind : null
+  const press = inputsOf(recording).findLast(
+    input => input.kind === 'act' && input.seat === seat && input.action.kind === kind && input.atMs <= decision.atMs,
+  )
+  return Math.max(0, (press ?? decision).atMs - 1)
+}
+
+/**
+ * Asks what would have happened had a node followed the rules from its wrong decision on: first that node alone, and
+ * then all nodes. `correction` is as in `MistakeDescription`.
+ */
+export function correctionQuestions(
+  reality: Reality,
+  node: NodeId,
+  correction: string,
+): [WhatIfQuestion, WhatIfQuestion] {
+  const { nodes } = reality.trace
+  const seat = nodes.indexOf(node)
+  const question = (text: typeof t.whatIf.corrected, seats: Iterable<number>): WhatIfQuestion => ({
+    text: text.question({ node, correction }),
+    premise: text.premise({ node, correction }),
+    plan: { atMs: timeBefore(reality, seat), changes: playAs(seats, null) },
+    untilMs: horizonOf(reality),
+    corrected: node,
+  })
+  return [question(t.whatIf.corrected, [seat]), question(t.whatIf.allCorrected, nodes.keys())]
+}
+
+/** Asks what would have happened without a fault. The adversary, which is always active, stops where the story begins. */
+export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatIfQuestion {
+  const input = inputsOf(reality.recording).findLastIndex(
+    other => other.kind === 'fault' && other.id === start.fault && other.atMs <= start.atMs,
+  )
+  const values = { type: start.type, title: faultTitle(start.type).toLowerCase() }
+  return {
+    text: t.whatIf.noFault.question(values),
+    premise: t.whatIf.noFault.premise(values),
+    plan: {
+      atMs: start.type === 'adversary' ? reality.diagram.fromMs : start.atMs,
+      changes: [{ kind: 'drop-fault', input }],
+    },
+    untilMs: horizonOf(reality),
+    corrected: null,
+  }
+}
+
+/** Asks what would have happened had all nodes held a misconception from where the story begins. */
+export const misconceptionQuestion = (reality: Reality, id: string): WhatIfQuestion => ({
+  text: t.whatIf.misconception.question({ statement: reality.mission.protocol.misconceptions[id]?.statement ?? id }),
+  premise: t.whatIf.misconception.premise,
+  plan: { atMs: reality.diagram.fromMs, changes: playAs(reality.trace.nodes.keys(), id) },
+  untilMs: horizonOf(reality),
+  corrected: null,
+})
+
+function* forkInSteps({ mission, recording, trace }: TracedRun, { plan, untilMs }: WhatIfQuestion): Steps<TracedRun> {
+  const { header } = recording
+  const origin = {
+    mission,
+    header,
+    inputs: inputsOf(recording).filter(({ atMs }) => atMs <= untilMs),
+    checkpoint: { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(mission, header.seed, header.settings)) },
+    endMs: untilMs,
+    facts: trace.facts,
+  }
+  const fork = forkToRecording(origin, yield* runForkIncrementally(origin, plan, { skipDigest: true }))
+  const forkTrace = yield* watchReplayInSteps(
+    fork,
+    mission,
+    untilMs,
+    getSim => new RoundTrace(trace.nodes, () => getSim().world),
+  )
+  return { mission, recording: fork, trace: forkTrace }
+}
+
+/** Returns the same request in a fork, if its client still made it. */
+function counterpartOf({ requests }: RoundTrace, request: TracedRequest | undefined): TracedRequest | undefined {
+  const other = request && requests.get(requestIdOf(request))
+  return JSON.stringify(other?.start.operation) === JSON.stringify(request?.start.operation) ? other : undefined
+}
+
+/** Says what the harmed client, or the one whom the decision concerned, got instead. Failing that, what held. */
+function describeOutcome({ mission, trace, incident, scene }: Reality, fork: RoundTrace): Statement {
+  const { labels, harmed } = scene
+  const own = trace.requestOf(incident.decision)
+  for (const request of [harmed, own]) {
+    const { start, end } = counterpartOf(fork, request) ?? {}
+    if (!request?.end || !start || !end) continue
+    const [actual, reply] = [labelEnding(request.end, labels), labelEnding(end, labels)]
+    const values = { client: start.client + 1, actual, reply }
+    if (reply !== actual)
+      return { text: t.whatIf[end.kind === 'replied' ? 'otherReply' : 'noReply'](values), facts: [end] }
+  }
+  const facts = [harmed, own].flatMap(request => counterpartOf(fork, request)?.end ?? [])
+  if (incident.violation === null) return { text: t.whatIf.stillSafe, facts }
+  return { text: t.whatIf.held({ name: invariantName(mission, incident.violation.invariant) }), facts }
+}
+
+/** Returns a fork's versions of the story's requests and messages, and what followed from them until `untilMs`. */
+function counterpartsOf(
+  { scene }: Reality,
+  fork: RoundTrace,
+  outcome: readonly Fact[],
+  forkMs: SimMs,
+  untilMs: SimMs,
+): Involvement {
+  const ids = new Set(scene.messages.map(messageIdOf))
+  const kinds = new Set(scene.messages.map(({ sent }) => sent.body.kind))
+  const same = fork.messages.filter(message => ids.has(messageIdOf(message)))
+  const requests = scene.requests.flatMap(request => counterpartOf(fork, request) ?? [])
+  const sequelOf = (facts: readonly Fact[]) =>
+    facts.flatMap(fact => fork.exchangeOf(fact)).filter(({ sent }) => sent.atMs >= forkMs && kinds.has(sent.body.kind))
+  return {
+    messages: [
+      ...sequelOf(outcome),
+      ...same,
+      ...sequelOf([...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)]),
+    ].filter(({ sent }) => sent.atMs <= untilMs),
+    requests: requests.filter(({ start }) => start.atMs <= untilMs),
+  }
+}
+
+/** An answer before it has a diagram. */
+type Outcome = Pick<StoryStep, 'sentence' | 'note'> & { scene: Scene; facts: readonly Fact[] }
+
+function safeOutcome(
+  reality: Reality,
+  { premise, plan, corrected }: WhatIfQuestion,
+  fork: RoundTrace,
+  firstChanged: number,
+): Outcome {
+  const { mission, incident, scene, diagram } = reality
+  const own = incident.violation && mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
+  const { text, facts } = own ?? describeOutcome(reality, fork)
+  const decisionMs = incident.decision.atMs
+  const lastMs = facts.length === 0 ? diagram.toMs : Math.max(decisionMs, ...facts.map(({ atMs }) => atMs))
+  return {
+    sentence: t.whatIf.answer({ premise, outcome: text }),
+    note: null,
+    facts,
+    scene: {
+      ...fitToDiagram(subjectsOf(fork, facts), counterpartsOf(reality, fork, facts, plan.atMs, lastMs)),
+      labels: scene.labels,
+      marks:
+        corrected === null
+          ? []
+          : [{ id: 'correct', kind: 'correct', node: corrected, atMs: decisionMs, label: t.labels.correct }],
+      instantsMs: [Math.min(...scene.instantsMs), lastMs],
+      fault: fork.faults.find(fault => scene.fault !== null && faultIdOf(fault) === faultIdOf(scene.fault)) ?? null,
+      harmed: undefined,
+      nodes: diagram.lanes.map(({ node }) => node),
+    },
+  }
+}
+
+function unsafeOutcome(
+  reality: Reality,
+  { premise }: WhatIfQuestion,
+  fork: TracedRun,
+  violation: FactOf<'violated'>,
+): Outcome {
+  const incident = incidentOf(fork.trace.facts, { kind: 'unknown' }, violation)
+  const harm = draftHarm(fork, incident, violation)
+  const name = invariantName(fork.mission, violation.invariant)
+  const outcome = t.whatIf.violated({ name, isAgain: reality.incident.violation !== null })
+  const scene = sceneOf(fork, incident, [harm])
+  return { sentence: t.whatIf.answer({ premise, outcome }), note: harm.sentence, facts: harm.facts, scene }
+}
+
+/**
+ * Returns whether a violation in a fork is the story's own again: one of the same invariant about the same subject, the
+ * same request, or the same event before the fork. Other students' mistakes cause violations of their own.
+ */
+function isRecurrence(
+  { violation, witness }: Incident,
+  other: FactOf<'violated'>,
+  fork: RoundTrace,
+  firstChanged: number,
+): boolean {
+  const requests = new Set(witness.map(fact => fork.requestOf(fact)).filter(request => request !== undefined))
+  const isShared = (fact: Fact): boolean => {
+    const request = fork.requestOf(fact)
+    return request === undefined
+      ? fact.n < firstChanged && witness.some(({ n }) => n === fact.n)
+      : requests.has(request)
+  }
+  const facts = other.because.flatMap(n => fork.facts[n] ?? [])
+  return other.invariant === violation?.invariant && (other.key === violation.key || facts.some(isShared))
+}
+
+/** Runs the fork of a question, and returns what happened in it. */
+export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion): Steps<WhatIfAnswer> {
+  const fork = yield* forkInSteps(reality, question)
+  const { facts } = fork.trace
+  const isChanged = (fact: Fact): boolean => {
+    const original = reality.trace.facts[fact.n]
+    return original === undefined || factComparisonKey(fact) !== factComparisonKey(original)
+  }
+  const firstChanged = facts.find(fact => fact.atMs >= question.plan.atMs && isChanged(fact))?.n ?? facts.length
+  const original = reality.incident.violation
+  const violation = facts
+    .slice(Math.min(firstChanged, original?.n ?? Infinity))
+    .filter(fact => fact.kind === 'violated')
+    .find(fact => (original === null ? isUnsafe(fact) : isRecurrence(reality.incident, fact, fork.trace, firstChanged)))
+  const { sentence, note, scene, ...outcome } =
+    violation === undefined
+      ? safeOutcome(reality, question, fork.trace, firstChanged)
+      : unsafeOutcome(reality, question, fork, violation)
+  const diagram = yield* drawInSteps(fork, scene)
+  const { messages, requests } = subjectsOf(fork.trace, outcome.facts)
+  const focus = [...messages.map(messageIdOf), ...requests.map(requestIdOf), ...scene.marks.map(({ id }) => id)]
+  return {
+    isSafe: violation === undefined,
+    step: {
+      kind: 'what-if',
+      heading: t.headings.whatIf,
+      sentence,
+      note,
+      diagram,
+      untilMs: diagram.toMs,
+      focus,
+      covered: [],
+    },
+  }
+}
