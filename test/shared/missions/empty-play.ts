@@ -1,3 +1,4 @@
+import type { MissionStory } from '#shared/sim/model/view/story.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 
 /** The `play` of a mission that exists only for tests of the engine, and is never shown to a student. */

@@ -1,0 +1,104 @@
+// What the story of a round must be in every mission. The soak checks 50 rounds and 50 violations of each.
+
+import { beforeAll, describe, expect, test } from 'vitest'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import { buildStoryInSteps } from '#shared/story/story.ts'
+import type { RoundStory } from '#shared/story/story.ts'
+import { answerWhatIfInSteps } from '#shared/story/what-if.ts'
+import { inLanguage } from '../../../in-language.ts'
+import { sampledMissions } from '../../../missions.ts'
+import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { findCauseError } from '../../story/cause-errors.ts'
+import { analyse, sampleRound } from '../../story/samples.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+import { missionOf } from './rounds.ts'
+
+const VIOLATION_COUNT = sampleSize({ test: 2, soak: 50 })
+const SAFE_COUNT = sampleSize({ test: 1, soak: 8 })
+/** A careless round can stay safe, so more are played. */
+const ROUNDS_PER_VIOLATION_MAX = 5
+/** Every so many stories are also told in Spanish, and have all their questions answered. */
+const THOROUGH_EVERY = sampleSize({ test: 2, soak: 7 })
+const MESSAGES_MAX = 25
+/** A what-if has a premise as well, and Spanish is longer. */
+const WORDS_MAX = 38
+
+/** What the tests need of a story. The story itself retains the whole round. */
+const summarize = (story: RoundStory) => ({
+  seed: story.reality.recording.header.seed,
+  blame: story.cause?.decision.kind ?? null,
+  steps: story.steps,
+  diagrams: [...new Set(story.steps.map(({ diagram }) => diagram))],
+  causeError: story.cause === null ? null : findCauseError(story),
+})
+type Summary = ReturnType<typeof summarize>
+
+const idsOf = ({ messages, requests, faults, marks }: SequenceDiagram): string[] =>
+  [...messages, ...requests, ...faults, ...marks].map(({ id }) => id)
+
+describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
+  const mission = missionOf(id)
+  const stories: Summary[] = []
+  const translations: Summary[] = []
+  const violations = (): Summary[] => stories.filter(({ blame }) => blame !== null)
+  const errorsOf = (find: (story: Summary) => readonly string[]): string[] =>
+    [...stories, ...translations].flatMap(story => find(story).map(error => `seed ${story.seed}: ${error}`))
+
+  function add({ story, results }: ReturnType<typeof analyse>): void {
+    const summary = summarize(story)
+    if (stories.length % THOROUGH_EVERY === 0) {
+      const steps = buildStoryInSteps(spanishMissions[id]!, story.reality.recording, { results })
+      translations.push(summarize(inLanguage('es', () => runToCompletion(steps))!))
+      for (const question of story.questions)
+        summary.diagrams.push(runToCompletion(answerWhatIfInSteps(story.reality, question)).step.diagram)
+    }
+    stories.push(summary)
+  }
+
+  beforeAll(() => {
+    for (const seed of seedsUpTo(SAFE_COUNT)) add(analyse(mission, sampleRound(mission, seed, 'safe')))
+    for (const seed of seedsUpTo(VIOLATION_COUNT * ROUNDS_PER_VIOLATION_MAX))
+      if (violations().length < VIOLATION_COUNT) add(analyse(mission, sampleRound(mission, seed, 'violation')))
+  }, 1_800_000)
+
+  test('careless students cause enough violations to check', () => {
+    expect(violations().length).toBe(VIOLATION_COUNT)
+  })
+
+  test('a story has three to seven steps', () => {
+    expect(errorsOf(({ steps }) => (steps.length >= 3 && steps.length <= 7 ? [] : [`${steps.length}`]))).toEqual([])
+  })
+
+  test('a step has one short and complete sentence', () => {
+    const isFaulty = (text: string): boolean =>
+      text.split(' ').length > WORDS_MAX || !/[.”»]$/.test(text) || /undefined|NaN|null|\*\*| {2}| [,.]/.test(text)
+    expect(errorsOf(({ steps }) => steps.map(({ sentence }) => sentence).filter(isFaulty))).toEqual([])
+  })
+
+  test("a node's violation has its knowledge, its decision, the harm and a what-if, in this order", () => {
+    const orders = violations()
+      .filter(({ blame }) => blame === 'wrong-move' || blame === 'late')
+      .map(({ steps }) => steps.flatMap(({ kind }) => (kind === 'context' || kind === 'fault' ? [] : kind)).join())
+    expect(new Set(orders)).toEqual(new Set(['knowledge,decision,harm,what-if']))
+  })
+
+  test('a faultless round shows a rule that a node followed', () => {
+    const safe = stories.slice(0, SAFE_COUNT).filter(({ blame }) => blame === null)
+    expect(new Set(safe.map(({ diagrams }) => diagrams[0]?.marks[0]?.kind))).toEqual(new Set(['correct']))
+  })
+
+  test('at least 95% of the stories draw at most 25 messages', () => {
+    const small = stories.filter(({ diagrams }) => diagrams.every(({ messages }) => messages.length <= MESSAGES_MAX))
+    expect(small.length / stories.length).toBeGreaterThanOrEqual(0.95)
+  })
+
+  test('the items of a diagram have distinct ids', () => {
+    const repeated = (ids: string[]): string[] => ids.filter((item, index) => ids.indexOf(item) !== index)
+    expect(errorsOf(({ diagrams }) => diagrams.map(idsOf).flatMap(repeated))).toEqual([])
+  })
+
+  test('a named fault touched the story, and none is denied that lost or delayed its messages', () => {
+    expect(errorsOf(({ causeError }) => (causeError === null ? [] : [causeError]))).toEqual([])
+  })
+})
