@@ -129,7 +129,12 @@ function FaultArea({ fault, box, hatch }: { fault: PlacedFault['fault']; box: Bo
 function RequestLines({ box, laneY, isAnswered }: PlacedRequest & { isAnswered: boolean }) {
   const down = `M${box.left} ${box.bottom}V${laneY}m-4-7 4 7 4-7`
   const up = `M${box.right} ${laneY}V${box.bottom}m-4 7 4-7 4 7`
-  return <path class="seq-line" d={isAnswered ? down + up : down} />
+  return (
+    <>
+      <path class="seq-line" d={isAnswered ? down + up : down} />
+      {isAnswered && <circle class="seq-solid" cx={box.right} cy={laneY - 2} r={3.5} />}
+    </>
+  )
 }
 
 function RequestTicket({ request, box, view, cursorX }: PlacedRequest & { view: DiagramView; cursorX: number }) {

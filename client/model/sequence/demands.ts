@@ -10,8 +10,8 @@ import type { Demand } from './time-axis.ts'
 
 const ARROW_WIDTH_MIN = 22
 const FAULT_WIDTH_MIN = 40
-/** The distance between the crosses of two lost messages. */
-const CROSS_PITCH = 20
+/** The distance between two crosses, arrowheads or ends of requests, so that their order can be seen. */
+const PITCH = 20
 
 /** Returns an instant after all that is drawn for the millisecond `atMs`. */
 export const endOfInstant = (atMs: SimMs): SimMs => atMs + 0.9
@@ -32,6 +32,11 @@ export const spansOf = (diagram: SequenceDiagram, { states }: Lane): (LaneState 
     .map((state, index) => ({ ...state, toMs: states[index + 1]?.fromMs ?? endOfInstant(diagram.toMs) }))
     .filter(({ fromMs, toMs }) => toMs > fromMs)
 
+function keepApart(instantsMs: readonly SimMs[]): Demand[] {
+  const [firstMs = 0, ...later] = [...new Set(instantsMs)].sort((a, b) => a - b)
+  return later.map((toMs, index) => ({ fromMs: later[index - 1] ?? firstMs, toMs, width: PITCH }))
+}
+
 /** Lists the demands. The labels of `crowded` messages found no good place before, so their arrows get more room. */
 export function listDemands(
   diagram: SequenceDiagram,
@@ -47,10 +52,13 @@ export function listDemands(
   }
   const lost = messages.filter(({ fate }) => fate === 'lost')
   const crosses = [...groupBy(lost, message => rows.pathOf(message).endY).values()].flatMap(row =>
-    row
-      .map(message => arrowEndOf(diagram, message))
-      .sort((a, b) => a - b)
-      .map((fromMs, index, all) => ({ fromMs, toMs: all[index + 1] ?? endMs, width: CROSS_PITCH })),
+    keepApart([...row.map(message => arrowEndOf(diagram, message)), endMs]),
+  )
+  const arrivals = lanes.flatMap(({ node }) =>
+    keepApart([
+      ...messages.filter(({ to, fate }) => to === node && fate === 'delivered').map(message => message.endMs),
+      ...marks.filter(mark => mark.node === node).map(({ atMs }) => atMs),
+    ]),
   )
   const states = lanes.flatMap(lane =>
     spansOf(diagram, lane).map(({ fromMs, toMs, label, tone }) => {
@@ -81,6 +89,11 @@ export function listDemands(
       ...marks.map(({ atMs }) => ({ fromMs: atMs, toMs: endMs, width: 3 * MARK_RADIUS })),
       ...states.filter(({ isRequired }) => isRequired),
     ],
-    optional: [...states, ...messages.map(message => arrow(message, 0.4))],
+    optional: [
+      ...keepApart(requests.flatMap(request => [request.fromMs, barEndOf(request)])),
+      ...states,
+      ...arrivals,
+      ...messages.map(message => arrow(message, 0.4)),
+    ],
   }
 }

@@ -52,7 +52,7 @@ export interface PlacedRequest {
 export interface PlacedArrow {
   message: MessageArrow
   line: Segment
-  /** The place for the receiver's name, if the message is lost before that lane. */
+  /** The place for the receiver's name, if a partition stops the message. */
   receiverBox: Bounds | null
 }
 
@@ -134,7 +134,7 @@ const ARROW_SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 
 const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
 
 function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows, axis: TimeAxis): PlacedArrow {
-  const { startY, endY, reachesLane } = rows.pathOf(message)
+  const { startY, endY, endsOnZigzag } = rows.pathOf(message)
   const endX = xAt(axis, arrowEndOf(diagram, message))
   const beyond: Point = [endX + 3, endY + 16 * Math.sign(endY - startY)]
   return {
@@ -143,7 +143,7 @@ function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows,
       [xAt(axis, message.sentMs), startY],
       [endX, endY],
     ],
-    receiverBox: message.fate === 'lost' && !reachesLane ? boxAround(beyond, SMALL_FONT) : null,
+    receiverBox: endsOnZigzag ? boxAround(beyond, SMALL_FONT) : null,
   }
 }
 
@@ -156,6 +156,12 @@ function faultBoxesOf({ lanes }: SequenceDiagram, fault: FaultSpan, rows: Rows, 
   const [first, ...others] = bars
   const last = others.at(-1)
   return first === undefined || last === undefined ? [] : [{ ...extent, top: first.bottom, bottom: last.top }]
+}
+
+/** A fault on a single link names it, because the messages of other links pass through the same area. */
+function withLinkName(fault: FaultSpan): FaultSpan {
+  const ends = [...new Set(fault.links.flat())].sort()
+  return ends.length === 2 ? { ...fault, label: `${fault.label} ${ends.join('–')}` } : fault
 }
 
 function placeFaultLabel(space: LabelSpace, { kind, label }: FaultSpan, boxes: readonly Bounds[]): Label | null {
@@ -208,7 +214,10 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   const extent = extentOf(-Infinity, Infinity)
   const arrows = diagram.messages.map(message => placeArrow(diagram, message, rows, axis))
   const icons = placeMarkIcons(diagram.marks, rows, axis)
-  const areas = diagram.faults.map(fault => ({ fault, boxes: faultBoxesOf(diagram, fault, rows, axis) }))
+  const areas = diagram.faults.map(fault => ({
+    fault: withLinkName(fault),
+    boxes: faultBoxesOf(diagram, fault, rows, axis),
+  }))
   const requests = diagram.requests.map(request => ({
     request,
     box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
@@ -219,7 +228,8 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
     gaps: rows.gaps,
     taken: [
       ...icons.map(({ box }) => grow(box, -1)),
-      ...arrows.flatMap(({ line, receiverBox }) => (receiverBox === null ? [] : [receiverBox, boxAround(line[1], 12)])),
+      ...arrows.flatMap(({ message, line }) => (message.fate === 'lost' ? boxAround(line[1], 10) : [])),
+      ...arrows.flatMap(({ receiverBox }) => receiverBox ?? []),
     ],
     lines: arrows.map(({ line }) => line),
     arrowEnds: [

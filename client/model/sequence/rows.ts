@@ -21,7 +21,7 @@ export interface Rows {
   /** Returns the y of each zigzag of a partition. */
   zigzagsOf(fault: FaultSpan): number[]
   /** Returns the y at which a message's arrow starts and ends. */
-  pathOf(message: MessageArrow): { startY: number; endY: number; reachesLane: boolean }
+  pathOf(message: MessageArrow): { startY: number; endY: number; endsOnZigzag: boolean }
 }
 
 const MARGIN = 8
@@ -31,6 +31,8 @@ const GAP_MIN = LABEL_HEIGHT + 6
 const OUTER_GAP_MIN = 16
 /** The least distance from a cross to the lane beyond it, which holds the receiver's name. */
 const CROSS_CLEARANCE = 25
+/** How far from its receiver's lane an arrow ends that is lost on the way, or still in flight. */
+const SHORTFALL = 14
 const GAP_GROWTH_MAX = 110
 
 /** Puts each request into the first row that is free. */
@@ -61,13 +63,16 @@ export function layoutRows({ lanes, requests, messages, faults, marks }: Sequenc
       if (!way.some(gap => blocked.includes(gap))) blocked.push(...way.slice(0, 1))
     return blocked
   }
+  const causeOfLoss = ({ fate, fault }: MessageArrow): FaultSpan[] =>
+    faults.filter(({ id }) => fate === 'lost' && id === fault)
+  const blockedGapsFor = (message: MessageArrow): number[] => causeOfLoss(message).flatMap(blockedGapsOf)
   /** Undefined if the message gets as far as its receiver's lane. */
-  const lastGapOf = ({ from, to, fate, fault: id }: MessageArrow): number | undefined => {
+  const lastGapOf = (message: MessageArrow): number | undefined => {
+    const { from, to, fate } = message
+    if (fate === 'delivered' || causeOfLoss(message).some(({ kind, nodes }) => kind === 'node' && nodes.includes(to)))
+      return undefined
     const way = gapsBetween(from, to)
-    const fault = faults.find(other => other.id === id)
-    if (fate === 'in-flight') return way.at(-1)
-    if (fate === 'delivered' || (fault?.kind === 'node' && fault.nodes.includes(to))) return undefined
-    const blocked = fault === undefined ? [] : blockedGapsOf(fault)
+    const blocked = blockedGapsFor(message)
     return way.find(gap => blocked.includes(gap)) ?? way.at(-1)
   }
 
@@ -84,8 +89,7 @@ export function layoutRows({ lanes, requests, messages, faults, marks }: Sequenc
     if (gap === 0 || gap === lanes.length)
       return { min: markCount > 0 ? GAP_MIN : OUTER_GAP_MIN, weight: 0.1 + 0.3 * markCount }
     const labelCount = ways.reduce((count, way) => count + (way.includes(gap) ? 1 / way.length : 0), markCount / 2)
-    const isDivided = zigzagGaps.includes(gap) || lastGaps.includes(gap)
-    return { min: GAP_MIN + (isDivided ? LABEL_HEIGHT : 0), weight: Math.sqrt(0.2 + labelCount) }
+    return { min: GAP_MIN + (zigzagGaps.includes(gap) ? LABEL_HEIGHT : 0), weight: Math.sqrt(0.2 + labelCount) }
   })
   const requestsHeight = MARGIN + requestRows.length * REQUEST_PITCH
   const heightMin = needs.reduce((sum, { min }) => sum + min, requestsHeight + lanes.length * BAR_HEIGHT + AXIS_HEIGHT)
@@ -98,8 +102,8 @@ export function layoutRows({ lanes, requests, messages, faults, marks }: Sequenc
   })
 
   const gapAt = (index: number): Strip => gaps[index] ?? fail('an item of the diagram has no lane')
-  /** Where zigzags lie and arrows stop. If all those arrows come from one side, that side gets more room. */
-  const stopYOf = (gap: number): number => {
+  /** If all arrows that end on a zigzag come from one side, that side gets more room. */
+  const zigzagYOf = (gap: number): number => {
     const { top, bottom } = gapAt(gap)
     const sides = new Set(messages.filter((_, n) => lastGaps[n] === gap).map(({ from }) => indexOf(from) < gap))
     const clearance = sides.size === 1 ? Math.max(CROSS_CLEARANCE, (bottom - top) / 3) : (bottom - top) / 2
@@ -113,16 +117,15 @@ export function layoutRows({ lanes, requests, messages, faults, marks }: Sequenc
     gaps,
     laneOf,
     rowOf: request => barAt(MARGIN + REQUEST_PITCH * requestRows.findIndex(row => row.includes(request))),
-    zigzagsOf: fault => blockedGapsOf(fault).map(stopYOf),
+    zigzagsOf: fault => blockedGapsOf(fault).map(zigzagYOf),
     pathOf(message) {
       const [from, to] = [laneOf(message.from), laneOf(message.to)]
       const gap = lastGapOf(message)
-      const edgeY = to.top > from.top ? to.top : to.bottom
-      return {
-        startY: to.top < from.top ? from.top : from.bottom,
-        endY: gap === undefined ? edgeY : stopYOf(gap),
-        reachesLane: gap === undefined,
-      }
+      const startY = to.top < from.top ? from.top : from.bottom
+      if (gap !== undefined && blockedGapsFor(message).includes(gap))
+        return { startY, endY: zigzagYOf(gap), endsOnZigzag: true }
+      const shortfall = gap === undefined ? 0 : SHORTFALL
+      return { startY, endY: to.top > from.top ? to.top - shortfall : to.bottom + shortfall, endsOnZigzag: false }
     },
   }
 }
