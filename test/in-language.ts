@@ -8,9 +8,10 @@ import * as planErrors from '#text/plan-errors'
 import * as refusals from '#text/refusals'
 import * as reportMetrics from '#text/report-metrics'
 import * as results from '#text/results'
+import * as story from '#text/story'
 import * as suggestedNames from '#text/suggested-names'
 
-const CATALOGUES = [causeStory, facts, faults, planErrors, refusals, reportMetrics, results, suggestedNames]
+const CATALOGUES = [causeStory, facts, faults, planErrors, refusals, reportMetrics, results, story, suggestedNames]
 
 /** Calls `run`, which must be synchronous, with these catalogues in `language`. A mission brings its own text. */
 export function inLanguage<Result>(language: string, run: () => Result): Result {
