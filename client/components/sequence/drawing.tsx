@@ -17,6 +17,7 @@ import {
   messageWidths,
   pointAlong,
   requestWidths,
+  showsDelay,
 } from '../../model/sequence/geometry.ts'
 import type { Segment } from '../../model/sequence/geometry.ts'
 import type { Label } from '../../model/sequence/labels.ts'
@@ -172,7 +173,7 @@ function Arrow({ message, line, receiverBox, view, reachX }: PlacedArrow & { vie
     message.endMs <= view.untilMs ? end : pointAlong(line, clamp((reachX - start[0]) / (end[0] - start[0]), 0.1, 0.9))
   return (
     <>
-      <path class="seq-line" d={pathOf([start, tip])} stroke-dasharray={message.isDelayed ? '7 5' : undefined} />
+      <path class="seq-line" d={pathOf([start, tip])} stroke-dasharray={showsDelay(message) ? '7 5' : undefined} />
       <circle class="seq-solid" cx={start[0]} cy={start[1]} r={4} />
       {fate === 'delivered' && <Arrowhead line={line} />}
       {fate === 'in-flight' && <circle class="seq-tip" cx={tip[0]} cy={tip[1]} r={3.5} />}
@@ -205,7 +206,7 @@ function MessageLabel({ message, box }: { message: MessageArrow; box: Bounds }) 
     <>
       <path class="seq-tag" d={outlineOf(message.family, content)} />
       <Text box={content} text={message.label} />
-      {message.isDelayed && (
+      {showsDelay(message) && (
         <Text class="seq-remark" box={{ ...box, left: content.right }} text={texts.delayed} font={SMALL_FONT} />
       )}
     </>

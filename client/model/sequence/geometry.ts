@@ -37,10 +37,13 @@ export const textWidth = (text: string, font = FONT): number =>
 /** Returns the width of a box around the text. */
 export const paddedWidth = (text: string, font = FONT): number => textWidth(text, font) + 2 * PADDING
 
+/** Tests whether a message is drawn as delayed. One that is lost in the end is drawn only as lost. */
+export const showsDelay = ({ isDelayed, fate }: MessageArrow): boolean => isDelayed && fate !== 'lost'
+
 /** Returns the widths of the parts of a message's label: its content in a shape, and the word for a delay. */
-export const messageWidths = ({ label, isDelayed }: MessageArrow): { content: number; delay: number } => ({
-  content: paddedWidth(label) + PADDING,
-  delay: isDelayed ? textWidth(texts.delayed, SMALL_FONT) + PADDING : 0,
+export const messageWidths = (message: MessageArrow): { content: number; delay: number } => ({
+  content: paddedWidth(message.label) + PADDING,
+  delay: showsDelay(message) ? textWidth(texts.delayed, SMALL_FONT) + PADDING : 0,
 })
 
 /** Returns the widths of the parts of a request's bar. The client's number follows an icon. */

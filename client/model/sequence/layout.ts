@@ -26,6 +26,7 @@ import {
   paddedWidth,
   pointAlong,
   requestWidths,
+  showsDelay,
   textWidth,
 } from './geometry.ts'
 import type { Segment } from './geometry.ts'
@@ -252,8 +253,8 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   // Short arrows go first, because they have the fewest positions to choose from.
   const heightOf = (group: readonly PlacedArrow[]): number =>
     Math.max(...group.map(({ line: [start, end] }) => Math.abs(end[1] - start[1])))
-  const groups = groupBy(arrows, ({ message: { from, sentMs, label, family, isDelayed }, line: [start, end] }) =>
-    [from, sentMs, label, family, isDelayed, end[1] > start[1]].join(),
+  const groups = groupBy(arrows, ({ message, line: [start, end] }) =>
+    [message.from, message.sentMs, message.label, showsDelay(message), end[1] > start[1]].join(),
   )
   const broadcasts = [...groups.values()]
     .sort((a, b) => heightOf(a) - heightOf(b))

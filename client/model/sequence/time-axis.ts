@@ -14,14 +14,16 @@ export interface Demand {
 export type TimeAxis = readonly { atMs: SimMs; x: number }[]
 
 const STEP_WIDTH_MIN = 3
-/** A stretch without events is quiet from this duration on, and a longer one gets no more room. */
+/** A stretch without events is quiet from this duration on. */
 const QUIET_MS = 6_000
 const QUIET_WIDTH = 56
+/** A longer stretch without events gets no larger share of the room. */
+const WEIGHED_MS_MAX = 2_000
 
 const totalOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 const widthOf = (steps: readonly Demand[]): number => totalOf(steps.map(step => step.width))
 const durationOf = ({ fromMs, toMs }: Demand): number => toMs - fromMs
-const weightOf = (step: Demand): number => Math.sqrt(Math.min(durationOf(step), QUIET_MS))
+const weightOf = (step: Demand): number => Math.sqrt(Math.min(durationOf(step), WEIGHED_MS_MAX))
 
 /** Widens the steps within a demand until they meet it, unless that takes more than `budget`. */
 function widen(steps: readonly Demand[], { fromMs, toMs, width }: Demand, budget = Infinity): void {
