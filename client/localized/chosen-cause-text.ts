@@ -9,15 +9,15 @@ const t = texts.cause
 interface CauseWording {
   /** The headline of the question. */
   title: string
-  /** Where the story comes from, unless it simply happened. */
+  /** Where the slide comes from, unless it simply happened. */
   label: string | null
   /** One for each moment. */
   headings: string[]
   readAloud: string
 }
 
-export function describeChosenCause({ story, source, origin }: ChosenCause): CauseWording {
-  const { moments, symptom } = story
+export function describeChosenCause({ slide, source, origin }: ChosenCause): CauseWording {
+  const { moments, symptom } = slide
   const isFuture = source === 'future'
   const realCount = isFuture ? moments.findIndex(({ step }) => step === 'decision') + 1 : moments.length
   const sentences = moments.map(({ sentence }) => sentence)

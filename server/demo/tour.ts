@@ -331,7 +331,7 @@ export class Tour {
       ({ recordingId }) => store.recordingOf(recordingId) ?? [],
     )
     const chosen = await runInSlices(chooseCauseInSteps(mission, recordings ?? []))
-    await this.demo.command(causeVoteCommand(chosen?.story ?? fail('round 1 has no cause to discuss')))
+    await this.demo.command(causeVoteCommand(chosen?.slide ?? fail('round 1 has no cause to discuss')))
   }
 
   /** Finishes the first and the second vote, as far as the visitor has not, and shows the answer. */

@@ -10,7 +10,7 @@ import { createServer } from 'vite'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseStory } from '#shared/debrief/cause/story.ts'
+import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
 import { fail } from '#shared/sim/model/assert.ts'
@@ -106,19 +106,19 @@ const debriefs = onePerKind(mistakes, ({ option }) => option).map(
 
 const language = values.es ? 'es' : 'en'
 const causeSeeds = Array.from({ length: CAUSE_SEEDS }, (_, n) => Number(values.seed) + n)
-const stories = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
-  cause => inLanguage(language, () => buildCauseStory(mission, cause)) ?? [],
+const slides = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
+  cause => inLanguage(language, () => buildCauseSlide(mission, cause)) ?? [],
 )
-const causes = onePerKind(stories, ({ symptom, advice }) => `${symptom} ${advice}`).map(story =>
+const causes = onePerKind(slides, ({ symptom, advice }) => `${symptom} ${advice}`).map(slide =>
   h(
     'div',
     null,
-    h('h3', null, `${story.symptom} | ${story.legend} | ${story.ballot.options.join(', ')}`),
-    `${story.invariant} | ${story.mistake} | ${story.advice}`,
+    h('h3', null, `${slide.symptom} | ${slide.legend} | ${slide.ballot.options.join(', ')}`),
+    `${slide.invariant} | ${slide.mistake} | ${slide.advice}`,
     h(
       'section',
       null,
-      story.moments.map(({ atMs, title, sentence, answer }) =>
+      slide.moments.map(({ atMs, title, sentence, answer }) =>
         figure(answer, CAUSE_BOARD, `${formatClock(atMs, 'm:ss')} ${title} | ${sentence}`),
       ),
     ),

@@ -14,13 +14,13 @@ import './cause.css'
 const t = texts.cause
 
 function Moments({ cause, picture }: { cause: ChosenCause; picture: 'question' | 'answer' }) {
-  const { story, source } = cause
+  const { slide, source } = cause
   const { label } = describeChosenCause(cause)
-  const longestTitle = Math.max(...story.moments.map(({ title }) => title.length))
+  const longestTitle = Math.max(...slide.moments.map(({ title }) => title.length))
   return (
     <>
       <ol class="cause-moments" style={{ '--characters': longestTitle }}>
-        {story.moments.map(moment => (
+        {slide.moments.map(moment => (
           <li key={moment.step}>
             <h2>
               <time>{formatClock(moment.atMs, 'm:ss')}</time> {moment.title}
@@ -30,7 +30,7 @@ function Moments({ cause, picture }: { cause: ChosenCause; picture: 'question' |
         ))}
       </ol>
       <p class="cause-legend">
-        <span>{story.legend}</span>
+        <span>{slide.legend}</span>
         {label !== null && (
           <b>
             <Icon name={source === 'bots' ? 'bot' : 'eye'} /> {label}
@@ -69,7 +69,7 @@ function BallotOption({ label, index, vote }: { label: string; index: number; vo
 
 /** Asks which node broke a rule. `vote` is null until the instructor starts the vote. */
 export function CauseQuestion({ cause, vote }: { cause: ChosenCause; vote: QuestionView | null }) {
-  const { invariant, ballot } = cause.story
+  const { invariant, ballot } = cause.slide
   return (
     <Screen
       class="projector-cause is-question"
@@ -98,7 +98,7 @@ export function CauseQuestion({ cause, vote }: { cause: ChosenCause; vote: Quest
 
 /** Names the mistake, marks the evidence, and gives one sentence for each picture. */
 export function CauseAnswer({ cause }: { cause: ChosenCause }) {
-  const { mistake, advice, moments } = cause.story
+  const { mistake, advice, moments } = cause.slide
   const { headings } = describeChosenCause(cause)
   return (
     <Screen

@@ -95,7 +95,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
     question !== null &&
     (cause === 'pending'
       ? recordingIds.length > 0 && slide?.kind === 'result' && slide.part === 'cause'
-      : cause !== null && isVoteOn(cause.story, question))
+      : cause !== null && isVoteOn(cause.slide, question))
 
   if (question !== null && !(isCauseVote && isAboutRound))
     return (

@@ -14,8 +14,8 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RootCause } from '../../sim/model/results.ts'
 import { botRoundsInSteps, failingFuturesInSteps } from './other-rounds.ts'
-import { buildCauseStory } from './story.ts'
-import type { CauseStory } from './story.ts'
+import { buildCauseSlide } from './slide.ts'
+import type { CauseSlide } from './slide.ts'
 import { isDiscussed, traceCause } from './trace.ts'
 
 /** How many cases of one kind of mistake are offered to the mission. Each costs several replays. */
@@ -24,9 +24,9 @@ const CASES_TRIED_MAX = 12
 const MOVES_TRIED_MAX = 3
 
 export interface ChosenCause {
-  story: CauseStory
+  slide: CauseSlide
   /**
-   * Where the story comes from. `class`: it happened in the round. `unnoticed`: it happened, but no client noticed.
+   * Where the slide comes from. `class`: it happened in the round. `unnoticed`: it happened, but no client noticed.
    * `future`: the decision happened, and the rest is one way in which the round could have continued. `bots`: bots
    * played it.
    */
@@ -117,17 +117,17 @@ function rankCases(cases: readonly Case[]): Case[][] {
 }
 
 /** Returns the first of the cases that the mission can explain. */
-function* explainFirst(mission: Mission, cases: readonly Case[]): Steps<(Case & { story: CauseStory }) | null> {
+function* explainFirst(mission: Mission, cases: readonly Case[]): Steps<(Case & { slide: CauseSlide }) | null> {
   for (const item of cases.slice(0, CASES_TRIED_MAX)) {
     yield
     const traced = traceCause(mission, item.recording, item.facts, item.cause)
-    const story = traced === null ? null : buildCauseStory(mission, traced)
-    if (story !== null) return { ...item, story }
+    const slide = traced === null ? null : buildCauseSlide(mission, traced)
+    if (slide !== null) return { ...item, slide }
   }
   return null
 }
 
-/** Returns the story of a future in which a wrong move leads to a severe violation. */
+/** Returns the slide of a future in which a wrong move leads to a severe violation. */
 function* explainFuture(mission: Mission, { recording, move }: WrongMove): Steps<ChosenCause | null> {
   const isCausedByMove = ({ cause: { decision } }: Case) => decision.kind === 'wrong-move' && decision.move.n === move.n
   for (const future of failingFuturesInSteps(mission, recording, move)) {
@@ -136,7 +136,7 @@ function* explainFuture(mission: Mission, { recording, move }: WrongMove): Steps
     const { cases } = yield* analyse(mission, future)
     const found = yield* explainFirst(mission, cases.filter(isSevere).filter(isCausedByMove))
     if (found !== null)
-      return { story: found.story, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
+      return { slide: found.slide, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
   }
   return null
 }
@@ -147,7 +147,7 @@ function* explainBots(mission: Mission, nodes: number): Steps<ChosenCause | null
     if (recording === null) continue
     const { cases } = yield* analyse(mission, recording)
     const found = yield* explainFirst(mission, cases.toSorted(compareCases))
-    if (found !== null) return { story: found.story, source: 'bots', origin: null }
+    if (found !== null) return { slide: found.slide, source: 'bots', origin: null }
   }
   return null
 }
@@ -165,14 +165,14 @@ export function* chooseCauseInSteps(mission: Mission, recordings: readonly Recor
   for (const group of rankCases(rounds.flatMap(round => round.cases))) {
     const found = yield* explainFirst(mission, group)
     if (found === null) continue
-    const { story, recording, node, cause } = found
+    const { slide, recording, node, cause } = found
     const origin = { recording, node, atMs: cause.atMs }
-    if (isSevere(found) || isLiveness(found)) return { story, source: 'class', origin }
+    if (isSevere(found) || isLiveness(found)) return { slide, source: 'class', origin }
     const future =
       cause.decision.kind === 'wrong-move'
         ? yield* explainFuture(mission, { recording, move: cause.decision.move })
         : null
-    return future ?? { story, source: 'unnoticed', origin }
+    return future ?? { slide, source: 'unnoticed', origin }
   }
 
   const harmless = rounds.flatMap(({ wrongMoves }) => wrongMoves).toSorted((a, b) => a.move.atMs - b.move.atMs)

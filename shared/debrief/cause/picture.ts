@@ -1,7 +1,7 @@
 // Draws one moment of a cause as a board: a row of cells for each node, the partition between them, and what a client
 // received. Lengths are in px.
 
-import { texts as t } from '#text/cause-story'
+import { texts as t } from '#text/cause-slide'
 import { arrow, centredRect, circle, line, mark, polygon, polyline } from '../../sim/model/view/shapes.ts'
 import { rect, strong, text } from '../../sim/model/view/shapes.ts'
 import type { NodeId } from '../../sim/model/types.ts'

@@ -23,7 +23,7 @@ describe('describeChosenCause', () => {
 
   test('words a real case as a fact', () => {
     const wording = describeChosenCause({ ...future, source: 'class' })
-    expect(wording).toMatchObject({ title: future.story.symptom, label: null })
+    expect(wording).toMatchObject({ title: future.slide.symptom, label: null })
     expect(wording.headings.at(-1)).toBe('What a client saw')
     expect(wording.readAloud).not.toContain('really happened')
   })

@@ -34,7 +34,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [play(1, 'good'), early])).toMatchObject({
       source: 'class',
       origin: { recording: early.recording },
-      story: {
+      slide: {
         mistake: storeTexts.mistakes.noOverlap.headline({ node: 'A' }),
         symptom: storeTexts.play.cause.symptoms.staleRead.symptom,
       },
@@ -43,7 +43,7 @@ describe('chooseCauseInSteps', () => {
 
   test('shows the write that the read missed, between the choice of quorums and that read', () => {
     const round = playPacedClass(quorumStore, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
-    expect(choose(quorumStore, [round])?.story.moments).toMatchObject([
+    expect(choose(quorumStore, [round])?.slide.moments).toMatchObject([
       { step: 'decision' },
       { step: 'context', isReply: true },
       { step: 'effect', isReply: true },
@@ -74,11 +74,11 @@ describe('chooseCauseInSteps', () => {
   })
 
   test('never gives two values the same version', { tags: 'slow' }, () => {
-    const stories = [[early], [frequent], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.story)
-    const cellsOf = ({ moments }: (typeof stories)[number]) =>
+    const slides = [[early], [frequent], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.slide)
+    const cellsOf = ({ moments }: (typeof slides)[number]) =>
       moments.flatMap(({ question }) => [...question.summary.matchAll(/= (\d+), version (\w+)/g)])
-    expect(stories.flatMap(cellsOf).some(([, , version]) => /[a-z]$/.test(version!))).toBe(true)
-    for (const cells of stories.map(cellsOf))
+    expect(slides.flatMap(cellsOf).some(([, , version]) => /[a-z]$/.test(version!))).toBe(true)
+    for (const cells of slides.map(cellsOf))
       expect(new Set(cells.map(([, , version]) => version)).size).toBe(new Set(cells.map(([cell]) => cell)).size)
   })
 
@@ -97,7 +97,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [lucky])).toMatchObject({
       source: 'future',
       origin: { recording: lucky.recording },
-      story: { mistake: storeTexts.mistakes.earlyAck.headline({ node: 'A' }) },
+      slide: { mistake: storeTexts.mistakes.earlyAck.headline({ node: 'A' }) },
     })
   })
 
@@ -114,7 +114,7 @@ describe('chooseCauseInSteps', () => {
     test('explains a crash that nobody detected', () => {
       expect(choose(heartbeat, [playHeartbeat('trusting')])).toMatchObject({
         source: 'class',
-        story: { symptom: heartbeatTexts.play.cause.missedCrash.symptom },
+        slide: { symptom: heartbeatTexts.play.cause.missedCrash.symptom },
       })
     })
 
@@ -130,9 +130,9 @@ describe('chooseCauseInSteps', () => {
   })
 
   test('lets a page in another language recognise the vote, and no other question', () => {
-    const { story } = choose(quorumStore, [early])!
-    const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early]))!.story)
+    const { slide } = choose(quorumStore, [early])!
+    const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early]))!.slide)
     expect(spanish.options[spanish.right.option]).toBe('Nodo A')
-    expect([isVoteOn(story, spanish), isVoteOn(story, { options: ['Yes', 'No', 'Maybe'] })]).toEqual([true, false])
+    expect([isVoteOn(slide, spanish), isVoteOn(slide, { options: ['Yes', 'No', 'Maybe'] })]).toEqual([true, false])
   })
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseStory } from '#shared/debrief/cause/story.ts'
+import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as capTexts } from '#text/missions/cap'
@@ -13,33 +13,33 @@ import type { PacedClassOptions } from '../analysis/paced-class.ts'
 import { findBoardErrors } from './board-errors.ts'
 import { causesOf } from './cause-samples.ts'
 
-/** Plays a round, and returns the story of the first violation of an invariant. */
+/** Plays a round, and returns the slide of the first violation of an invariant. */
 function firstStory(mission: Mission, invariant: string, options: Partial<PacedClassOptions>) {
   const round = playPacedClass(mission, { seed: 1, paceMs: 1_000, ...options })
   const cause = causesOf(mission, round).find(({ violation }) => violation.invariant === invariant)!
-  const story = buildCauseStory(mission, cause)!
+  const slide = buildCauseSlide(mission, cause)!
   return {
-    ...story,
+    ...slide,
     node: cause.node,
-    errors: story.moments.flatMap(({ answer }) => findBoardErrors(answer, CAUSE_BOARD)),
+    errors: slide.moments.flatMap(({ answer }) => findBoardErrors(answer, CAUSE_BOARD)),
   }
 }
 
 describe('explainCause', () => {
   test('pictures a client that timed out at an idle node', () => {
-    const story = firstStory(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
-    expect(story).toMatchObject({
-      mistake: latencyTexts.mistakes.unboundedWait.headline({ node: story.node }),
+    const slide = firstStory(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
+    expect(slide).toMatchObject({
+      mistake: latencyTexts.mistakes.unboundedWait.headline({ node: slide.node }),
       errors: [],
     })
   })
 
   test('pictures a loan that the lender did not subtract', () => {
-    const story = firstStory(missions['cap']!, 'no-overdraft', {
+    const slide = firstStory(missions['cap']!, 'no-overdraft', {
       level: 'L1',
       strategyOf: () => 'lends-and-keeps',
     })
-    expect(story).toMatchObject({ mistake: capTexts.mistakes.undebitedLoan.headline({ node: story.node }), errors: [] })
+    expect(slide).toMatchObject({ mistake: capTexts.mistakes.undebitedLoan.headline({ node: slide.node }), errors: [] })
   })
 
   test('pictures a vector that a student computed wrongly', () => {
@@ -55,11 +55,11 @@ describe('explainCause', () => {
       replaces: { apply: { ...apply, act: withoutMerge } },
     }
     const mission = { ...clocks, protocol: { ...clocks.protocol, misconceptions: { 'no-merge': misconception } } }
-    const story = firstStory(mission, 'vector-exactness', {
+    const slide = firstStory(mission, 'vector-exactness', {
       level: 'L0',
       minutes: 2,
       strategyOf: seat => (seat === 0 ? 'no-merge' : 'good'),
     })
-    expect(story).toMatchObject({ mistake: clockTexts.mistakes.wrongVector.headline({ node: 'A' }), errors: [] })
+    expect(slide).toMatchObject({ mistake: clockTexts.mistakes.wrongVector.headline({ node: 'A' }), errors: [] })
   })
 })

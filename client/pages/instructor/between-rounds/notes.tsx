@@ -1,7 +1,7 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
-import type { CauseStory } from '#shared/debrief/cause/story.ts'
+import type { CauseSlide } from '#shared/debrief/cause/slide.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -68,7 +68,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const running = session.runningPlan.value
   const cardId = projectedCard(lobby)
   const card = cardId && getConceptCard(cardId)
-  const story = projectedCause({ lobby, played })?.story
+  const slide = projectedCause({ lobby, played })?.slide
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
   const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
@@ -102,7 +102,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       {pausedVote && (
         <Note title={sessionTexts.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
-      {story !== undefined && <IfYouHear replies={repliesTo(story)} />}
+      {slide !== undefined && <IfYouHear replies={repliesTo(slide)} />}
       {currentResultPart(lobby) === 'chart' && played?.stage === 'challenge' && (
         <Note title={stageTexts.question} text={played.mission.stages.challenge.explanation} />
       )}
@@ -159,7 +159,7 @@ interface Reply {
 }
 
 /** Returns replies to the two wrong options on the ballot: the other node, and no node at all. */
-function repliesTo({ ballot: { nodes, rightIndex } }: CauseStory): Reply[] {
+function repliesTo({ ballot: { nodes, rightIndex } }: CauseSlide): Reply[] {
   const otherNodes = nodes.filter((_, index) => index !== rightIndex)
   const { response, reply } = texts.replies.otherNode
   return [...otherNodes.map(node => ({ response: response({ node }), reply: reply({ node }) })), texts.replies.noNode]

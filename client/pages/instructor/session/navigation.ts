@@ -131,16 +131,16 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   const question = session.question.value
   const part = currentResultPart(lobby)
   const advance = advanceAction(props)
-  const story = played?.cause === 'pending' ? undefined : played?.cause?.story
+  const slide = played?.cause === 'pending' ? undefined : played?.cause?.slide
   if (question !== null) {
-    if (story !== undefined && part !== null && isVoteOn(story, question)) return causeVoteActions(props, question)
+    if (slide !== undefined && part !== null && isVoteOn(slide, question)) return causeVoteActions(props, question)
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
   const skip = { ...advance, label: texts.next.skipVote }
   if (part === 'cause' && played?.cause === 'pending') return { next: { label: texts.next.wait, run() {} }, skip }
-  if (part === 'cause' && story !== undefined)
-    return { next: commandAction(session, texts.next.vote, causeVoteCommand(story)), skip }
+  if (part === 'cause' && slide !== undefined)
+    return { next: commandAction(session, texts.next.vote, causeVoteCommand(slide)), skip }
   const card = conceptCardToVoteOn(props)
   if (card === null) return { next: advance, skip: null }
   // Imported on demand to keep the cards out of the initial bundle.

@@ -36,7 +36,7 @@ export interface CauseCell {
   /** Empty for a slot that holds nothing. */
   label: string
   note?: string
-  /** `solid` marks the value that the story is about, and `muted` one that does not matter. Default: `outlined`. */
+  /** `solid` marks the value that the slide is about, and `muted` one that does not matter. Default: `outlined`. */
   fill?: 'solid' | 'muted' | 'outlined'
 }
 

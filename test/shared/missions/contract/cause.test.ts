@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseStory, countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/story.ts'
+import { buildCauseSlide, countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/slide.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { inLanguage } from '../../../in-language.ts'
@@ -29,30 +29,30 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
     ['en', missions[id]!],
     ['es', spanishMissions[id]!],
   ] as const)('in %s', (language, mission) => {
-    const stories = () => causes().flatMap(cause => inLanguage(language, () => buildCauseStory(mission, cause)) ?? [])
+    const slides = () => causes().flatMap(cause => inLanguage(language, () => buildCauseSlide(mission, cause)) ?? [])
 
     test('explains most violations', () => {
-      expect(stories().length / causes().length).toBeGreaterThanOrEqual(EXPLAINED_SHARE_MIN)
+      expect(slides().length / causes().length).toBeGreaterThanOrEqual(EXPLAINED_SHARE_MIN)
     })
 
     test('the pictures have no overlapping text', () => {
-      const pictures = stories().flatMap(({ moments }) => moments.map(({ answer }) => answer))
+      const pictures = slides().flatMap(({ moments }) => moments.map(({ answer }) => answer))
       expect(unique(pictures.flatMap(picture => findBoardErrors(picture, CAUSE_BOARD)))).toEqual([])
     })
 
     test('the text fits the projector', () => {
-      const tooLong = stories().flatMap(story => [
+      const tooLong = slides().flatMap(slide => [
         ...(['symptom', 'mistake', 'invariant', 'advice', 'legend'] as const)
-          .filter(part => story[part].length > LENGTH_MAX[part])
-          .map(part => story[part]),
-        ...story.moments.map(({ title }) => title).filter(title => title.length > LENGTH_MAX.title),
-        ...story.moments.map(({ sentence }) => sentence).filter(text => countWords(text) > SENTENCE_WORDS_MAX),
+          .filter(part => slide[part].length > LENGTH_MAX[part])
+          .map(part => slide[part]),
+        ...slide.moments.map(({ title }) => title).filter(title => title.length > LENGTH_MAX.title),
+        ...slide.moments.map(({ sentence }) => sentence).filter(text => countWords(text) > SENTENCE_WORDS_MAX),
       ])
       expect(unique(tooLong)).toEqual([])
     })
 
     test('the ballot has three different options, and only the answer names the node', () => {
-      for (const { ballot, symptom, invariant, legend, mistake } of stories()) {
+      for (const { ballot, symptom, invariant, legend, mistake } of slides()) {
         const node = new RegExp(`nod[eo] ${ballot.options[ballot.rightIndex]?.at(-1)}\\b`, 'i')
         expect(new Set(ballot.options).size).toBe(3)
         expect(mistake).toMatch(node)

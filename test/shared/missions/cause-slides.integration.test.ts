@@ -48,19 +48,19 @@ describe('the picture of a decision', () => {
 describe('quorum-store', () => {
   test('blames the early acknowledgement of the write that a read missed, not that of the old value', () => {
     const causes = causesOf('quorum-store', 1, alwaysChoose('reply-ok'))
-    const [story] = explain(
+    const [slide] = explain(
       'quorum-store',
       causes.filter(({ violation }) => violation.invariant === 'linearizable'),
     )
-    const { decision, rowsOf } = story!
+    const { decision, rowsOf } = slide!
     const cause = causes.find(other => other.decision === decision.fact)!
     const row = rowsOf(cause.stateAt(decision.fact)).find(({ node }) => node === cause.node)
     expect(row?.cells[0]?.fill).toBe('solid')
   })
 
   test('shows no second node that answered without a quorum', () => {
-    const stories = explain('quorum-store', causesOf('quorum-store', 7, alwaysChoose('reply-value')))
-    const others = stories.filter(
+    const slides = explain('quorum-store', causesOf('quorum-store', 7, alwaysChoose('reply-value')))
+    const others = slides.filter(
       ({ decision, effect }) => effect.outcome && effect.outcome.node !== decision.outcome?.node,
     )
     expect(others).not.toEqual([])

@@ -1,6 +1,6 @@
 // Turns a mission's explanation of a cause into what the projector shows: three moments in time order, and a ballot.
 
-import { texts as t } from '#text/cause-story'
+import { texts as t } from '#text/cause-slide'
 import { describeFact, describeInterference } from '../../describe/facts.ts'
 import { faultTitle } from '../../describe/faults.ts'
 import { sidesOf } from '../../sim/model/view/shapes.ts'
@@ -15,21 +15,21 @@ import { drawScene } from './picture.ts'
 import type { RowOrder, ScenePicture } from './picture.ts'
 
 /** One of the three moments. Its pictures have the size `CAUSE_BOARD`. */
-interface StoryMoment extends Pick<CauseScene, 'title'> {
+interface SlideMoment extends Pick<CauseScene, 'title'> {
   sentence: string
   /** `context` takes the place of `fault` if that moment shows no fault. */
   step: 'decision' | 'fault' | 'context' | 'effect'
   atMs: SimMs
-  /** Whether a client receives a reply at this moment. Never in a mission whose story has no clients. */
+  /** Whether a client receives a reply at this moment. Never in a mission without clients. */
   isReply: boolean
   question: Board
   /** The same picture with the evidence marked. */
   answer: Board
 }
 
-export interface CauseStory extends Pick<CauseExplanation, 'symptom' | 'invariant' | 'legend' | 'mistake' | 'advice'> {
+export interface CauseSlide extends Pick<CauseExplanation, 'symptom' | 'invariant' | 'legend' | 'mistake' | 'advice'> {
   /** Three, in time order. */
-  moments: readonly StoryMoment[]
+  moments: readonly SlideMoment[]
   /** Three exclusive options. The nodes are in alphabetical order, so that their place does not give the answer. */
   ballot: { question: string; options: readonly string[]; nodes: readonly NodeId[]; rightIndex: number }
 }
@@ -85,7 +85,7 @@ function rowOrderOf(states: readonly GlobalState[], node: NodeId): RowOrder {
   return near.length <= far.length ? { upper: near.toSorted(), lower: far } : { upper: far, lower: near.toSorted() }
 }
 
-/** Returns whether `node` has the value that the story is about, and a partition cuts off only nodes without it. */
+/** Returns whether `node` has the value that the slide is about, and a partition cuts off only nodes without it. */
 function isValueBlocked({ rows, state }: Pick<ScenePicture, 'rows' | 'state'>, node: NodeId): boolean {
   const holders = rows.filter(({ cells }) => cells.some(({ fill }) => fill === 'solid')).map(row => row.node)
   const { far } = sidesOf(state, node)
@@ -93,7 +93,7 @@ function isValueBlocked({ rows, state }: Pick<ScenePicture, 'rows' | 'state'>, n
 }
 
 /** Returns null if the mission cannot picture this cause. */
-export function buildCauseStory(mission: Mission, cause: TracedCause): CauseStory | null {
+export function buildCauseSlide(mission: Mission, cause: TracedCause): CauseSlide | null {
   const explanation = mission.play.explainCause(cause)
   if (explanation === null) return null
   const { symptom, invariant, legend, mistake, advice, otherNode, columns = [], rowsOf } = explanation
@@ -109,7 +109,7 @@ export function buildCauseStory(mission: Mission, cause: TracedCause): CauseStor
     [...scenes.filter(({ step }) => step === 'fault'), ...scenes].map(({ fact }) => cause.stateAt(fact)),
     cause.node,
   )
-  const moments = scenes.map(({ step, fact, title, sentence = '', evidence, ...scene }): StoryMoment => {
+  const moments = scenes.map(({ step, fact, title, sentence = '', evidence, ...scene }): SlideMoment => {
     const state = cause.stateAt(fact)
     const rows = scene.rows ?? rowsOf(state)
     const isBlocked = step === 'fault' && blockedNote !== undefined && isValueBlocked({ rows, state }, cause.node)
