@@ -7,9 +7,10 @@ import { watchReplayInSteps } from '../analysis/watch-replay.ts'
 import { recordingEndMs } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { isAdversary } from '../sim/model/secret-roles.ts'
-import type { FactNo, NodeId } from '../sim/model/types.ts'
+import type { FactNo, NodeId, Self } from '../sim/model/types.ts'
 import type { Incident, Safeguard } from '../sim/model/view/story.ts'
 import { isCardNote } from '../sim/model/wait.ts'
+import type { Simulation } from '../sim/simulation.ts'
 import type { Steps, TracedRun } from './diagram.ts'
 
 /** How many moments are examined for each fault. */
@@ -39,15 +40,25 @@ export function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFaul
     .map(([fault]) => fault)
 }
 
+/** Returns a node's state from the sink of a decision's fact. An expired request is put back, as it was just before. */
+export function stateAtDecision(sim: Simulation, trace: RoundTrace, node: NodeId, fact: Fact): Self {
+  const self = sim.self(trace.nodes.indexOf(node))
+  const start = trace.requestOf(fact)?.start
+  if (fact.kind !== 'expired' || fact.local === null || start === undefined) return self
+  const atMs = self.clockMs - (fact.atMs - start.atMs)
+  const request = { n: fact.local, operation: start.operation, atMs, deadlineAtMs: self.clockMs }
+  return { ...self, requests: [request, ...self.requests] }
+}
+
 function* listCandidates({ mission, recording, trace }: TracedRun, mistakes: ReadonlySet<FactNo>): Steps<Candidate[]> {
-  const { facts, nodes } = trace
+  const { facts } = trace
   const candidates: Candidate[] = []
   yield* watchReplayInSteps(recording, mission, recordingEndMs(recording), getSim => ({
     onFact({ n }: Fact) {
       const decision = facts[n]
       if ((decision?.kind !== 'acted' && decision?.kind !== 'expired') || decision.node === null) return
       if (mistakes.has(n) || (decision.kind === 'acted' && isCardNote(decision.action))) return
-      const self = getSim().self(nodes.indexOf(decision.node))
+      const self = stateAtDecision(getSim(), trace, decision.node, decision)
       const safeguard = isAdversary(mission, self) ? null : mission.story.safeguardOf(self, decision)
       if (safeguard === null) return
       candidates.push({

@@ -23,7 +23,7 @@ import type { NodeId, Self } from '../sim/model/types.ts'
 import type { Incident, StoryStep } from '../sim/model/view/story.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Steps, TracedRun } from './diagram.ts'
-import { findSafeguardInSteps, rankFaults } from './safeguard.ts'
+import { findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftHarm, draftKnowledge, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
 import { answerWhatIfInSteps, correctionQuestions, misconceptionQuestion, noFaultQuestion } from './what-if.ts'
@@ -78,7 +78,7 @@ function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId |
 function* stateAt({ mission, recording, trace }: TracedRun, node: NodeId, { n }: Fact): Steps<Self> {
   const states: Self[] = []
   const onFact = (fact: Fact, sim: Simulation): void => {
-    if (fact.n === n) states.push(cloneJson(sim.self(trace.nodes.indexOf(node))))
+    if (fact.n === n) states.push(cloneJson(stateAtDecision(sim, trace, node, fact)))
   }
   const replay = replayWithObservers(mission, recording, [{ onFact }])
   while (states.length === 0 && replay.next().done !== true) yield

@@ -16,9 +16,9 @@ const TECHNICAL_TERMS = 'ABD AppendEntries compare-and-set CRDT FLP RequestVote'
 const ABBREVIATIONS = 'BUSY CAP GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
 /** Terms that the Spanish text keeps as the papers have them. */
 const LOANWORDS =
-  'accept acceptor backoff ballot escrow fencing gossip learner livelock prepare proposer sequencer token'
+  'accept acceptor ack backoff ballot escrow fencing gossip learner livelock prepare proposer sequencer token'
 const UNITS = 'min ms'
-const SHARED_WORDS = 'bot chat demo error es no normal serializable vector'
+const SHARED_WORDS = 'bot chat demo error es no normal ok serializable vector'
 /** A message that has no other words may be the same in both languages. */
 const SAME_IN_BOTH_LANGUAGES = new Set(
   [NAMES, TECHNICAL_TERMS, ABBREVIATIONS, LOANWORDS, UNITS, SHARED_WORDS].join(' ').toLowerCase().split(' '),
