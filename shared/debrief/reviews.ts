@@ -51,6 +51,10 @@ export interface Review {
   atMs: SimMs
   rank: (typeof RANKS)[number]
   decision: ReviewedDecision
+  /** The label of the button that the student pressed. Empty if they pressed none. */
+  label: string
+  /** The client's request that the decision was about, if any. */
+  request?: RequestId | undefined
   /** The complaint that followed the mistake, if one did. */
   complaint?: FactOf<'complained'> | undefined
 }
@@ -103,7 +107,9 @@ function omissionOf(mission: Mission, level: Level, self: Self, { card }: Candid
 
 /** A decision that may be reviewed. `fact` is its action or, if the student did not answer, its trigger. */
 interface Candidate
-  extends Pick<Decision, 'atMs' | 'fact' | 'mistake'>, Partial<Pick<NodeDecision, 'kind' | 'choice' | 'card'>> {
+  extends
+    Pick<Decision, 'atMs' | 'fact' | 'mistake'>,
+    Partial<Pick<NodeDecision, 'kind' | 'choice' | 'card' | 'label'>> {
   cause?: RootCause
   /** Set if the candidate is no decision, but this violation, for which nobody is at fault. */
   excused?: FactOf<'violated'>
@@ -176,11 +182,14 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
   const best = new Map<string, Review>()
   let highestCost = 0
 
+  const requestIdOf = (choice: Choice, { nodes }: Simulation['world']): RequestId | undefined =>
+    nodes[seat]?.requestIds[requestOf(choice) ?? -1]
+
   /** Returns null for a decision that is no good example, such as one that only the grace period made sound. */
   function rankOf({ mistake, cause }: Candidate, choice: Choice, { world }: Simulation): Review['rank'] | null {
     if (cause !== undefined) return rankOfCause(cause)
     if (mistake !== null) {
-      const request = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
+      const request = requestIdOf(choice, world)
       const hasLostClient = request !== undefined && history.lostRequests.has(request)
       if (choice.action === 'nothing') return hasLostClient ? 'delay-lost-client' : 'delay'
       return hasLostClient ? 'lost-client' : 'unsound'
@@ -198,7 +207,7 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     { world }: Simulation,
   ): Review['complaint'] {
     if (mistake === null) return undefined
-    const ownRequest = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
+    const ownRequest = requestIdOf(choice, world)
     // A wasteful move cannot break a guarantee.
     const later = history.complaints.filter(
       fact =>
@@ -233,7 +242,14 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
       isUnguided: !isGuided(sim.world.settings.stage),
     }
     const complaint = complaintAfter(candidate, choice, sim)
-    best.set(key, { atMs: sim.world.nowMs, rank: isCostliest ? 'costly' : rank, decision, complaint })
+    best.set(key, {
+      atMs: sim.world.nowMs,
+      rank: isCostliest ? 'costly' : rank,
+      decision,
+      label: candidate.label ?? '',
+      request: requestIdOf(choice, sim.world),
+      complaint,
+    })
   }
 
   function considerExcused(candidate: Candidate, violation: FactOf<'violated'>, sim: Simulation): void {
@@ -242,7 +258,7 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     const own = truth.nodes[seat]
     if (own === undefined || own.state === 'crashed') return
     const decision = { self: own.self, situation: null, action: 'nothing', mistake: null, violation, truth } as const
-    best.set('excused', { atMs: violation.atMs, rank: 'broken-assumption', decision })
+    best.set('excused', { atMs: violation.atMs, rank: 'broken-assumption', decision, label: '' })
   }
 
   /** Returns the strongest rank that a candidate may get once its state is known. */

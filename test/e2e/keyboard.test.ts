@@ -132,7 +132,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await expectOk(instructor.command({ kind: 'resume' }))
       await expectOk(instructor.command({ kind: 'end' }))
       await waitForDebrief(page)
-      await tabTo(page, 'Full replay')
+      await tabTo(page, 'Replay')
       const opened = page.context().waitForEvent('page')
       await page.keyboard.press('Enter')
       const replay = await opened

@@ -6,7 +6,7 @@ import { httpRequest } from '../server/harness/played-class.ts'
 import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { storeSeat } from '../e2e/lesson/partitioned-class.ts'
-import { waitForRound } from '../e2e/student/steps.ts'
+import { waitForRound, waitForDebrief } from '../e2e/student/steps.ts'
 import { createTestClass, expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
 import { STUDENT_SCREENS } from './tour-small-screens.ts'
@@ -79,6 +79,7 @@ export async function tourIdleClass(tour: TourContext): Promise<void> {
   await command({ kind: 'dismiss' })
 
   await command({ kind: 'end' })
+  await waitForDebrief(student)
   await stop('student', 'debrief', '.debrief-headline')
   await stop('instructor', 'debrief', '.between-rounds')
   await stop('projector', 'debrief', '.projector-chart')

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
@@ -18,6 +19,8 @@ export interface StageProps {
   isDrawingPartition?: boolean
   theme: 'dark' | 'light'
   label?: string
+  /** Draws something on top of the canvas at a node. Screen readers do not get it. */
+  renderAtNode?: (id: string, position: NodePosition) => ComponentChildren
 }
 
 /** Describes a node for screen readers: its id, state and labels. */
@@ -49,6 +52,7 @@ export function Stage({
   isDrawingPartition = false,
   theme,
   label = texts.stage.cluster,
+  renderAtNode,
 }: StageProps) {
   const container = useRef<HTMLDivElement>(null)
   const handle = useRef<StageHandle | null>(null)
@@ -121,6 +125,7 @@ export function Stage({
           const position = positions[node.id]
           return position && <NodeLabel key={node.id} node={node} position={position} />
         })}
+        {renderAtNode && Object.entries(positions).map(([id, position]) => renderAtNode(id, position))}
         {focusedPosition && (
           <i
             class="stage-focus"

@@ -6,6 +6,8 @@ type TabStorageKey =
   | 'recording'
   | 'practice'
   | 'guess'
+  | 'seen-recap'
+  | 'seen-answer'
   | 'session-link'
   | 'one-screen'
   | 'paused-vote'

@@ -72,7 +72,7 @@ export async function measureSoloResponses(browser: Browser, url: string, missio
   await page.waitForLoadState('networkidle')
   await page.getByRole('button', { name: 'Menu' }).click()
   await page.getByRole('button', { name: /^End/ }).focus()
-  const debriefMs = await timeChange(page, '.debrief-headline', () => page.keyboard.press('Enter'))
+  const debriefMs = await timeChange(page, '.recap-caption time, .debrief-headline', () => page.keyboard.press('Enter'))
   await context.close()
   return { mission: mission.id, pressMs: median(pressTimesMs), worstPressMs: Math.max(...pressTimesMs), debriefMs }
 }
@@ -91,7 +91,9 @@ export async function measureClassDebrief(browser: Browser, url: string, mission
   await expectOk(instructor.command({ kind: 'speed', speed: CLASS_SPEED }))
   await page.waitForTimeout(ROUND_MS / CLASS_SPEED)
   await slowDown(session)
-  const debriefMs = await timeChange(page, '.debrief-headline', () => expectOk(instructor.command({ kind: 'end' })))
+  const debriefMs = await timeChange(page, '.recap-caption time, .debrief-headline', () =>
+    expectOk(instructor.command({ kind: 'end' })),
+  )
   await context.close()
   return debriefMs
 }

@@ -41,7 +41,8 @@ export async function measureWeight(browser: Browser, url: string, missionId: st
   await page.locator('.round-timer').waitFor()
   await page.locator('.live-board-canvas canvas').waitFor()
   await expectOk(instructor.command({ kind: 'end' }))
-  await page.locator('.debrief-headline').waitFor()
+  // Without a skip, so that the recap's code counts. So short a round has few moments, or none.
+  await page.locator('.recap canvas, .debrief-headline').waitFor()
   await page.evaluate(() => document.fonts.ready)
   await context.close()
   return { mission: missionId, joinKb: joinBytes / BYTES_PER_KB, roundKb: (bytes() - joinBytes) / BYTES_PER_KB }

@@ -2,7 +2,14 @@ import { expect, test } from 'vitest'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
-import { advanceToOption, chooseMenuItem, chooseOption, resumeRound, startSoloRound } from '../student/steps.ts'
+import {
+  advanceToOption,
+  chooseMenuItem,
+  chooseOption,
+  resumeRound,
+  startSoloRound,
+  waitForDebrief,
+} from '../student/steps.ts'
 
 const app = setUpApp('position-alone')
 
@@ -17,6 +24,7 @@ test('solo play seats the student at a chosen start position, which is in the UR
   await page.reload()
   await resumeRound(page)
   await chooseMenuItem(page, 'End the round')
+  await waitForDebrief(page)
   await page.getByRole('button', { name: 'Continue' }).click()
   await page.getByRole('heading', { name: /Who can be elected/ }).waitFor()
 })
@@ -30,6 +38,7 @@ test('a student who committed the old entry in Figure 8 truncates it, and the de
   await chooseOption(page, 'truncate-and-accept')
   await page.locator('[data-option="truncate-and-accept"]').waitFor({ state: 'detached' })
   await chooseMenuItem(page, 'End the round')
+  await waitForDebrief(page)
   await page.getByRole('button', { name: 'Continue' }).click()
   await page.getByText('Entry 2 was committed too early, and was overwritten.').waitFor()
   expect(await page.locator('.position-picture tr:has(.is-own) del').allTextContents()).toEqual(['2', '4'])

@@ -10,6 +10,7 @@ import {
   skipCoach,
   startSoloRound,
   waitForBoard,
+  waitForDebrief,
 } from '../student/steps.ts'
 import { showAdvanced } from '../instructor/steps.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -40,6 +41,7 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
     await chooseOption(ada, 'commit 2')
     await waitForBoard(ada, 'commit index is 2')
     await expectOk(instructor.command({ kind: 'end' }))
+    await waitForDebrief(ada)
     await ada.getByRole('button', { name: 'Continue' }).click()
     for (const page of [ada, instructorView]) {
       await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()
@@ -63,7 +65,7 @@ describe.skipIf(isMissing('chromium'))('start positions in solo practice', () =>
       await chooseMenuItem(page, 'End the round')
       const offer = page.getByRole('button', { name: `Now try: ${title}` })
       const next = page.getByRole('button', { name: 'Continue' })
-      await next.waitFor()
+      await waitForDebrief(page)
       while (!(await offer.isVisible())) await next.click()
       await expectLayoutFits(page, [PHONE_VIEWPORT, SHORT_VIEWPORT])
       await offer.click()

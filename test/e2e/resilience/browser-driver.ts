@@ -27,9 +27,14 @@ export const readScript = (selector: string, property = 'textContent'): object =
   args: [{ selector, property }],
 })
 
+/** WebDriver's codes of the keys that type no character. */
+const KEY_CODES: Record<string, string> = { Escape: '\uE00C' }
+
 /** Returns the parameters of WebDriver's Perform Actions command for `BrowserDriver.press`. */
-export const keyActions = (value: string): object => ({
-  actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
+export const keyActions = (key: string): object => ({
+  actions: [
+    { type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value: KEY_CODES[key] ?? key })) },
+  ],
 })
 
 export const playwrightDriver = (page: Page): BrowserDriver => ({

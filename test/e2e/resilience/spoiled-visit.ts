@@ -7,7 +7,7 @@ import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { playwrightDriver } from './browser-driver.ts'
 import type { BrowserDriver } from './browser-driver.ts'
 import { openWebKit } from './webkit.ts'
-import { createExpectText } from './whole-round.ts'
+import { createExpectText, expectDebrief } from './whole-round.ts'
 
 interface Visit {
   engine: 'chromium' | 'webkit'
@@ -46,7 +46,7 @@ export async function visitThroughProxy(app: TestApp, { engine, language, spoil 
     await expectText('body:has(.round-timer) .live-board-picture')
     const roundMs = performance.now() - startMs
     await expectOk(instructor.command({ kind: 'end' }))
-    await expectText('.debrief-headline')
+    await expectDebrief(browser)
     return roundMs
   } finally {
     await browser.close()

@@ -13,7 +13,7 @@ import { setUpApp } from '../browser.ts'
 import { leaveDuringLoad } from './spoiled-visit.ts'
 import { openWebKit } from './webkit.ts'
 import type { WebKit } from './webkit.ts'
-import { createExpectText, playFullRound } from './whole-round.ts'
+import { createExpectText, expectDebrief, playFullRound } from './whole-round.ts'
 
 /** Runs in every page. WebKit's driver has no access to the console, so this collects the errors in local storage. */
 function recordErrors(): void {
@@ -87,7 +87,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
     }
     await expect.poll(makeMove, { interval: 500 }).toBe(true)
     await expectOk(instructor.command({ kind: 'end' }))
-    await expectText('.debrief-headline')
+    await expectDebrief(browser)
     await expectText('.work-link')
 
     await browser.goto(await browser.read('.work-link', 'href'))

@@ -26,6 +26,10 @@ export function createExpectText(browser: BrowserDriver, screenshotDir?: string)
   }
 }
 
+/** Waits for the result in a student's debrief, and skips the recap before it. */
+export const expectDebrief = (browser: BrowserDriver): Promise<void> =>
+  createExpectText(browser)('.debrief-headline', /./, () => browser.press('Escape'))
+
 /**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
  * forks. Then the report, projector view and instructor view are opened. No page may show an error. Saves a screenshot
@@ -69,6 +73,8 @@ export async function playFullRound(
   await expectText('.drawer .inbox-card')
   if (endsEarly) await expectOk(instructor.command({ kind: 'end' }))
   await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
+  await expectText('.recap canvas')
+  await expectDebrief(browser)
   await expectText('.debrief-cluster', /Safety/)
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)

@@ -17,7 +17,7 @@ import { press } from '../homework/steps.ts'
 import { setUpFlakyStudent } from './flaky-student.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from './resume-solo.ts'
-import { chooseMenuItem, openReplay, pressUntil, waitForDebrief, waitForRound } from './steps.ts'
+import { chooseMenuItem, openReplay, pressUntil, skipRecap, waitForDebrief, waitForRound } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
   const app = setUpApp('summary', () => ({ newSeed: () => 1 }))
@@ -92,19 +92,28 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     await waitForRound(page)
     await page.reload()
     await chooseMenuItem(page, 'End the round')
+    await waitForDebrief(page)
     await page.getByText(`Before: ${stars}.`).waitFor()
   })
 
-  test('lets the student try the moment again, and judges each new choice', async () => {
+  test('lets the student try the moment again before the answer, and judges each new choice', async () => {
     const mission = missions['quorum-store']!
     const page = await app.visit('/solo')
     const { recording } = playWithStudents(mission, { seed: 1, seats: [0], mistakePercent: 10, durationMs: 120_000 })
     await resumeSoloRound(page, mission, recording, 120_000)
+    await skipRecap(page)
     const result = await page.locator('.debrief-band').innerText()
     expect(result).toMatch(/\d+ of \d+\s+scored moves were right\s+Your score: \d+%\./)
-    await press(page, 'All moves')
-    await page.locator('.move-list .is-wrong').first().waitFor()
-    await page.keyboard.press('Escape')
+    await press(page, 'Try that moment again')
+    await press(page, 'Back to the debrief')
+    expect(await page.locator('.debrief-screen button').allInnerTexts()).toEqual([
+      'Try that moment again',
+      'Show the answer',
+      'Replay',
+    ])
+    expect(await page.locator('.debrief-panel').count()).toBe(0)
+    expect(await findAxeViolations(page)).toEqual([])
+    await expectLayoutFits(page, [PHONE_VIEWPORT, SHORT_VIEWPORT, LAPTOP_VIEWPORT])
     const verdicts = new Set<string | null>()
     for (let index = 0; verdicts.size < 2; index++) {
       await press(page, 'Try that moment again')
@@ -113,11 +122,15 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
       await expectLayoutFits(page, [PHONE_VIEWPORT, LAPTOP_VIEWPORT])
       const option = `.decision-option:nth-last-child(${index + 1})`
       await pressUntil(page, option, '.retry[data-phase="sequel"]')
-      await press(page, 'Back to the debrief')
-      verdicts.add(await page.locator('.debrief-verdict').getAttribute('data-sound'))
+      verdicts.add(await page.locator('.retry .debrief-verdict').getAttribute('data-sound'))
+      await press(page, 'See why')
+      await page.getByRole('heading', { name: 'What to do' }).waitFor()
     }
     expect(verdicts).toEqual(new Set(['true', 'false']))
     expect(await page.locator('.debrief-band').innerText()).toBe(result)
+    await page.reload()
+    await press(page, 'All moves')
+    await page.locator('.move-list .is-wrong').first().waitFor()
   })
 
   test("explains the closing card's question after the first answer, which cannot be changed", async () => {

@@ -57,6 +57,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
       const imported = requests.filter(({ initiatorType }) => initiatorType !== 'fetch').map(({ name }) => name)
       return (
         /round-module/.test(imported.join()) &&
+        /recap-player/.test(imported.join()) &&
         /mount-board/.test(imported.join()) &&
         requests.every(({ name }) => !name.includes('/assets/') || imported.includes(name))
       )
@@ -77,11 +78,12 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'That is my answer' }).click()
     await page.locator('.solo-hunt blockquote').waitFor()
     await page.getByRole('button', { name: 'Lift the fog' }).click()
+    await page.locator('.recap canvas').waitFor()
     await waitForDebrief(page)
     expect(await page.locator('.debrief-headline').innerText()).toContain('you suspected')
     expect(requestedUrls).toEqual([])
     // The replay page needs the network, so the student stays here and is told what to do.
-    await page.getByRole('button', { name: 'Full replay' }).click()
+    await page.getByRole('button', { name: 'Replay', exact: true }).click()
     await page.getByText('You are offline, so the replay page cannot load. Save the recording').waitFor()
     await openDetails(page)
     const saved = page.waitForEvent('download')

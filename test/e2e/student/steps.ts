@@ -43,7 +43,19 @@ export async function chooseOption(page: Page, id: string): Promise<void> {
 }
 
 export const waitForRound = (page: Page): Promise<void> => page.locator('.round-timer').waitFor()
-export const waitForDebrief = (page: Page): Promise<void> => page.locator('.debrief-headline').waitFor()
+
+/** Waits for the debrief, and skips its recap if that is playing. */
+export async function skipRecap(page: Page): Promise<void> {
+  if ((await page.locator('.debrief-screen').getAttribute('data-step')) === 'recap') await page.keyboard.press('Escape')
+  await page.locator('.debrief-screen:not([data-step="recap"])').waitFor()
+}
+
+/** Waits for the debrief, and goes past its recap and its offer of a retry, by keyboard and in any language. */
+export async function waitForDebrief(page: Page): Promise<void> {
+  await skipRecap(page)
+  const showAnswer = page.locator('.debrief-offer + footer .debrief-buttons > :last-child')
+  if (await showAnswer.isVisible()) await showAnswer.press('Enter')
+}
 
 export const skipCoachButton = (page: Page): Locator => page.getByRole('button', { name: 'Skip practice' })
 
@@ -120,12 +132,16 @@ export async function startElection(page: Page): Promise<void> {
   await waitForBoard(page, 'You are a candidate')
 }
 
-export const openDetails = (page: Page): Promise<void> => page.locator('.debrief-more').click()
+export async function openDetails(page: Page): Promise<void> {
+  await waitForDebrief(page)
+  await page.locator('.debrief-more').click()
+}
 
 /** Opens the replay from the debrief, and returns its tab with the details shown. */
 export async function openReplay(page: Page): Promise<Page> {
+  await waitForDebrief(page)
   const opened = page.context().waitForEvent('page', { predicate: tab => !tab.isClosed() })
-  await page.getByRole('button', { name: 'Full replay' }).click()
+  await page.getByRole('button', { name: 'Replay', exact: true }).click()
   const replay = await opened
   await replay.getByRole('button', { name: 'Messages and facts' }).click()
   return replay

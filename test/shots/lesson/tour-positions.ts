@@ -6,7 +6,7 @@ import { playWithStudents } from '../../shared/debrief/students.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import type { TourContext } from '../tour-context.ts'
 import { showAdvanced, showDrawerSection } from '../../e2e/instructor/steps.ts'
-import { skipCoach } from '../../e2e/student/steps.ts'
+import { skipCoach, waitForDebrief } from '../../e2e/student/steps.ts'
 
 /** Tours the start positions of `replicated-log`, in solo play and in a class. */
 export async function tourPositions(walk: TourContext): Promise<void> {
@@ -16,8 +16,10 @@ export async function tourPositions(walk: TourContext): Promise<void> {
 }
 
 /** Goes from the first screen of a debrief to the question of the start position, in any language. */
-const continueToPosition = (page: Page): Promise<void> =>
-  page.locator('[data-step="review"] .debrief-buttons button').last().click()
+async function continueToPosition(page: Page): Promise<void> {
+  await waitForDebrief(page)
+  await page.locator('[data-step="review"] .debrief-buttons button').last().click()
+}
 
 async function tourSoloPositions({ visit, capture }: TourContext): Promise<void> {
   const page = await visit('/solo?mission=replicated-log&position=figure-8')

@@ -70,10 +70,37 @@ export function describeReviewLink(shown: Review, next: Review): string {
 
 /** Says whether the choice in a retry was right. */
 export const RetryVerdict = ({ isSound }: { isSound: boolean }) => (
-  <p class="debrief-note debrief-verdict" role="status" data-sound={isSound}>
+  <p class="debrief-note debrief-verdict" data-sound={isSound}>
     <Icon name={isSound ? 'check' : 'cross'} /> {texts.retry[isSound ? 'right' : 'wrong']}
   </p>
 )
+
+/** Shows a mistake with only the board and the card that the student had, so that they can still find the answer. */
+export function RetryOffer({ mission, review, names }: { mission: Mission; review: Review; names: Names }) {
+  const { label } = review
+  const { self, situation, action, isUnguided = false } = review.decision
+  const t = texts.offer
+  const unnamed = action === 'nothing' ? t.noMove : t.move
+  const decision = label === '' ? unnamed : t.choice({ label })
+  const board = mission.play.board(self, { size: COMPACT_BOARD, situation, explored: {}, names, isUnguided })
+  return (
+    <>
+      <h2 class="debrief-headline">
+        {texts.decisionAt({ time: formatClock(review.atMs, 'm:ss'), decision })} <em>{t.question}</em>
+      </h2>
+      <div class="debrief-measured">
+        <div class="debrief-picture" style={readableArea(COMPACT_BOARD)}>
+          <BoardPicture board={board} size={COMPACT_BOARD} />
+        </div>
+      </div>
+      {situation !== null && (
+        <p class="debrief-card">
+          <Emphasis text={isUnguided ? (situation.subject ?? situation.facts) : situation.facts} />
+        </p>
+      )}
+    </>
+  )
+}
 
 /** Returns what followed a decision. A mission calls an unsafe move harmless if no violation was traced to it. */
 function describeConsequence({ complaint, decision: { mistake, violation } }: Review, consequence: string): string {

@@ -5,6 +5,7 @@ import { startRetry } from '../../../solo/retry-game.ts'
 import type { RetryOptions } from '../../../solo/retry-game.ts'
 import { texts } from '#text/student-debrief'
 import { RoundScreen } from '../round/round.tsx'
+import { RetryVerdict } from './decision-review.tsx'
 
 interface RetryProps extends RetryOptions {
   /** Called at the end, or when the student leaves. `isSound` is null if they made no choice. */
@@ -29,10 +30,19 @@ export function Retry({ onLeave, ...options }: RetryProps) {
         <b>
           <Icon name="again" /> {texts.retry.title}
         </b>
-        <p role="status">{texts.retry[phase]}</p>
-        <Button icon="left" onClick={() => onLeave(isSound.value)}>
-          {texts.retry.leave}
-        </Button>
+        <div role="status">
+          {isSound.value !== null && <RetryVerdict isSound={isSound.value} />}
+          <p>{texts.retry[phase]}</p>
+        </div>
+        {isSound.value === null ? (
+          <Button icon="left" onClick={() => onLeave(null)}>
+            {texts.retry.leave}
+          </Button>
+        ) : (
+          <Button kind="primary" iconAfter="right" onClick={() => onLeave(isSound.value)}>
+            {texts.retry.seeWhy}
+          </Button>
+        )}
       </header>
       {seat !== null && <RoundScreen game={game} lobby={lobby} seat={seat} />}
     </div>

@@ -1,10 +1,10 @@
-// The screens after a round, in a class, in solo practice and in homework. The first gives the outcome of a challenge,
-// or else reviews one of the student's decisions. The secret roles, the bets, the question of a start position and the
-// mission's illustrations follow, if there are any, and then the closing card. There are no keyboard shortcuts, because
-// a student may still be pressing the keys of the round.
+// The screens after a round, in a class, in solo practice and in homework. After the recap comes the outcome of a
+// challenge, or else the review of one of the student's decisions. A mistake can be tried again before its answer is
+// shown. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if there
+// are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { openDebriefInSteps } from '#shared/debrief/debrief.ts'
 import type { Debrief, RoundEvaluation } from '#shared/debrief/debrief.ts'
 import { createRetryScript } from '#shared/debrief/retry.ts'
@@ -31,10 +31,13 @@ import {
   describeReviewLink,
   MetricsReview,
   PANELS,
+  RetryOffer,
   RetryVerdict,
 } from './decision-review.tsx'
 import { IllustrationScreen } from './illustration.tsx'
 import { MoveList } from './move-list.tsx'
+import { hasSeen, markSeen } from './progress.ts'
+import { Recap } from './recap.tsx'
 import { ResultBand } from './result-band.tsx'
 import { Retry } from './retry.tsx'
 import { RoundDetails } from './round-details.tsx'
@@ -79,6 +82,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const [overlay, setOverlay] = useState<'retry' | 'moves' | 'details' | null>(null)
   const [isRetrySound, setRetrySound] = useState<boolean | null>(null)
   const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
+  // The reviews come in order, so the answers that have been shown are those of the first few.
+  const [answerCount, setAnswerCount] = useState(() => (hasSeen('answer', recording) ? 1 : 0))
   const recordings = useMemo(() => [recording], [recording])
   const position = findStartPosition(mission, recording.header.settings.position)
   const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
@@ -104,19 +109,29 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const { reviews } = debrief
   const review = reviews[reviewIndex]
   const script = useMemo(() => (review === undefined ? null : createRetryScript(recording, seat, review)), [review])
+  const canRetry = step === 'review' && script !== null
+  const isAnswerHidden =
+    canRetry && review !== undefined && review.decision.mistake !== null && reviewIndex >= answerCount
+  const isReviewShown = step === 'review' && !isAnswerHidden
   const nextReviewIndex = (reviewIndex + 1) % reviews.length
   const otherReview = reviews.length > 1 ? reviews[nextReviewIndex] : undefined
   // The focus starts on no button, so that a key that was meant for the round presses none.
   const screenRef = useRef<HTMLDivElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     scrollTo(0, 0)
     if (overlay === null) screenRef.current?.focus({ preventScroll: true })
-  }, [stepIndex, overlay === 'retry'])
+  }, [stepIndex, overlay === 'retry', isAnswerHidden])
+
+  function showAnswer(): void {
+    setAnswerCount(Math.max(answerCount, reviewIndex + 1))
+    markSeen('answer', recording)
+  }
 
   if (overlay === 'retry' && script !== null) {
     const leave = (isSound: boolean | null): void => {
       setRetrySound(isSound)
-      setSeenReviewIndex(reviewIndex)
+      if (!isAnswerHidden) setSeenReviewIndex(reviewIndex)
+      if (isSound !== null) showAnswer()
       setOverlay(null)
     }
     return <Retry mission={mission} recording={recording} seat={seat} script={script} onLeave={leave} />
@@ -133,8 +148,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     setPanelIndex(0)
     setRetrySound(null)
   }
-  const canRetry = step === 'review' && script !== null
-  const suggestsRetry = canRetry && review !== undefined && review.decision.mistake !== null && isRetrySound !== true
   const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
   const chartOutcome = chartOutcomeOf(mission, debrief)
   const replayHash = `#decision=${debrief.node}.${Math.max(0, (review?.atMs ?? 0) - REPLAY_LEAD_IN_MS)}`
@@ -142,38 +155,40 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
         {step === 'review' && (
-          <>
-            <ResultBand
-              mission={mission}
-              debrief={debrief}
-              reviewed={review?.decision.mistake ?? null}
-              previousStars={props.previousStars}
-            />
-            <section
-              key={reviewIndex}
-              class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}
-            >
-              {review === undefined ? (
-                <MetricsReview mission={mission} debrief={debrief} names={names} />
-              ) : (
-                <DecisionReview
-                  mission={mission}
-                  review={review}
-                  names={names}
-                  panelIndex={panelIndex}
-                  onSelectPanel={setPanelIndex}
-                />
-              )}
-              {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
-              {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
-              <BrokenAssumption
+          <ResultBand
+            mission={mission}
+            debrief={debrief}
+            reviewed={review?.decision.mistake ?? null}
+            previousStars={props.previousStars}
+          />
+        )}
+        {isAnswerHidden && (
+          <section class="debrief-story debrief-offer">
+            <RetryOffer mission={mission} review={review} names={names} />
+          </section>
+        )}
+        {isReviewShown && (
+          <section key={reviewIndex} class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}>
+            {review === undefined ? (
+              <MetricsReview mission={mission} debrief={debrief} names={names} />
+            ) : (
+              <DecisionReview
                 mission={mission}
-                causes={debrief.causes}
-                isReviewed={review?.rank === 'broken-assumption'}
+                review={review}
+                names={names}
+                panelIndex={panelIndex}
+                onSelectPanel={setPanelIndex}
               />
-              {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
-            </section>
-          </>
+            )}
+            {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
+            {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
+            <BrokenAssumption
+              mission={mission}
+              causes={debrief.causes}
+              isReviewed={review?.rank === 'broken-assumption'}
+            />
+            {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
+          </section>
         )}
         {step === 'challenge' && challenge !== undefined && (
           <>
@@ -199,7 +214,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               </Button>
             )}
             {canRetry && (
-              <Button kind={suggestsRetry ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
+              <Button kind={isAnswerHidden ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
                 {texts.retry.start}
               </Button>
             )}
@@ -207,11 +222,11 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               props.nextSteps
             ) : (
               <Button
-                kind={suggestsRetry || tryAgain !== undefined ? 'plain' : 'primary'}
+                kind={isAnswerHidden || tryAgain !== undefined ? 'plain' : 'primary'}
                 iconAfter="right"
-                onClick={advance}
+                onClick={isAnswerHidden ? showAnswer : advance}
               >
-                {texts.continue}
+                {isAnswerHidden ? texts.offer.showAnswer : texts.continue}
               </Button>
             )}
           </div>
@@ -221,22 +236,24 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                 {texts.back}
               </button>
             )}
-            {step === 'review' && review !== undefined && otherReview !== undefined && (
+            {isReviewShown && review !== undefined && otherReview !== undefined && (
               <button type="button" class="debrief-other" onClick={showOtherReview}>
                 {describeReviewLink(review, otherReview)}
               </button>
             )}
-            {step === 'review' && debrief.result.scoredBy === 'answers' && debrief.decisions.length > 0 && (
+            {isReviewShown && debrief.result.scoredBy === 'answers' && debrief.decisions.length > 0 && (
               <button type="button" aria-haspopup="dialog" onClick={() => setOverlay('moves')}>
                 {texts.moves.title}
               </button>
             )}
-            <button type="button" onClick={() => props.onReplay(replayHash)}>
+            {!isAnswerHidden && (
+              <button type="button" class="debrief-more" aria-haspopup="dialog" onClick={() => setOverlay('details')}>
+                {texts.details.link}
+              </button>
+            )}
+            <Button icon="play" onClick={() => props.onReplay(replayHash)}>
               {texts.replay}
-            </button>
-            <button type="button" class="debrief-more" aria-haspopup="dialog" onClick={() => setOverlay('details')}>
-              {texts.details.link}
-            </button>
+            </Button>
           </div>
         </footer>
       </div>
@@ -282,6 +299,21 @@ export function StudentDebrief(props: StudentDebriefProps) {
     },
   )
   const whole = useTimeSliced(() => opening?.remainingSteps ?? null, [opening])
+  const [isRecapOver, setRecapOver] = useState(() => hasSeen('recap', recording))
+  useLayoutEffect(() => {
+    if (opening !== null) markSeen('recap', recording)
+  }, [opening])
+  if (opening !== null && !isRecapOver)
+    return (
+      <DebriefFrame topBar={topBar}>
+        <Recap
+          run={{ mission, recording, trace: opening.trace }}
+          debrief={opening.debrief}
+          names={props.names}
+          onDone={() => setRecapOver(true)}
+        />
+      </DebriefFrame>
+    )
   if (opening !== null) return <DebriefScreens {...props} debrief={whole ?? opening.debrief} />
   return (
     <DebriefPlaceholder topBar={topBar} failure={hasFailed ? texts.unavailable : null}>

@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest'
+import { buildRecapInSteps } from '#client/model/cluster/recap.ts'
+import { openDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { missions } from '#shared/missions/index.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { sampledMissions } from '../../../missions.ts'
+import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
+import type { DecisionCardRoundOptions } from '../../../shared/missions/card-students.ts'
+
+const careless = { strategy: answerCarelessly(40) }
+
+function recapOf(id: string, options: Partial<DecisionCardRoundOptions> = {}) {
+  const mission = missions[id]!
+  const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, ...options })
+  const { debrief, trace } = runToCompletion(openDebriefInSteps(mission, recording, 0))
+  const clips = runToCompletion(buildRecapInSteps({ mission, recording, trace }, debrief, {}))
+  return { debrief, clips, captions: clips.map(({ caption }) => caption) }
+}
+
+describe('a recap', () => {
+  test.each(Object.keys(sampledMissions))('of %s shows the reviewed decision, in 10 to 15 s', { tags: 'slow' }, id => {
+    const { debrief, clips } = recapOf(id, careless)
+    expect(clips.filter(({ kind }) => kind === 'move').map(({ atMs }) => atMs)).toContain(debrief.reviews[0]!.atMs)
+    expect([10_000, 15_000]).toContain(clips.reduce((sum, { durationMs }) => sum + durationMs, 0))
+  })
+
+  test('shows an isolated leader who made no mistake the other leader', () => {
+    const { debrief, clips } = recapOf('replicated-log')
+    const { still, nodes } = clips.find(({ kind }) => kind === 'leader')!
+    expect(debrief.moves.wrong).toBe(0)
+    expect(still.partitions).toHaveLength(1)
+    expect(still.nodes.filter(({ isLeader }) => isLeader)).toMatchObject([{ own: true }, { id: nodes[0], own: false }])
+  })
+
+  test('shows a follower the election beyond the partition', () => {
+    expect(recapOf('election', { seed: 3 }).captions).toContain('On the other side, B becomes the leader.')
+  })
+
+  test('shows the client that a refusal left unserved', () => {
+    expect(recapOf('cap', careless).captions.slice(0, 2)).toEqual(['You choose “Refuse”.', 'Client 3 is not served.'])
+  })
+
+  test('omits a later move that is the answer to the mistake', () => {
+    const { debrief, captions } = recapOf('exactly-once', careless)
+    expect(debrief.decisions.map(({ label }) => label)).toContain('Retry, same key')
+    expect(captions.filter(caption => caption.includes('Retry'))).toEqual(['You choose “Retry, new key”.'])
+  })
+
+  test('never runs backwards, although two moments share an instant', () => {
+    const { clips } = recapOf('election', careless)
+    const timesMs = clips.flatMap(clip =>
+      [clip.sceneAfter(0), clip.still, clip.sceneAfter(clip.durationMs)].map(({ nowMs }) => nowMs),
+    )
+    expect(clips[0]!.atMs).toBe(clips[1]!.atMs)
+    expect(timesMs).toEqual(timesMs.toSorted((a, b) => a - b))
+  })
+
+  test('is empty if nothing happened', () => {
+    expect(recapOf('election', { untilMs: 500 }).clips).toEqual([])
+  })
+})
