@@ -11,6 +11,7 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, involvedFacts } from './incident.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -72,6 +74,8 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     scoring: {
       invariants,
       metrics,
+      couldCause,
+      involvedFacts,
       replicationProgress: {
         unit: t.progressUnit,
         of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),
@@ -85,6 +89,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
     play: createPlay(t.play),
+    story: createStory(t.story),
   })
 
 export const cap = createMission(texts, kitTexts)

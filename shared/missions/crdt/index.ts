@@ -9,6 +9,7 @@ import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -17,6 +18,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -41,15 +43,16 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     scoring: {
       invariants,
       metrics,
+      involvedFacts,
       couldCause,
-      // Gossip takes this long to bring every item across a healed partition.
-      // The plan loses a few messages throughout, and a client can outrun its own add without any fault.
-      couldExpose: ({ type }, { invariant }) => type !== 'loss' && invariant !== 'read-your-writes',
+      // The plan loses a few messages throughout, which the next gossip repairs.
+      couldExpose: ({ type }) => type !== 'loss',
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
+    story: createStory(t),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),

@@ -10,6 +10,7 @@ import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createTrafficChart } from './play/traffic.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -62,6 +64,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     scoring: {
       invariants,
       metrics,
+      involvedFacts,
       couldCause,
       // A wrong timestamp or answer violates these invariants without any fault.
       couldExpose: (_fault, { invariant }) =>
@@ -72,6 +75,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     lesson: createLesson(t.lesson),
     view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
     play: createPlay(t.play),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),

@@ -10,6 +10,7 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -17,6 +18,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -54,11 +56,12 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, couldCause },
+    scoring: { invariants, metrics, involvedFacts, couldCause },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
     play: createPlay(t.play),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),

@@ -2,6 +2,7 @@
 // the causal past of a violation may hold many wrong moves.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
 
@@ -43,3 +44,47 @@ export function couldCause(
 /** A reused timestamp may also be below `latest`, and only that can violate real-time order. */
 export const harmfulMistake = (mistake: Mistake, { invariant }: FactOf<'violated'>): Mistake =>
   mistake.code === 'reusedTimestamp' && invariant !== 'snapshot-read' ? { ...mistake, code: 'lowTimestamp' } : mistake
+
+/** Narrows a fact to an action with its `extraFactFields`. */
+export const isMove = (fact: Fact<TrueTimeTypes>): fact is FactOf<'acted', TrueTimeFactTypes> => fact.kind === 'acted'
+
+/** Returns whether a move answers a read with another version than the one at the read's timestamp. */
+export const returnsWrongVersion = (move: Fact<TrueTimeTypes>): boolean =>
+  isMove(move) && 'visible' in move.action && move.action.value !== move.action.visible
+
+/** Returns the replies of an incident: those of its witness or, in a safe round, the one that the decision led to. */
+export function repliesOf({ facts, decision, violation, witness }: Incident<TrueTimeTypes>): ReplyFact[] {
+  if (violation !== null || !isMove(decision)) return witness.filter(fact => fact.kind === 'replied')
+  const { action, request } = decision
+  const isOutcome = (fact: ReplyFact): boolean =>
+    action.kind === 'answer-peer' ? carriesAnswer(fact, action) : fact.request === request
+  return facts
+    .slice(decision.n)
+    .filter(fact => fact.kind === 'replied')
+    .filter(isOutcome)
+    .slice(0, 1)
+}
+
+/**
+ * Narrows an incident to its reads. If a write's interval matters, it adds the node's last poll before the write
+ * arrived, which shows why the interval was as wide as it was.
+ */
+export function involvedFacts(
+  incident: Incident<TrueTimeTypes>,
+  defaults: readonly Fact<TrueTimeTypes>[],
+): readonly Fact<TrueTimeTypes>[] {
+  const { facts, node, decision, violation } = incident
+  const replies = repliesOf(incident)
+  const readIds = new Set(replies.map(reply => `${reply.node}${reply.local}`))
+  const reads = defaults.filter(fact => fact.kind === 'sent' && 'readId' in fact.body && readIds.has(fact.body.readId))
+  const core = [decision, ...replies, ...reads]
+  if (!isMove(decision) || 'value' in decision.action || violation?.invariant === 'snapshot-read') return core
+  const arrival = facts.find(fact => fact.kind === 'requested' && fact.request === decision.request) ?? decision
+  const sent = facts
+    .slice(0, decision.n)
+    .filter(fact => fact.kind === 'sent')
+    .filter(fact => fact.node === node || fact.to === node)
+  const poll = sent.findLast(({ n, body }) => n < arrival.n && body.kind === 'time-request')?.body
+  if (poll?.kind !== 'time-request') return core
+  return [...core, ...sent.filter(({ body }) => 'sentAtMs' in body && body.sentAtMs === poll.sentAtMs)]
+}

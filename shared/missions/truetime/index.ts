@@ -12,7 +12,7 @@ import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { adversary } from './adversary.ts'
-import { couldCause } from './blame.ts'
+import { couldCause, involvedFacts, returnsWrongVersion } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
@@ -22,6 +22,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
+import { createStory } from './play/story.ts'
 import { opposedDrifts, outageStep } from './positions/faults.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -77,14 +78,17 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     scoring: {
       invariants,
       metrics,
+      involvedFacts,
       couldCause,
-      // No fault is needed for a wrong snapshot.
-      couldExpose: (_fault, { invariant }) => invariant !== 'snapshot-read',
+      // No fault is needed for a wrong snapshot, or for returning the wrong version.
+      couldExpose: (_fault, { invariant }, move) =>
+        invariant !== 'snapshot-read' && !(move && returnsWrongVersion(move)),
     },
     buttons: createButtons(t),
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),

@@ -16,7 +16,8 @@ type Pictures = CausePictures<CapTypes>
 type Reply = FactOf<'replied', CapTypes>
 type Text = PlayText['cause']
 
-const formatAmount = (amount: number): string => String(amount).replace('-', '−')
+/** Formats an amount with a typographic minus sign. */
+export const formatAmount = (amount: number): string => String(amount).replace('-', '−')
 
 const shareRow = (node: NodeId, share: number): CauseRow => ({
   node,
@@ -34,7 +35,6 @@ function arrivalOf(
   return {
     fault: {
       title: t.arrival.title,
-      sentence: t.arrival.sentence({ node, client: client + 1 }),
       fact,
       notes: { [node]: [t.client({ number: client + 1 })] },
     },
@@ -59,9 +59,6 @@ function overdraftOf(cause: Cause, t: Text) {
   const payer = nodes.find(node => node === violation.values['node'])
   const otherNode = [payer ?? cause.node, ...nodes].find(node => node !== cause.node && shareOf(ledgers, node) >= 0)
   if (payer === undefined || otherNode === undefined) return null
-  const overspentCount = nodes.filter(node => shareOf(ledgers, node) < 0).length
-  const paidOut = Number(violation.values['paidOut'])
-  const paidIn = Number(violation.values['paidIn'])
   const { effect, ...text } = t.overdraft
   const value = formatAmount(balanceOf(ledgers))
   return {
@@ -71,7 +68,6 @@ function overdraftOf(cause: Cause, t: Text) {
     rowsOf: state => state.nodes.map(({ self }) => shareRow(self.id, localShare(self))),
     effect: {
       title: effect.title({ payer }),
-      sentence: effect.sentence({ overspentCount, paidOut, paidIn }),
       fact: violation,
       rows: nodes.map(node => shareRow(node, shareOf(ledgers, node))),
       outcome: { node: payer, sources: nodes, heading: t.account, value, isWrong: true },
@@ -107,7 +103,6 @@ function explainUndebitedLoan(cause: Cause, borrower: NodeId, amount: number, t:
     },
     fault: {
       title: t.afterLoan.title,
-      sentence: t.afterLoan.sentence({ node, amount }),
       fact: factAfter(cause, decision),
       evidence: { nodes: [node], text: t.afterLoan.evidence({ amount }), isCorrect: false },
     },
@@ -145,7 +140,6 @@ function explainUnconfirmedBalance(cause: Cause, fact: Reply, t: Text): Pictures
     },
     effect: {
       title: effect.title({ actual: formatAmount(Number(balances.at(-1))) }),
-      sentence: effect.sentence({ client: client + 1, amount }),
       fact,
       outcome: { ...outcome, heading: t.client({ number: client + 1 }), isWrong: true },
     },
@@ -182,7 +176,6 @@ function explainOrphan(cause: Cause, fact: Reply, t: Text): Pictures | null {
     },
     effect: {
       title: effect.title,
-      sentence: effect.sentence({ client: fact.client + 1 }),
       fact,
       outcome: {
         node,

@@ -54,7 +54,6 @@ function addScene({ facts }: Cause, { item, tag }: OwnAdd, t: PlayText): Scene |
   return {
     fact,
     title: t.cause.adds({ node, ...t.items[item] }),
-    sentence: t.cause.added({ client: client + 1, ...t.items[item], node, tag: tagName(tag) }),
     outcome: {
       node,
       sources: [node],
@@ -79,28 +78,19 @@ function removeScene(
   return {
     fact,
     title: t.cause.removes({ node, ...t.items[item] }),
-    sentence: t.cause.removed({ client: client + 1, ...t.items[item], node }),
     outcome: { node, sources: [node], heading: t.cause.client({ number: client + 1 }), value: t.cause.done },
   }
 }
 
 /** Returns the scene of the wrong read or, if no client noticed, of the two replicas that disagree. */
-function effectScene({ witness, violation }: Cause, { item, tag }: OwnAdd, t: PlayText): Scene {
+function effectScene({ witness, violation }: Cause, { item }: OwnAdd, t: PlayText): Scene {
   const fact = witness.at(-1) ?? violation
-  if (fact.kind !== 'replied' || fact.reply.kind !== 'value') {
-    const { holder, lacking } = violation.values
-    return {
-      fact,
-      title: t.cause.disagree,
-      sentence: t.cause.disagreed({ holder: String(holder), lacking: String(lacking), tag: tagName(tag) }),
-    }
-  }
+  if (fact.kind !== 'replied' || fact.reply.kind !== 'value') return { fact, title: t.cause.disagree }
   const { node, client, reply } = fact
   const isShown = reply.state.tags.length > 0
   return {
     fact,
     title: t.cause.answers({ node }),
-    sentence: (isShown ? t.cause.foundRemoved : t.cause.foundMissing)({ client: client + 1, ...t.items[item] }),
     outcome: {
       node,
       sources: [node],

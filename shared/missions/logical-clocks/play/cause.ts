@@ -6,6 +6,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { CauseCell, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
+import { findEvent } from '../incident.ts'
 import { findEntry, hasApplied } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { lamportClock, vectorClock } from '../state.ts'
@@ -22,9 +23,6 @@ const EMPTY: CauseCell = { label: '' }
 
 const isMove = (fact: Fact<LogicalClocksTypes>): fact is Move => fact.kind === 'acted'
 
-const creationOf = ({ facts }: Cause, id: string): Move | undefined =>
-  facts.filter(isMove).find(({ action }) => action.kind === 'create-operation' && action.id === id)
-
 const nodesOf = ({ stateAt, decision }: Cause): NodeId[] => stateAt(decision).nodes.map(({ self }) => self.id)
 
 /** Returns a row for each entry of two vectors. The greater value is highlighted. */
@@ -40,7 +38,7 @@ function explainWrongAnswer(cause: Cause, t: Text): Explanation | null {
   const reply = replyToDecision(cause)
   if (reply?.reply.kind !== 'relation') return null
   const { first, second, relation: answer } = reply.reply
-  const [older, newer] = [first, second].flatMap(id => creationOf(cause, id) ?? []).toSorted((a, b) => a.n - b.n)
+  const [older, newer] = [first, second].flatMap(id => findEvent(cause.facts, id) ?? []).toSorted((a, b) => a.n - b.n)
   if (older === undefined || newer === undefined || !violation.because.includes(reply.n)) return null
   const idOf = (move: Move): string => eventOf(move)?.name ?? ''
   const self = culpritAt(cause)
@@ -48,12 +46,11 @@ function explainWrongAnswer(cause: Cause, t: Text): Explanation | null {
   const rows = vectorRows(cause, vectors)
   // The operation that the node put first, or that it should have put first if it called the two concurrent.
   const index = (answer === 'concurrent' ? violation.values['truth'] : answer) === 'before' ? 0 : 1
-  const [earlier, later] = index === 0 ? [first, second] : [second, first]
+  const earlier = index === 0 ? first : second
   const greater = rows.filter(({ cells }) => cells[index]?.fill === 'solid').map(row => row.node)
   const evidence = answer === 'concurrent' ? { nodes: nodesOf(cause) } : { nodes: greater, column: index }
   const outcome = { node, sources: [], value: answer === 'concurrent' ? t.concurrent : t.first({ id: earlier }) }
   const { fault, decisionTitle, effect, ...text } = t.wrongAnswer
-  const describeEffect = answer === 'concurrent' ? effect.toldConcurrent : effect.toldOrdered
   return {
     ...text,
     otherNode: otherNodeOf(self, newer.node, older.node),
@@ -61,14 +58,12 @@ function explainWrongAnswer(cause: Cause, t: Text): Explanation | null {
     rowsOf: () => rows,
     fault: {
       title: fault.title({ origin: newer.node, id: idOf(newer) }),
-      sentence: fault.sentence({ earlier, later }),
       fact: newer,
       notes: Object.fromEntries([older, newer].map(move => [move.node, [t.created({ id: idOf(move) })]])),
     },
     decision: { fact: decision, title: decisionTitle({ node }), outcome: { ...outcome, heading: t.answers }, evidence },
     effect: {
       title: effect.title,
-      sentence: describeEffect({ client: reply.client + 1, earlier, later }),
       fact: reply,
       outcome: { ...outcome, heading: t.client({ number: reply.client + 1 }), isWrong: true },
     },
@@ -78,7 +73,7 @@ function explainWrongAnswer(cause: Cause, t: Text): Explanation | null {
 function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | null {
   const { node, decision, violation } = cause
   const missing = violation.values['lacks']
-  const creation = creationOf(cause, id)
+  const creation = findEvent(cause.facts, id)
   if (violation.values['node'] !== node) return null
   if (typeof missing !== 'string' || creation === undefined || violation.values['operation'] !== id) return null
   const origin = creation.node
@@ -99,7 +94,6 @@ function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | 
       })),
     fault: {
       title: fault.title({ origin, id }),
-      sentence: fault.sentence({ origin, id, missing }),
       fact: creation,
       outcome: { node: origin, sources: [origin], heading: t.creates({ id }), value: t.after({ id: missing }) },
     },
@@ -108,7 +102,7 @@ function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | 
       outcome: { node, sources: [node], heading: t.deliversHeading, value: id },
       evidence: { nodes: [node], text: evidence({ missing }) },
     },
-    effect: { title: effect.title, sentence: effect.sentence({ node, id, missing }), fact: factAfter(cause, decision) },
+    effect: { title: effect.title, fact: factAfter(cause, decision) },
   }
 }
 
@@ -136,7 +130,6 @@ function explainWrongClock(cause: Cause, t: Text): Explanation | null {
     rowsOf: () => rowsWith(first, second),
     fault: {
       title: fault.title({ origin }),
-      sentence: fault.sentence({ origin, firstClock: first.clock }),
       fact: first.fact,
       rows: rowsWith(first, null),
     },
@@ -156,7 +149,7 @@ function explainWrongClock(cause: Cause, t: Text): Explanation | null {
 function explainWrongVector(cause: Cause, mistake: WrongVector, t: Text): Explanation | null {
   const { node, decision } = cause
   const { id, vector, correct } = mistake.values
-  const creation = creationOf(cause, id)
+  const creation = findEvent(cause.facts, id)
   if (creation === undefined) return null
   const own = vectorClock(culpritAt(cause).disk.timestamp)
   const received = creation === decision ? null : eventOf(creation)
@@ -174,7 +167,7 @@ function explainWrongVector(cause: Cause, mistake: WrongVector, t: Text): Explan
     otherNode: otherNodeOf(culpritAt(cause), creation.node),
     columns: [t.vectorColumns.own({ node }), t.vectorColumns.received, t.vectorColumns.result],
     rowsOf: () => rowsWith(vector),
-    fault: { title: fault.title({ id }), sentence: fault.sentence({ node, id }), fact: decision, rows: rowsWith([]) },
+    fault: { title: fault.title({ id }), fact: decision, rows: rowsWith([]) },
     decision: {
       fact: decision,
       evidence: { nodes: wrongEntries },

@@ -52,14 +52,13 @@ function holdingOf(self: Self, shardId: ShardId, t: Text): { cell: CauseCell; co
 }
 
 /** Shows the epoch of a reply, unless the violation is about the value that was read. */
-function replyScene({ violation }: Cause, fact: Reply, sentence: string, isWrong: boolean, t: Text): Scene {
+function replyScene({ violation }: Cause, fact: Reply, isWrong: boolean, t: Text): Scene {
   const { node, client, reply } = fact
   const result = reply.kind === 'value' ? t.value({ value: reply.value }) : t.stored
   const value = violation.invariant === 'linearizable' ? result : t.epoch({ epoch: reply.epoch })
   return {
     fact,
     title: reply.kind === 'value' ? t.answersRead({ node }) : t.answersWrite({ node }),
-    sentence,
     outcome: { node, sources: [node], heading: t.client({ number: client + 1 }), value, isWrong },
   }
 }
@@ -69,13 +68,12 @@ function effectOf(cause: Cause, last: Reply | undefined, t: Text) {
   const shardId = violatedShardId(violation)
   const { invariant, values } = violation
   if (last === undefined) {
-    const { title, sentence, ...symptom } = invariant === 'one-owner' ? t.twoOwners : t.lostShard
+    const { title, ...symptom } = invariant === 'one-owner' ? t.twoOwners : t.lostShard
     const shard = { shardId, epoch: Number(values['epoch']) }
-    return { ...symptom, effect: { fact: violation, title: title(shard), sentence: sentence(shard) } }
+    return { ...symptom, effect: { fact: violation, title: title(shard) } }
   }
-  const { sentence, ...symptom } = invariant === 'no-old-owner' ? t.oldOwner : t.staleValue
-  const reply = { ...last.reply, client: last.client + 1, newerEpoch: Number(values['newerEpoch']) }
-  return { ...symptom, effect: replyScene(cause, last, sentence(reply), true, t) }
+  const symptom = invariant === 'no-old-owner' ? t.oldOwner : t.staleValue
+  return { ...symptom, effect: replyScene(cause, last, true, t) }
 }
 
 function pictureMove(node: NodeId, move: Move, t: Text): Pick<Scene, 'outcome' | 'notes'> {
@@ -107,13 +105,7 @@ export function explainCause(cause: Cause, { cause: t }: PlayText): CausePicture
     decision: { fact: decision, ...(move && pictureMove(node, move, t)), evidence: { nodes: [node] } },
     // The reply that the last one contradicts explains more than a lost message does.
     ...(previous !== undefined && {
-      fault: replyScene(
-        cause,
-        previous,
-        t.served({ node: previous.node, key: previous.reply.key, epoch: previous.reply.epoch }),
-        false,
-        t,
-      ),
+      fault: replyScene(cause, previous, false, t),
     }),
   }
 }

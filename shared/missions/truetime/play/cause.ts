@@ -2,12 +2,12 @@
 // and a wrong answer to a read with each node's latest versions.
 
 import type { PlayText } from '#text/missions/truetime'
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
 import type { CauseCell, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, otherNodeOf } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
-import { harmfulMistake } from '../blame.ts'
+import { harmfulMistake, isMove } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
 import { masterTimestamp } from '../clock.ts'
 import type { Interval } from '../clock.ts'
@@ -115,13 +115,11 @@ function replyScene(fact: ReplyFact, isWrong: boolean, t: CauseText): Scene {
     return {
       fact,
       title: t.commitsWrite({ node }),
-      sentence: t.wrote({ key, value: version.value, timestamp: version.timestamp }),
       outcome: { node, sources: [node], heading: t.commitsAt, value: String(version.timestamp), isWrong },
     }
   return {
     fact,
     title: t.repliesToRead({ node }),
-    sentence: t.read({ key, value: version.value, timestamp: reply.timestamp }),
     outcome: {
       node,
       sources: [node],
@@ -140,12 +138,9 @@ function nextRequestScene({ facts }: Cause, { node, request, reply }: ReplyFact,
   return {
     fact,
     title: t.startsRequest({ node }),
-    sentence: t.laterRequest({ timestamp }),
     outcome: { node, sources: [node], heading: t.timestamp, value: String(timestamp), isWrong: true },
   }
 }
-
-const isMove = (fact: Fact<TrueTimeTypes>): fact is FactOf<'acted', TrueTimeFactTypes> => fact.kind === 'acted'
 
 /** Returns whether a reply is for a write whose node chose a timestamp below its `latest`. */
 const hadLowTimestamp = ({ facts }: Cause, { request }: ReplyFact): boolean =>

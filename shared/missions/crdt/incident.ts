@@ -1,0 +1,86 @@
+// Finds the tag that an incident is about, the updates that added and removed it, and the states that carried them.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { transmissionsOf } from '../kit/incident.ts'
+import { covers, includesTag, isSameTag } from './or-set.ts'
+import type { ItemState } from './or-set.ts'
+import { GROCERIES } from './state.ts'
+import type { CrdtFactTypes, CrdtTypes, OwnAdd, Question } from './state.ts'
+
+export type CrdtFact = Fact<CrdtTypes>
+export type CrdtIncident = Incident<CrdtTypes>
+type Reply = FactOf<'replied', CrdtTypes>
+
+const isMove = (fact: CrdtFact): fact is FactOf<'acted', CrdtFactTypes> => fact.kind === 'acted'
+
+const questionOf = (fact: CrdtFact): Question | undefined =>
+  isMove(fact) && fact.action.kind === 'decide' ? fact.action : undefined
+
+/** Returns the add that the decision was about, or else the violation. Failing that, it returns the first of all. */
+export function subjectOf({ facts, decision, violation, witness }: CrdtIncident): OwnAdd {
+  if (isMove(decision) && 'tag' in decision.action) return decision.action
+  const sale = [...witness, ...facts]
+    .filter(fact => fact.kind === 'replied')
+    .find(({ reply }) => reply.kind === 'booked')
+  const name = String(violation?.values['tag'] ?? 'A1')
+  if (sale?.reply.kind === 'booked') return { item: 'booking', tag: sale.reply.tag }
+  const item = GROCERIES.find(other => other === violation?.values['item']) ?? GROCERIES[0]
+  return { item, tag: { origin: name.slice(0, 1), count: Number(name.slice(1)) } }
+}
+
+/**
+ * Returns the updates that settle whether the tag should survive: the first remove that had seen it, or else its add
+ * and any remove without it at the node that lacked it. Updates from before the round have no facts.
+ */
+export function updatesOf(incident: CrdtIncident): Reply[] {
+  const { facts, node, decision } = incident
+  const { item, tag } = subjectOf(incident)
+  const replies = facts
+    .slice(0, decision.n)
+    .filter(fact => fact.kind === 'replied')
+    .filter(({ reply }) => !('item' in reply) || reply.item === item)
+  const question = questionOf(decision)
+  const removal = replies.find(({ reply }) => reply.kind === 'removed' && covers(reply.seen, tag))
+  if (removal !== undefined && (question?.isSeen ?? node === null)) return [removal]
+  const add = replies.find(({ reply }) => 'tag' in reply && isSameTag(reply.tag, tag))
+  if (add === undefined) return []
+  const lacking = question?.holder === 'own' ? question.from : node
+  const concurrent = replies.findLast(fact => fact.n > add.n && fact.node === lacking && fact.reply.kind === 'removed')
+  return question === undefined || concurrent === undefined ? [add] : [add, concurrent]
+}
+
+/** Narrows an incident to the state that the node merged, the updates on their way to both sides, and the harm's spread. */
+export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
+  const { facts, decision, violation, witness } = incident
+  const { item, tag } = subjectOf(incident)
+  const harmed = witness.at(-1)?.node ?? null
+  const node = incident.node ?? harmed
+  const past = facts.slice(0, decision.n)
+  const question = questionOf(decision)
+  const isDeleted = ({ seen, tags }: ItemState): boolean => covers(seen, tag) && !includesTag(tags, tag)
+  const isHeld = ({ tags }: ItemState): boolean => includesTag(tags, tag)
+  const statesOn = (span: readonly CrdtFact[], from: NodeId | null, to: NodeId | null, matches: typeof isHeld) =>
+    transmissionsOf<CrdtTypes>(span, [from, to], body => body.item === item && matches(body.state))
+  const raisesQuestion = (state: ItemState): boolean =>
+    question?.holder === 'other' ? isHeld(state) : !isHeld(state) && isDeleted(state) === question?.isSeen
+  const arrivals = past
+    .filter(fact => fact.kind === 'delivered')
+    .filter(fact => fact.node === node && fact.body.item === item)
+  const merged =
+    question === undefined
+      ? arrivals.find(({ body }) => covers(body.state.seen, tag))
+      : arrivals.findLast(({ from, body }) => from === question.from && raisesQuestion(body.state))
+  const updates = updatesOf(incident)
+  const news = updates
+    .slice(0, 1)
+    .flatMap(update =>
+      [question?.from ?? null, node].flatMap(to =>
+        statesOn(past, update.node, to, update.reply.kind === 'removed' ? isDeleted : isHeld),
+      ),
+    )
+  const sequel = facts.slice(decision.n, (violation ?? decision).n)
+  const spread = statesOn(sequel, node, harmed, question?.isSeen ? isHeld : isDeleted)
+  return [decision, ...witness, ...news, ...(merged ? [merged] : []), ...updates, ...spread]
+}

@@ -1,0 +1,172 @@
+// The story of a round of `logical-clocks`: two operations, and which of them each node has delivered.
+
+import type { StoryText } from '#text/missions/logical-clocks'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findReplyTo } from '../../kit/incident.ts'
+import { findEvent, operationIdOf, subjectOf } from '../incident.ts'
+import type { ClockFact, ClockIncident } from '../incident.ts'
+import {
+  appliedCounts,
+  dependsOn,
+  earlierFirst,
+  findEntry,
+  hasApplied,
+  isDeliverable,
+  pairToCompare,
+} from '../protocol.ts'
+import { lamportClock, vectorClock } from '../state.ts'
+import type { Entry, LogicalClocksTypes, Self, Timestamp } from '../state.ts'
+
+const formatVector = (timestamp: Timestamp): string => `[${vectorClock(timestamp).join(' ')}]`
+const formatEntry = ({ id, timestamp }: Entry): string => `${id} ${formatVector(timestamp)}`
+
+const findReceived = ({ inbox }: Self, id: string | undefined): Entry | undefined =>
+  inbox.flatMap(({ body }) => (body.kind === 'operation' ? body.entry : [])).find(entry => entry.id === id)
+
+function createLabels(incident: ClockIncident, { labels: t }: StoryText): SequenceLabels<LogicalClocksTypes> {
+  const { topic, ids } = subjectOf(incident)
+  const [first = '', second = ''] = ids
+  function state(self: Self): LaneState {
+    const { timestamp } = self.disk
+    const applied = ids.filter(id => hasApplied(self, id))
+    const tone = applied.length === 0 ? 'idle' : 'active'
+    if (topic === 'clock') return { label: t.clock({ clock: lamportClock(timestamp) }), tone }
+    if (topic === 'vector' || ids.length === 0) return { label: formatVector(timestamp), tone }
+    if (applied.length === 0) {
+      const isHeld = topic === 'delivery' && findReceived(self, second) !== undefined
+      return { label: isHeld ? t.inInbox({ id: second }) : t.lacks({ count: ids.length, id: first }), tone }
+    }
+    const label = t.has({ ids: applied.join(', ') })
+    if (applied.includes(first)) return { label, tone: applied.length > 1 ? 'strong' : 'active' }
+    return { label: topic === 'delivery' ? t.without({ first, second }) : label, tone: 'rival' }
+  }
+  function labelEntry(entry: Entry): string {
+    if (topic === 'delivery') return entry.id === second ? t.needs({ first, second }) : entry.id
+    return topic === 'clock' ? t.withClock({ id: entry.id, clock: lamportClock(entry.timestamp) }) : formatEntry(entry)
+  }
+  return {
+    state,
+    message: body => (body.kind === 'ack' ? t.ack(body) : labelEntry(body.entry)),
+    request: operation => (operation.kind === 'place' ? t.place(operation) : t[operation.kind]),
+    reply(reply) {
+      if (reply.kind === 'placed') return reply.entry.id
+      return reply.kind === 'relation' ? t.relation(reply) : t[reply.kind]
+    },
+  }
+}
+
+/** Returns the dependency of a held operation that the node delivered last. */
+const awaitedBy = (self: Self, entry: Entry): string | undefined =>
+  entry.id === self.memory.heldId
+    ? self.memory.deliveries?.findLast(({ id }) => dependsOn(entry, findEntry(self, id)))?.id
+    : undefined
+
+/** Returns the first operation of each origin that the node lacks, of those on which `entry` depends. */
+const missingFor = (self: Self, { dependencies }: Entry): string[] =>
+  [self.id, ...self.peers].toSorted().flatMap((origin, seat) => {
+    const count = appliedCounts(self)[seat] ?? 0
+    return count < (dependencies[seat] ?? 0) ? `${origin}${count + 1}` : []
+  })
+
+function describeKnowledge(self: Self, incident: ClockIncident, { knowledge: t }: StoryText): string {
+  const node = self.id
+  const { topic, ids } = subjectOf(incident)
+  const [first, second] = ids.flatMap(id => findEntry(self, id) ?? [])
+  if (topic === 'order' && first && second)
+    return t.pair({ node, first: formatEntry(first), second: formatEntry(second) })
+  const format = (timestamp: Timestamp): string =>
+    topic === 'clock' ? String(lamportClock(timestamp)) : formatVector(timestamp)
+  const clock = { node, topic, own: format(self.disk.timestamp) }
+  const entry = findReceived(self, operationIdOf(incident.decision))
+  if (entry === undefined) return t.own(clock)
+  const { id } = entry
+  if (!isDeliverable(self, entry))
+    return t.missing({
+      node,
+      id,
+      missing: id === ids[1] && topic === 'delivery' ? ids.slice(0, 1) : missingFor(self, entry),
+    })
+  const awaited = topic === 'delivery' ? awaitedBy(self, entry) : undefined
+  return awaited === undefined
+    ? t.received({ ...clock, id, received: format(entry.timestamp) })
+    : t.held({ node, id, awaited })
+}
+
+/** Says whether the origin of the newer operation had delivered the older one. */
+function describeContext(incident: ClockIncident, t: StoryText): Statement<LogicalClocksTypes>[] {
+  const { facts } = incident
+  const { topic, ids } = subjectOf(incident)
+  const [older, newer] = ids.flatMap(id => findEvent(facts, id) ?? []).toSorted((a, b) => a.n - b.n)
+  if (older === undefined || newer === undefined || topic === 'clock' || topic === 'vector') return []
+  const [first = '', second = ''] = [older, newer].map(operationIdOf)
+  const isAfter = findEvent(facts.slice(0, newer.n), first, newer.node) !== undefined
+  const describe = older.node === newer.node ? t.createdBoth : t.created
+  const values = { first, second, origin: older.node, node: newer.node, isAfter }
+  return [{ text: describe(values), facts: [older, newer].map(fact => findReplyTo(facts, fact) ?? fact) }]
+}
+
+function describeAlternative(
+  incident: ClockIncident,
+  fork: readonly ClockFact[],
+  { would: t }: StoryText,
+): Statement<LogicalClocksTypes> | null {
+  const { node, decision, violation } = incident
+  const { topic, ids } = subjectOf(incident)
+  if (topic === 'order') {
+    const answer = findReplyTo(fork, decision)
+    return answer?.reply.kind === 'relation'
+      ? { text: t.answer({ ...answer.reply, client: answer.client + 1 }), facts: [answer] }
+      : null
+  }
+  if (topic !== 'delivery') {
+    const event = findEvent(fork, operationIdOf(decision) ?? '', node)
+    if (event === undefined || !('timestamp' in event.action)) return null
+    const { timestamp } = event.action
+    return {
+      text: t.timestamp({ topic, clock: lamportClock(timestamp), vector: formatVector(timestamp) }),
+      facts: [event],
+    }
+  }
+  const [first, second] = ids
+  if (first === undefined || second === undefined) return null
+  const values = { node: String(violation?.values['node']), first, second }
+  const [dependency, dependent] = ids.map(id => findEvent(fork, id, values.node))
+  if (dependent === undefined) return { text: t.hold(values), facts: [] }
+  return dependency && dependency.n < dependent.n ? { text: t.deliver(values), facts: [dependency, dependent] } : null
+}
+
+function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText): Safeguard | null {
+  if (fact.kind !== 'acted') return null
+  const { node, action } = fact
+  if (action.kind === 'apply') {
+    const entry = findReceived(self, operationIdOf(fact))
+    const awaited = entry && awaitedBy(self, entry)
+    if (entry === undefined || awaited === undefined) return null
+    return {
+      ...t.holdBack,
+      sentence: t.holdBack.sentence({ node, id: entry.id, awaited }),
+      misconception: 'arrival-order',
+      priority: 2,
+    }
+  }
+  if (action.kind !== 'answer') return null
+  const pair = pairToCompare(self)
+  if (pair === null) return null
+  const [{ id: first }, { id: second }] = earlierFirst(pair, action.relation)
+  const sentence = t.compare.sentence({ ...action, node, first, second })
+  return {
+    ...t.compare,
+    sentence,
+    misconception: 'total-means-causal',
+    priority: Number(action.relation === 'concurrent'),
+  }
+}
+
+export const createStory = (t: StoryText): MissionStory<LogicalClocksTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => describeContext(incident, t),
+  describeAlternative: (incident, fork) => describeAlternative(incident, fork, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})

@@ -1,0 +1,64 @@
+// Finds the move of a shard that an incident is about, and the messages of that move.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { violatedShardId } from './invariants.ts'
+import type { Message, Shard, ShardingTypes } from './state.ts'
+
+export type ShardFact = Fact<ShardingTypes>
+export type ShardIncident = Incident<ShardingTypes>
+type Sent = FactOf<'sent', ShardingTypes>
+type Move = Sent & { body: Extract<Message, { kind: 'move' }> }
+
+/** How many of a move's first messages, and of its last, a story shows. */
+const MESSAGES_PER_END = 4
+
+const isMove = (fact: ShardFact): fact is Move => fact.kind === 'sent' && fact.body.kind === 'move'
+
+/** Returns the transmissions of a shard in one epoch, and their acknowledgements. */
+export const messagesOfMove = (facts: readonly ShardFact[], { shardId, epoch }: Shard): Sent[] =>
+  facts
+    .filter(fact => fact.kind === 'sent')
+    .filter(({ body }) => {
+      const about = body.kind === 'move' ? body.shard : body
+      return 'epoch' in about && about.shardId === shardId && about.epoch === epoch
+    })
+    .filter((_, index, all) => index < MESSAGES_PER_END || index >= all.length - MESSAGES_PER_END)
+
+/** Returns a transmission of the shard that the deciding node received or was sending, or else of the violation's. */
+export function findMove({ facts, node, decision, violation }: ShardIncident): Move | undefined {
+  const moves = facts
+    .filter(isMove)
+    .filter(({ body }) => violation === null || body.shard.shardId === violatedShardId(violation))
+  const received = moves.find(({ message }) => 'message' in decision && message === decision.message)
+  // A shard leaves only after an fsync, and so possibly after the sender's next decision.
+  const start = facts
+    .slice(0, decision.n + 1)
+    .findLast(fact => fact.kind === 'acted' && fact.node === node && fact.action.kind === 'move-shard')
+  const sent = start && moves.find(move => move.node === node && move.n > start.n)
+  return received ?? sent ?? moves.findLast(({ n }) => n < decision.n)
+}
+
+/** Returns the reply that the last reply of a witness contradicts. */
+export function findContradicted(witness: readonly ShardFact[]): FactOf<'replied', ShardingTypes> | undefined {
+  const earlier = witness.filter(fact => fact.kind === 'replied').slice(0, -1)
+  return earlier.findLast(({ reply }) => reply.kind === 'stored') ?? earlier.at(-1)
+}
+
+/** Narrows an incident to its move and the arrival of the shard's next one. Maps and offers violate nothing. */
+export function involvedFacts(incident: ShardIncident): readonly ShardFact[] {
+  const { facts, decision, violation, witness } = incident
+  const shard = findMove(incident)?.body.shard
+  const replies = witness.filter(fact => fact.kind === 'replied').slice(-2)
+  if (shard === undefined) return [decision, ...replies]
+  const past = facts.slice(0, (violation ?? decision).n)
+  const sequel = violation === null ? messagesOfMove(facts.slice(decision.n), shard).slice(0, 2) : []
+  const next = past
+    .filter(fact => fact.kind === 'delivered')
+    .filter(
+      ({ body }) =>
+        body.kind === 'move' && body.shard.shardId === shard.shardId && body.shard.epoch === shard.epoch + 1,
+    )
+    .slice(0, 1)
+  return [decision, ...replies, ...messagesOfMove(past, shard), ...sequel, ...next]
+}

@@ -1,0 +1,140 @@
+// The story of a round of `sharding`: one move of one shard, and who has a copy of it in which epoch.
+
+import type { StoryText } from '#text/missions/sharding'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findReplyTo } from '../../kit/incident.ts'
+import { messageOf } from '../../kit/protocol.ts'
+import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
+import type { ShardFact, ShardIncident } from '../incident.ts'
+import { violatedShardId } from '../invariants.ts'
+import { heldShard, highestEpochOwned, storesShard, unackedShardId } from '../protocol.ts'
+import { shardIdOf } from '../state.ts'
+import type { Self, Shard, ShardingTypes } from '../state.ts'
+
+/** Labels show the value of a key if the violation is about one, and otherwise the epochs. */
+function createLabels(incident: ShardIncident, t: StoryText): SequenceLabels<ShardingTypes> {
+  const { violation } = incident
+  const shardId = violation === null ? (findMove(incident)?.body.shard.shardId ?? 0) : violatedShardId(violation)
+  const key = violation?.values['object']
+  const detailOf = ({ epoch, values }: Shard): string =>
+    typeof key === 'string' ? `${key}=${values[key] ?? 0}` : t.epoch({ epoch })
+  function state(self: Self): LaneState {
+    const owned = heldShard(self, shardId)
+    if (owned !== undefined) return { label: t.states.owner({ detail: detailOf(owned) }), tone: 'strong' }
+    const move = self.disk.outgoingMove
+    if (move?.shard.shardId !== shardId) return { label: t.states.none({ shardId }), tone: 'idle' }
+    const detail = detailOf(move.shard)
+    return move.isServed
+      ? { label: t.states.served({ detail }), tone: 'rival' }
+      : { label: t.states.copy({ detail }), tone: 'active' }
+  }
+  return {
+    state,
+    message: body =>
+      body.kind === 'move' ? t.messages.move({ ...body.shard, detail: detailOf(body.shard) }) : t.messages[body.kind],
+    request: operation => formatByKind(t.requests, operation),
+    reply: reply => (key === undefined ? t.epoch(reply) : formatByKind(t.replies, reply)),
+  }
+}
+
+function describeKnowledge(self: Self, incident: ShardIncident, { knowledge: t }: StoryText): string {
+  const node = self.id
+  const move = findMove(incident)
+  if (move?.to === node) {
+    const { shard } = move.body
+    return t.received({ ...shard, node, ownedEpoch: highestEpochOwned(self, shard.shardId) })
+  }
+  const { outgoingMove, shards } = self.disk
+  if (outgoingMove === null) return t.shards({ node, count: shards.length })
+  return t.sent({ ...outgoingMove.shard, node, peer: outgoingMove.to, isAcked: unackedShardId(self) === null })
+}
+
+/** Tells the start of the move, and the reply that was contradicted or the deletion of the last copy. */
+function describeContext(incident: ShardIncident, t: StoryText): Statement<ShardingTypes>[] {
+  const { facts, node, violation, witness } = incident
+  const move = findMove(incident)
+  if (move === undefined) return []
+  const { shard } = move.body
+  const values = { ...shard, node: move.node, peer: move.to }
+  const start = { text: t.moved(values), facts: messagesOfMove(facts, shard).slice(0, 1) }
+  if (violation?.invariant === 'no-lost-range' && node === move.to)
+    return [start, { text: t.deleted(values), facts: witness }]
+  const earlier = findContradicted(witness)
+  if (earlier === undefined) return [start]
+  const operation = facts
+    .filter(fact => fact.kind === 'requested')
+    .find(({ request }) => request === earlier.request)?.operation
+  const text = t.served({ value: 0, ...operation, ...earlier.reply, node: earlier.node, client: earlier.client + 1 })
+  return [start, { text, facts: [earlier] }]
+}
+
+function describeAlternative(
+  incident: ShardIncident,
+  sequel: readonly ShardFact[],
+  { would: t }: StoryText,
+): Statement<ShardingTypes> | null {
+  const { violation, witness, mistake, facts } = incident
+  const move = findMove(incident)
+  if (move === undefined) return null
+  const { shard } = move.body
+  const values = { ...shard, node: move.node, peer: move.to }
+  if (violation?.invariant === 'no-lost-range') {
+    const writes = sequel.filter(fact => fact.kind === 'stored')
+    const install = writes.find(fact => fact.node === move.to && heldShard(fact, shard.shardId)?.epoch === shard.epoch)
+    const meanwhile = sequel.filter(({ atMs }) => atMs <= (install?.atMs ?? Infinity))
+    if (meanwhile.some(fact => fact.kind === 'stored' && fact.node === move.node && !storesShard(fact, shard.shardId)))
+      return null
+    const text = t.keep({ ...values, isInstalled: install !== undefined })
+    return { text, facts: [...messagesOfMove(meanwhile, shard), ...(install ? [install] : [])] }
+  }
+  const harmed = witness.findLast(fact => fact.kind === 'replied')
+  const same = findReplyTo(sequel, harmed)
+  if (harmed !== undefined && same?.reply.key === harmed.reply.key) {
+    const [{ reply, node }, client] = [same, same.client + 1]
+    if (violation?.invariant === 'no-old-owner' && reply.epoch > harmed.reply.epoch)
+      return { text: t.answer({ ...reply, node, client }), facts: [same] }
+    if (reply.kind === 'value' && harmed.reply.kind === 'value' && reply.value !== harmed.reply.value)
+      return { text: t.read({ ...reply, client, actual: harmed.reply.value }), facts: [same] }
+  }
+  if (mistake?.code === 'servedAfterMove') {
+    const next = sequel.filter(fact => fact.kind === 'replied').find(({ reply }) => shardIdOf(reply) === shard.shardId)
+    if (next === undefined) return { text: t.pause(values), facts: [] }
+    return next.node === move.to ? { text: t.handOver(values), facts: [next] } : null
+  }
+  const ack = sequel.find(
+    fact => fact.kind === 'acted' && fact.action.kind === 'ack-move' && fact.message === move.message,
+  )
+  if (ack === undefined) return null
+  const stored = facts
+    .slice(0, incident.decision.n)
+    .filter(fact => fact.kind === 'stored')
+    .findLast(({ node }) => node === move.to)
+  const key = String(violation?.values['object'])
+  const value = stored && heldShard(stored, shard.shardId)?.values[key]
+  return { text: value === undefined ? t.discard(values) : t.retain({ key, value }), facts: [] }
+}
+
+function safeguardOf(self: Self, fact: ShardFact, { safeguards: t }: StoryText): Safeguard | null {
+  if (fact.kind !== 'acted') return null
+  const { node, action } = fact
+  if (action.kind === 'ack-move') {
+    const { shard } = messageOf(self, action.message).body
+    const misconception = heldShard(self, shard.shardId) === undefined ? 'old-copy-will-do' : 'take-again'
+    return { ...t.duplicate, sentence: t.duplicate.sentence({ ...shard, node }), misconception, priority: 2 }
+  }
+  const move = self.disk.outgoingMove
+  if (move === null || (action.kind !== 'resend-move' && action.kind !== 'delete-copy')) return null
+  const isResent = action.kind === 'resend-move'
+  const sentence = t.keepCopy.sentence({ ...move.shard, node, peer: move.to, isResent })
+  return { ...t.keepCopy, sentence, misconception: 'send-once', priority: Number(isResent) }
+}
+
+export const createStory = (t: StoryText): MissionStory<ShardingTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => describeContext(incident, t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork.slice(firstChanged), t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})
