@@ -1,4 +1,4 @@
-// The words around a chosen cause. If it is a future, they say which of its moments did not really happen.
+// The words around a chosen cause, which say so if it did not really happen.
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -9,26 +9,11 @@ const t = texts.cause
 interface CauseWording {
   /** The headline of the question. */
   title: string
-  /** Where the slide comes from, unless it simply happened. */
+  /** Where the cause comes from, unless it simply happened. */
   label: string | null
-  /** One for each moment. */
-  headings: string[]
-  readAloud: string
 }
 
-export function describeChosenCause({ slide, source, origin }: ChosenCause): CauseWording {
-  const { moments, symptom } = slide
-  const isFuture = source === 'future'
-  const realCount = isFuture ? moments.findIndex(({ step }) => step === 'decision') + 1 : moments.length
-  const sentences = moments.map(({ sentence }) => sentence)
+export function describeChosenCause({ slide: { symptom }, source, origin }: ChosenCause): CauseWording {
   const labels = { ...t.sources, class: null, future: t.whatIf.label({ time: formatClock(origin?.atMs ?? 0, 'm:ss') }) }
-  return {
-    title: isFuture ? t.whatIf.title({ symptom }) : symptom,
-    label: labels[source],
-    headings: moments.map(({ step, isReply }, index) => {
-      const { steps, clientSaw } = index < realCount ? t : t.whatIf
-      return step === 'effect' && isReply ? clientSaw : steps[step]
-    }),
-    readAloud: (realCount < moments.length ? sentences.toSpliced(realCount, 0, t.whatIf.aloud) : sentences).join(' '),
-  }
+  return { title: source === 'future' ? t.whatIf.title({ symptom }) : symptom, label: labels[source] }
 }

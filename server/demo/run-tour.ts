@@ -36,6 +36,8 @@ export async function receive({ data, ports: [port] }: MessageEvent<MessageToDem
       return void runInRealTime(tour).catch(reportError)
     case 'go':
       return tour?.goTo(data.to)
+    case 'continue-story':
+      return tour?.continueStory()
     case 'visitor-plays':
       return tour?.setVisitorPlaying(data.on)
     case 'join':

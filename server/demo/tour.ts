@@ -6,8 +6,9 @@ import { nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
-import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
+import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { causeVoteCommand } from '#shared/debrief/cause/vote.ts'
+import { classStoriesInSteps } from '#shared/debrief/class-stories.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
@@ -54,7 +55,7 @@ const VOTING_MS = 13_000
 /** No jump takes longer, in the class's time. */
 const JUMP_MS_MAX = 20 * 60_000
 /** Moments that are so close to the previous one that the views can follow a jump. */
-const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer']
+const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer', 'story', 'whatIf']
 
 /** The commands of a debrief, after which the tour can continue. */
 const DISCUSSION_COMMANDS: readonly InstructorCommand['kind'][] = [
@@ -98,6 +99,8 @@ export class Tour {
   #target: Moment = 'lobby'
   #isVisitorPlaying = true
   #fullLobbyTicks = 0
+  #lastFrame = 0
+  #isNextFrameDue = false
 
   constructor(options: TourOptions) {
     this.#options = options
@@ -121,6 +124,11 @@ export class Tour {
     if (MOMENTS.indexOf(moment) > MOMENTS.indexOf(this.#target)) this.#target = moment
   }
 
+  /** Makes the next `advance` show the next frame, if the tour is at the story. */
+  continueStory(): void {
+    this.#isNextFrameDue = this.#status.moment === 'story'
+  }
+
   setVisitorPlaying(isOn: boolean): void {
     this.#isVisitorPlaying = isOn
   }
@@ -137,6 +145,7 @@ export class Tour {
       await this.#jumpTo(this.#target)
       return true
     }
+    if (this.#isNextFrameDue && this.#status.moment === 'story') await this.#showNextFrame()
     await this.#tick(this.#isVisitorPlaying)
     if (this.#status.moment === 'lobby' && this.views.areConnected) await this.#fillLobby()
     if (this.#status.isOnScript) this.#followClass()
@@ -157,6 +166,19 @@ export class Tour {
   async #fillLobby(): Promise<void> {
     if (this.demo.students.length < DEMO_STUDENT_COUNT) await this.demo.addStudent()
     else if (++this.#fullLobbyTicks === FULL_LOBBY_TICKS) this.goTo('request')
+  }
+
+  async #showNextFrame(): Promise<void> {
+    this.#isNextFrameDue = false
+    // The visitor can also step through the story in the instructor view.
+    const slide = this.demo.session.record.shown?.slide
+    const frame = slide?.kind === 'result' && slide.part === 'story' ? (slide.frame ?? 0) + 1 : 0
+    if (frame < this.#lastFrame) await this.#showFrame(frame)
+    else this.goTo('whatIf')
+  }
+
+  #showFrame(frame: number): Promise<void> {
+    return this.demo.command({ kind: 'show', slide: { kind: 'result', part: 'story', frame } })
   }
 
   /** Moves the tour on when the class reaches the next moment by itself. */
@@ -245,7 +267,7 @@ export class Tour {
     this.#update({ isJumping: false })
   }
 
-  /** Takes the class from the previous moment to this one. A jump past the debrief leaves out the vote. */
+  /** Takes the class from the previous moment to this one. A jump past the debrief leaves out vote and story. */
   async #reach(moment: Moment, target: Moment): Promise<void> {
     switch (moment) {
       case 'lobby':
@@ -267,6 +289,10 @@ export class Tour {
         return target === 'comparison' ? undefined : this.#askForCause()
       case 'answer':
         return target === 'comparison' ? undefined : this.#discloseAnswer()
+      case 'story':
+        return target === 'comparison' ? undefined : this.#startStory()
+      case 'whatIf':
+        return target === 'comparison' ? undefined : this.#showFrame(this.#lastFrame)
       case 'comparison':
         await this.#startRound(SECOND_ROUND)
         return this.#finishRound()
@@ -330,8 +356,11 @@ export class Tour {
     const recordings = session.record.playing?.clusters.flatMap(
       ({ recordingId }) => store.recordingOf(recordingId) ?? [],
     )
-    const chosen = await runInSlices(chooseCauseInSteps(mission, recordings ?? []))
+    const rounds = []
+    for (const recording of recordings ?? []) rounds.push(await runInSlices(analyseRoundInSteps(mission, recording)))
+    const chosen = await runInSlices(chooseCauseInSteps(mission, rounds))
     await this.demo.command(causeVoteCommand(chosen?.slide ?? fail('round 1 has no cause to discuss')))
+    this.#lastFrame = (await runInSlices(classStoriesInSteps(mission, rounds, chosen))).cause.length - 1
   }
 
   /** Finishes the first and the second vote, as far as the visitor has not, and shows the answer. */
@@ -348,5 +377,10 @@ export class Tour {
     if (question !== undefined && question.shows !== 'answer')
       await demo.command({ kind: 'close-question', disclosure: 'answer' })
     await this.#goToCue(resultCue('answer'))
+  }
+
+  async #startStory(): Promise<void> {
+    if (this.demo.session.record.question !== undefined) await this.demo.command({ kind: 'dismiss' })
+    await this.#goToCue(resultCue('story'))
   }
 }

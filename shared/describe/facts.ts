@@ -203,7 +203,7 @@ export function describeChain(
 }
 
 /** Says what the adversary or the instructor did to a message. */
-export function describeInterference(fact: Interference): string {
+function describeInterference(fact: Interference): string {
   if (fact.kind === 'caught') return t.chain.instructor(fact)
   const isByHand = fact.kind === 'lost' && fact.reason === 'caught'
   return isByHand ? t.chain.instructor({ ...fact, how: 'lose' }) : t.chain.adversary[fact.kind](fact)

@@ -10,7 +10,18 @@ export const DEMO_MISSION_ID = 'quorum-store'
 export const DEMO_STUDENT_COUNT = 40
 
 /** The moments of the tour, in order. */
-export const MOMENTS = ['lobby', 'request', 'healthy', 'split', 'violation', 'vote', 'answer', 'comparison'] as const
+export const MOMENTS = [
+  'lobby',
+  'request',
+  'healthy',
+  'split',
+  'violation',
+  'vote',
+  'answer',
+  'story',
+  'whatIf',
+  'comparison',
+] as const
 export type Moment = (typeof MOMENTS)[number]
 
 export interface NodeLocation {
@@ -43,6 +54,8 @@ export interface DemoKeys {
 export type MessageToDemo =
   | { kind: 'open'; title: string }
   | { kind: 'go'; to: Moment }
+  /** Shows the next frame of the story. Its last one is the moment `whatIf`. */
+  | { kind: 'continue-story' }
   /** Says whether the visitor plays their node. Otherwise a simulated student does. */
   | { kind: 'visitor-plays'; on: boolean }
   | ViewRequest

@@ -13,6 +13,7 @@ import { measureLoadTimes } from './page/loading.ts'
 import { measureHeapGrowth, measureRoundFrameRates } from './page/playing.ts'
 import { CPU_SLOWDOWN, measureClassDebrief, measureSoloResponses } from './page/responding.ts'
 import { measureStages } from './page/stage.ts'
+import { CHART_MS, measureStory } from './page/story.ts'
 import { measureScriptWeights, measureWeight } from './page/weight.ts'
 import { forkBenchProcess, nextMessage, serve, SERVE } from './server-process.ts'
 
@@ -20,7 +21,7 @@ import { forkBenchProcess, nextMessage, serve, SERVE } from './server-process.ts
 const RATIOS_MAX = { interactive: 55, press: 3.7, debrief: 37, demoViolation: 2_200 }
 /** The limit on a frame rate, as a share of an empty page's. */
 const FRAME_SHARE_MIN = 0.5
-const LIMITS = { joinKb: 100, roundKb: 420, scriptKb: 350, growthMb: 5 }
+const LIMITS = { joinKb: 100, roundKb: 420, scriptKb: 350, growthMb: 5, storyMs: 2_000 }
 const MEMORY_MINUTES = 20
 
 /** A measured value. One without `min` and `max` has no limit. */
@@ -84,6 +85,18 @@ async function* response({ referenceMs, browser, url, selected }: Setup): AsyncG
   }
 }
 
+async function* story({ browser, url, selected }: Setup): AsyncGenerator<Result> {
+  const max = LIMITS.storyMs
+  for (const mission of selected) {
+    const { readyMs, pressMs, otherClusterMs, replayMs } = await measureStory(browser, url, mission)
+    const name = `${mission.id}: story`
+    yield { metric: `${name} on the projector, ms from the end of the round`, value: readyMs }
+    yield { metric: `${name} on the projector, ms from a press ${CHART_MS / 1_000} s later`, value: pressMs, max }
+    yield { metric: `${name} of another cluster, ms from the press`, value: otherClusterMs, max }
+    yield { metric: `${name} on the replay page, ms from the navigation`, value: replayMs, max }
+  }
+}
+
 async function* frames({ browser, url }: Setup): AsyncGenerator<Result> {
   const { empty, stages } = await measureStages(browser)
   const limit = { reference: empty, min: FRAME_SHARE_MIN }
@@ -128,6 +141,7 @@ const PARTS: { [name: string]: (setup: Setup) => AsyncGenerator<Result> } = {
   load,
   weight,
   response,
+  story,
   frames,
   demo,
   memory,

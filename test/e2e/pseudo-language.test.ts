@@ -245,7 +245,11 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       const option = await projector.locator('.cause-ballot span').first().innerText()
       await student.getByRole('button', { name: option }).click()
       await instructor.getByRole('button', { name: accent(sessionText.next.answer) }).click()
-      await projector.locator('.cause-sentences').waitFor()
+      await projector.locator('.projector-cause.is-answer').waitFor()
+      await expectNoEnglish(screens, opened)
+
+      await nextButton(instructor).getByText(accent(sessionText.results.story)).click()
+      await projector.locator('.projector-story').waitFor()
       await expectNoEnglish(screens, opened)
     })
 

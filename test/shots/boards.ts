@@ -109,20 +109,21 @@ const causeSeeds = Array.from({ length: CAUSE_SEEDS }, (_, n) => Number(values.s
 const slides = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
   cause => inLanguage(language, () => buildCauseSlide(mission, cause)) ?? [],
 )
-const causes = onePerKind(slides, ({ symptom, advice }) => `${symptom} ${advice}`).map(slide =>
-  h(
-    'div',
-    null,
-    h('h3', null, `${slide.symptom} | ${slide.legend} | ${slide.ballot.options.join(', ')}`),
-    `${slide.invariant} | ${slide.mistake} | ${slide.advice}`,
+const causes = onePerKind(slides, ({ symptom, mistake }) => `${symptom} ${mistake.replaceAll(/\b[A-G]\b/g, '')}`).map(
+  slide =>
     h(
-      'section',
+      'div',
       null,
-      slide.moments.map(({ atMs, title, sentence, answer }) =>
-        figure(answer, CAUSE_BOARD, `${formatClock(atMs, 'm:ss')} ${title} | ${sentence}`),
+      h('h3', null, `${slide.symptom} | ${slide.legend} | ${slide.ballot.options.join(', ')}`),
+      `${slide.invariant} | ${slide.mistake}`,
+      h(
+        'section',
+        null,
+        slide.moments.map(({ atMs, title, answer }) =>
+          figure(answer, CAUSE_BOARD, `${formatClock(atMs, 'm:ss')} ${title}`),
+        ),
       ),
     ),
-  ),
 )
 
 const font = readFileSync(

@@ -20,7 +20,7 @@ import { advanceToOption, chooseOption } from '../e2e/student/steps.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
-import { pressSpaceFor } from '../e2e/instructor/steps.ts'
+import { pressSpaceFor, stepThroughStory } from '../e2e/instructor/steps.ts'
 import { encodeGif, requireFfmpeg, film } from './animation.ts'
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
@@ -161,6 +161,9 @@ async function reviewRound({ instructor, projector }: Classroom, recording: stri
   await capture('debrief', instructor)
   await projector.locator('.projector-cause').waitFor()
   await capture('cause', projector)
+  for (const label of ['Start the vote', 'Show the answer']) await pressSpaceFor(instructor, label)
+  await stepThroughStory(instructor, projector, 'What if')
+  await capture('story', projector)
   const replay = await open(`/replay/${recording}`)
   await replay.locator('.diagram').waitFor()
   await replay.keyboard.press('b')

@@ -1,6 +1,6 @@
 import { createTestClass, expectOk, until } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
-import { hideAdvanced, nextButton, showAdvanced, showDrawerSection } from '../e2e/instructor/steps.ts'
+import { hideAdvanced, nextButton, showAdvanced, showDrawerSection, stepThroughStory } from '../e2e/instructor/steps.ts'
 
 const STUDENTS = 38
 /** Simulated time after which a round is ended. */
@@ -64,6 +64,8 @@ export async function tourFirstLesson({ url, visit, capture }: TourContext): Pro
   await hideAdvanced(page)
   await advanceTo('Show the answer')
   await pressSpace()
+  await stepThroughStory(page, page, 'What silence means')
+  await shoot('story')
   await pressSpace()
   await page.locator('.preview [data-card]').waitFor()
   await page.locator('.cluster-row').first().click()

@@ -1,99 +1,33 @@
-// Tours the projector view during and after a round. Scripted classes play the rounds without a server, and the page's
-// requests are answered with their recordings, so that every mission has a real violation within seconds.
+// Tours the projector view during and after a round.
 
-import type { Page } from 'playwright-core'
-import type { ClusterResult } from '#shared/classroom/stored-results.ts'
-import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import { missions } from '#shared/missions/index.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { playPacedClass } from '../shared/analysis/paced-class.ts'
+import { debriefView, openProjector, playRound, showing } from '../e2e/instructor/scripted-projector.ts'
 import type { TourContext } from './tour-context.ts'
 
-const CODE = 'K7M4QX'
 const SIZES = [
   { width: 1920, height: 1080 },
   { width: 1366, height: 768 },
   { width: 1024, height: 600 },
 ]
 
-interface PlayedCluster {
-  recording: string
-  result: ClusterResult
-}
-
-/** Plays one cluster for each strategy, which all its students follow. */
-function playRound(mission: Mission, strategies: readonly string[], firstSeed = 1): PlayedCluster[] {
-  return strategies.map((strategy, index) => {
-    const { watcher, recording } = playPacedClass(mission, {
-      seed: firstSeed + index,
-      nodes: mission.setup.nodes.defaultCount,
-      paceMs: 3_000 + 700 * (index % 5),
-      strategyOf: () => strategy,
-    })
-    const result = { ...watcher.result(), name: CLUSTER_NAMES[index] ?? '', addedFaultCount: 0 }
-    return { recording: encodeRecording(recording), result }
-  })
-}
-
-function debriefView(mission: Mission, clusters: readonly PlayedCluster[]): ProjectorView {
-  return {
-    code: CODE,
-    title: 'Distributed systems',
-    phase: 'debrief',
-    round: 1,
-    mission: mission.id,
-    level: 'L2',
-    paused: false,
-    loadState: '',
-    speed: 1,
-    elapsedMs: 151_000,
-    durationMs: 540_000,
-    connectedCount: 5 * clusters.length,
-    clusters: clusters.map(({ result }, index) => ({
-      name: result.name,
-      seats: [],
-      availability: result.availability,
-      recording: String(index),
-      result,
-    })),
-    previous: null,
-    question: null,
-    activeSlide: null,
-  }
-}
-
-const showing = (slide: Slide): Pick<ProjectorView, 'activeSlide'> => ({
-  activeSlide: { slide, sinceMs: 0, isBlanked: false, elapsedMs: 0, submissionCount: null },
-})
-
-/** Opens the projector view on a finished round. `show` changes its state and waits for a selector. */
-async function openProjector({ visit, url }: TourContext, mission: Mission, clusters: PlayedCluster[], lang = 'en') {
-  const initial = debriefView(mission, clusters)
-  let view = initial
-  const page: Page = await visit('/privacy')
-  await page.route('**/api/projector/*', route => route.fulfill({ json: view }))
-  await page.route('**/api/recordings/*', route =>
-    route.fulfill({ body: clusters[Number(route.request().url().split('/').at(-1))]?.recording ?? '' }),
-  )
-  await page.goto(`${url}/projector?lang=${lang}#${CODE}.key`)
-  async function show(changes: Partial<ProjectorView>, selector: string): Promise<void> {
-    view = { ...initial, ...changes }
-    await page.locator(selector).first().waitFor({ timeout: 60_000 })
-  }
-  return { page, show, initial }
-}
-
 async function tourCause(walk: TourContext, name: string, mission: Mission, strategies: string[], lang = 'en') {
-  if (!walk.wants(`${name}-question`) && !walk.wants(`${name}-answer`)) return
-  const { page, show } = await openProjector(walk, mission, playRound(mission, strategies), lang)
+  if (!['question', 'answer', 'story', 'story-end'].some(part => walk.wants(`${name}-${part}`))) return
+  const page = await walk.visit('/privacy')
+  const { show } = await openProjector(page, walk.url, mission, playRound(mission, strategies), lang)
   await show(showing({ kind: 'result', part: 'cause' }), '.is-question, .projector-no-cause')
   await walk.capture(`${name}-question`, page, true, SIZES.slice(0, 1))
   await show(showing({ kind: 'result', part: 'answer' }), '.is-answer, .projector-no-cause')
   await walk.capture(`${name}-answer`, page, true, SIZES.slice(1, 2))
+  await show(showing({ kind: 'result', part: 'story', frame: 2 }), '.projector-story')
+  await walk.capture(`${name}-story`, page, true, SIZES.slice(1, 2))
+  await show(
+    showing({ kind: 'result', part: 'story', frame: STORY_FRAME_MAX }),
+    '.story-step-progress .is-reached:last-child',
+  )
+  await walk.capture(`${name}-story-end`, page, true, SIZES.slice(1))
   await page.close()
 }
 
@@ -118,7 +52,8 @@ async function tourClass(walk: TourContext, mission: Mission): Promise<void> {
     ['good', 'good', 'good', 'agreeing', 'good', 'slipping', 'good', 'no-write-back'],
     9,
   )
-  const { page, show, initial } = await openProjector(walk, mission, first)
+  const page = await walk.visit('/privacy')
+  const { show, initial } = await openProjector(page, walk.url, mission, first)
   const capture = (name: string) => walk.capture(`projector-class-${name}`, page, true, SIZES)
   await show({}, '.result-mark')
   await capture('chart')

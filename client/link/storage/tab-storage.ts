@@ -11,6 +11,7 @@ type TabStorageKey =
   | 'session-link'
   | 'one-screen'
   | 'paused-vote'
+  | 'projector-slide'
   | 'somebody-else'
   | 'survey-draft'
   | 'survey-put-away'

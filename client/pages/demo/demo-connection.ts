@@ -50,6 +50,10 @@ export class DemoConnection {
     this.#post({ kind: 'go', to: moment })
   }
 
+  continueStory(): void {
+    this.#post({ kind: 'continue-story' })
+  }
+
   setVisitorPlaying(on: boolean): void {
     this.#isVisitorPlaying = on
     this.#post({ kind: 'visitor-plays', on })

@@ -23,6 +23,8 @@ export const SCENES: { readonly [M in Moment]: Scene } = {
   split: { step: 1, largeView: 'instructor', next: 'violation' },
   violation: { step: 2, largeView: 'instructor', next: 'vote', highlight: '.first-cause' },
   vote: { step: 3, largeView: 'projector', next: 'answer' },
-  answer: { step: 3, largeView: 'projector', next: 'comparison' },
+  answer: { step: 3, largeView: 'projector', next: 'story' },
+  story: { step: 3, largeView: 'projector', next: 'whatIf' },
+  whatIf: { step: 3, largeView: 'projector', next: 'comparison' },
   comparison: { step: 4, largeView: 'projector', next: null },
 }

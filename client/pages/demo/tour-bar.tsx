@@ -38,7 +38,11 @@ export function TourBar({ demo, goTo, openClass, isHidden }: TourBarProps) {
   const status = demo.status.value
   const { step, next } = SCENES[moment]
   const previous = STEP_STARTS[step - 1]
-  const goOn = (): void => (next === null ? openClass() : goTo(next))
+  const goOn = (): void => {
+    if (next === null) openClass()
+    else if (moment === 'story' && status?.isOnScript !== false) demo.continueStory()
+    else goTo(next)
+  }
   useShortcutKeys(event => {
     const isOnControl = event.target instanceof Element && event.target.closest('button, a') !== null
     if (readKey(event) !== ' ' || isOnControl || isHidden) return

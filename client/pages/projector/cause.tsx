@@ -13,9 +13,19 @@ import './cause.css'
 
 const t = texts.cause
 
-function Moments({ cause, picture }: { cause: ChosenCause; picture: 'question' | 'answer' }) {
-  const { slide, source } = cause
+/** Says where a cause comes from, unless it simply happened. */
+export function SourceLabel({ cause }: { cause: ChosenCause }) {
   const { label } = describeChosenCause(cause)
+  if (label === null) return null
+  return (
+    <b class="cause-source">
+      <Icon name={cause.source === 'bots' ? 'bot' : 'eye'} /> {label}
+    </b>
+  )
+}
+
+function Moments({ cause, picture }: { cause: ChosenCause; picture: 'question' | 'answer' }) {
+  const { slide } = cause
   const longestTitle = Math.max(...slide.moments.map(({ title }) => title.length))
   return (
     <>
@@ -31,11 +41,7 @@ function Moments({ cause, picture }: { cause: ChosenCause; picture: 'question' |
       </ol>
       <p class="cause-legend">
         <span>{slide.legend}</span>
-        {label !== null && (
-          <b>
-            <Icon name={source === 'bots' ? 'bot' : 'eye'} /> {label}
-          </b>
-        )}
+        <SourceLabel cause={cause} />
       </p>
     </>
   )
@@ -51,13 +57,23 @@ function VoteStatus({ open, firstVote, tally, answerCount, participantCount }: Q
   )
 }
 
+interface BallotOptionProps {
+  label: string
+  index: number
+  vote: QuestionView | null
+  isMarked: boolean
+}
+
 /** Shows an option and, once they are disclosed, its votes. */
-function BallotOption({ label, index, vote }: { label: string; index: number; vote: QuestionView | null }) {
+function BallotOption({ label, index, vote, isMarked }: BallotOptionProps) {
   const count = vote?.tally?.[index]?.count
   const firstCount = vote?.firstVote?.tally?.[index]?.count
   return (
-    <li style={{ '--share': `${(100 * (count ?? 0)) / Math.max(1, vote?.answerCount ?? 0)}%` }}>
-      <b>{index + 1}</b> <span>{label}</span>
+    <li
+      class={isMarked ? 'is-right' : undefined}
+      style={{ '--share': `${(100 * (count ?? 0)) / Math.max(1, vote?.answerCount ?? 0)}%` }}
+    >
+      <b>{isMarked ? '✓' : index + 1}</b> <span>{label}</span>
       {count !== undefined && (
         <p>
           {t.votes({ count })} {firstCount !== undefined && <small>{t.firstVotes({ count: firstCount })}</small>}
@@ -67,13 +83,20 @@ function BallotOption({ label, index, vote }: { label: string; index: number; vo
   )
 }
 
-/** Asks which node broke a rule. `vote` is null until the instructor starts the vote. */
-export function CauseQuestion({ cause, vote }: { cause: ChosenCause; vote: QuestionView | null }) {
-  const { invariant, ballot } = cause.slide
+interface ProjectorCauseProps {
+  cause: ChosenCause
+  /** Null until the instructor starts the vote. */
+  vote: QuestionView | null
+  isAnswered: boolean
+}
+
+/** Asks which node broke a rule. The answer names the mistake and marks the evidence. The story tells the rest. */
+export function ProjectorCause({ cause, vote, isAnswered }: ProjectorCauseProps) {
+  const { invariant, ballot, mistake } = cause.slide
   return (
     <Screen
-      class="projector-cause is-question"
-      title={describeChosenCause(cause).title}
+      class={isAnswered ? 'projector-cause is-answer' : 'projector-cause is-question'}
+      title={isAnswered ? mistake : describeChosenCause(cause).title}
       subtitle={
         <>
           <b>{t.invariant}</b> {invariant}
@@ -85,42 +108,19 @@ export function CauseQuestion({ cause, vote }: { cause: ChosenCause; vote: Quest
           {vote !== null && <VoteStatus {...vote} />}
           <ol class="cause-ballot">
             {ballot.options.map((label, index) => (
-              <BallotOption key={label} label={label} index={index} vote={vote} />
+              <BallotOption
+                key={label}
+                label={label}
+                index={index}
+                vote={vote}
+                isMarked={isAnswered && index === ballot.rightIndex}
+              />
             ))}
           </ol>
         </>
       }
     >
-      <Moments cause={cause} picture="question" />
-    </Screen>
-  )
-}
-
-/** Names the mistake, marks the evidence, and gives one sentence for each picture. */
-export function CauseAnswer({ cause }: { cause: ChosenCause }) {
-  const { mistake, advice, moments } = cause.slide
-  const { headings } = describeChosenCause(cause)
-  return (
-    <Screen
-      class="projector-cause is-answer"
-      title={mistake}
-      subtitle={
-        <>
-          <b>{t.advice}</b> {advice}
-        </>
-      }
-      footer={
-        <ol class="cause-sentences">
-          {moments.map(({ step, sentence }, index) => (
-            <li key={step} class={`is-${step}`}>
-              <h2>{headings[index]}</h2>
-              <p>{sentence}</p>
-            </li>
-          ))}
-        </ol>
-      }
-    >
-      <Moments cause={cause} picture="answer" />
+      <Moments cause={cause} picture={isAnswered ? 'answer' : 'question'} />
     </Screen>
   )
 }

@@ -15,7 +15,7 @@ import { InPlay } from './in-play.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './projector-slide.tsx'
 import { isVoteOn } from '#shared/debrief/cause/vote.ts'
-import { useChosenCause } from '../../components/hooks/use-chosen-cause.ts'
+import { useChosenCause } from '../../components/hooks/use-class-debrief.ts'
 import { JoinAddress } from './screen.tsx'
 import { listParameters } from './parameters.ts'
 import { ProjectorPoll } from './poll.tsx'
@@ -86,13 +86,14 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   const { phase, question } = view
   const slide = view.activeSlide?.isBlanked === true ? BLANK : (view.activeSlide?.slide ?? null)
   const isAboutRound = slide === null || slide.kind === 'result'
-  // The search starts as soon as the round ends, while the class looks at the chart.
-  const recordingIds = view.position === undefined ? view.clusters.flatMap(({ recording }) => recording ?? []) : []
+  // The cause and the story are computed as soon as the round ends, while the class looks at the chart.
+  const recordingIds = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = getMissionIfLoaded(view.mission) ?? undefined
   const cause = useChosenCause(mission, recordingIds)
   // A vote on the cause cannot be answered without its picture, so it waits for the search.
   const isCauseVote =
     question !== null &&
+    view.position === undefined &&
     (cause === 'pending'
       ? recordingIds.length > 0 && slide?.kind === 'result' && slide.part === 'cause'
       : cause !== null && isVoteOn(cause.slide, question))
@@ -113,7 +114,16 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
-  return <ProjectorDebrief key={view.round} view={view} part={slide?.part ?? null} cause={cause} hasKeys={hasKeys} />
+  return (
+    <ProjectorDebrief
+      key={view.round}
+      view={view}
+      recordingIds={recordingIds}
+      slide={slide}
+      cause={cause}
+      hasKeys={hasKeys}
+    />
+  )
 }
 
 function describeRound({ phase, round, isPractice }: ProjectorView): string {

@@ -2,7 +2,7 @@
 // through. The built-in plans are in `shared/lesson/sessions`.
 
 import type { Level, Stage } from '../../sim/model/types.ts'
-import type { Slide } from './slides.ts'
+import type { ResultPart, Slide } from './slides.ts'
 
 export const SESSION_FORMAT = 'netsplit-session/1'
 
@@ -67,7 +67,8 @@ export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
  * that is not a slide, the projector view shows the usual screen for the class's phase.
  */
 export type Cue = { late?: LateCuePolicy } & (
-  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'result' }>
+  | { kind: 'result'; part: ResultPart }
   /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
   | { kind: 'demo' | 'sentences' }
@@ -79,8 +80,8 @@ export type Cue = { late?: LateCuePolicy } & (
    * The stage is guided by default, and always in practice. A challenge has its own length and start position.
    */
   | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
-  /** The instructor opens another page: a cluster's replay or the lab. */
-  | { kind: 'replay' | 'lab' }
+  /** The instructor opens the lab, which is another page. */
+  | { kind: 'lab' }
 )
 
 export type RoundCue = Extract<Cue, { kind: 'round' }>
@@ -92,7 +93,6 @@ export const CUE_KINDS = [
   'round',
   'result',
   'demo',
-  'replay',
   'lab',
   'code',
   'blank',

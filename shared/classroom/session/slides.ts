@@ -5,10 +5,28 @@
 
 /**
  * The result slides after a round, in their usual order: the chart of safety against availability, the question of
- * which node caused a violation, and its answer. After a start position, the last two show its closing question.
+ * which node caused a violation, its answer, and the story. A start position has its own question and answer.
  */
-export const RESULT_PARTS = ['chart', 'cause', 'answer'] as const
+export const RESULT_PARTS = ['chart', 'cause', 'answer', 'story'] as const
 export type ResultPart = (typeof RESULT_PARTS)[number]
+
+/**
+ * What a story is about: the `cause` on which the class has voted, the most instructive round that the `class` really
+ * played, or the round of the cluster with this index.
+ */
+export type StorySubject = 'cause' | 'class' | number
+
+/** No story has a frame with a higher index. */
+export const STORY_FRAME_MAX = 31
+
+export interface ResultSlide {
+  kind: 'result'
+  part: ResultPart
+  /** Only for a story. Default: `cause`. */
+  subject?: StorySubject
+  /** The index of the story's frame. Any index beyond its end means the last. Default: 0. */
+  frame?: number
+}
 
 export type Slide =
   /** The class code, as large as possible. */
@@ -24,7 +42,7 @@ export type Slide =
   | { kind: 'home'; sheets: readonly string[] }
   /** A demonstration of the mission by a cluster of bots. */
   | { kind: 'demo'; missionId: string }
-  | { kind: 'result'; part: ResultPart }
+  | ResultSlide
 
 /**
  * The current slide, shown since `sinceMs` (Unix ms on the server's clock). `isBlanked` blanks only the projector view:

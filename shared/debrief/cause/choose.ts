@@ -6,11 +6,10 @@
 //   4. a bot's mistake.
 
 import { isWrongMove } from '../../analysis/decisions/decision-quality.ts'
-import { watchResult } from '../../analysis/stars.ts'
-import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
-import { recordingEndMs } from '../../recording/format.ts'
+import { computeResultInSteps } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/stars.ts'
 import type { Recording } from '../../recording/format.ts'
-import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RootCause } from '../../sim/model/results.ts'
 import { botRoundsInSteps, failingFuturesInSteps } from './other-rounds.ts'
@@ -23,10 +22,19 @@ const CASES_TRIED_MAX = 12
 /** How many of the class's harmless wrong moves are searched for a failing future. */
 const MOVES_TRIED_MAX = 3
 
+/** A recording, with the results of its replay. */
+export interface AnalysedRound {
+  recording: Recording
+  results: ResultWatcher
+}
+
 export interface ChosenCause {
+  /** The round that has the violation: a cluster's, a future of one, or the bots'. */
+  round: AnalysedRound
+  cause: RootCause
   slide: CauseSlide
   /**
-   * Where the slide comes from. `class`: it happened in the round. `unnoticed`: it happened, but no client noticed.
+   * Where the cause comes from. `class`: it happened in the round. `unnoticed`: it happened, but no client noticed.
    * `future`: the decision happened, and the rest is one way in which the round could have continued. `bots`: bots
    * played it.
    */
@@ -41,8 +49,7 @@ type Steps<Result> = Generator<unknown, Result, void>
 
 /** One violation for which a node is to blame. */
 interface Case {
-  recording: Recording
-  facts: readonly Fact[]
+  round: AnalysedRound
   cause: RootCause
   node: string
   /** The kind of the wrong move, or `late`. */
@@ -54,37 +61,36 @@ interface WrongMove {
   move: FactOf<'acted'>
 }
 
-function* analyse(mission: Mission, recording: Recording): Steps<{ cases: Case[]; wrongMoves: WrongMove[] }> {
-  const facts: Fact[] = []
-  const { results } = yield* watchReplayInSteps(recording, mission, recordingEndMs(recording), getSim => {
-    const watcher = watchResult(mission, recording.header, getSim)
-    const onFact = (fact: Fact): void => {
-      facts.push(fact)
-      watcher.onFact(fact)
-    }
-    return { results: watcher, onFact }
-  })
-  const cases = results.occurrences().flatMap((cause): Case[] => {
+/** Replays a recording for its results, and yields often. */
+export function* analyseRoundInSteps(mission: Mission, recording: Recording): Steps<AnalysedRound> {
+  const results = yield* computeResultInSteps(recording, mission)
+  // The watcher finds the causes on demand. Finding those of all clusters at once would block a page.
+  results.causes()
+  return { recording, results }
+}
+
+const casesOf = (mission: Mission, round: AnalysedRound): Case[] =>
+  round.results.occurrences().flatMap((cause): Case[] => {
     const { decision, effect } = cause
     if (!isDiscussed(mission, effect) || !('node' in decision)) return []
     const mistake = decision.kind === 'late' ? 'late' : decision.move.action.kind
-    return [{ recording, facts, cause, node: decision.node, mistake }]
+    return [{ round, cause, node: decision.node, mistake }]
   })
-  const wrongMoves = results.quality
+
+const wrongMovesOf = (mission: Mission, { recording, results }: AnalysedRound): WrongMove[] =>
+  results.quality
     .decisions()
     .filter(decision => isWrongMove(decision) && mission.protocol.actions[decision.choice]?.refuses !== true)
-    .map(({ fact }) => facts[fact])
+    .map(({ fact }) => results.trace.facts[fact])
     .filter(fact => fact?.kind === 'acted')
     .map(move => ({ recording, move }))
-  return { cases, wrongMoves }
-}
 
 const isSevere = ({ cause }: Case): boolean => cause.effect.severity === 'severe'
 
 const isLiveness = ({ cause }: Case): boolean => cause.effect.severity === 'liveness'
 
 const isSeenByClient = (item: Case): boolean =>
-  isSevere(item) && item.cause.effect.because.some(n => item.facts[n]?.kind === 'replied')
+  isSevere(item) && item.cause.effect.because.some(n => item.round.results.trace.facts[n]?.kind === 'replied')
 
 const compareCases = (a: Case, b: Case): number =>
   Number(isSeenByClient(b)) - Number(isSeenByClient(a)) ||
@@ -97,7 +103,7 @@ const compareCases = (a: Case, b: Case): number =>
 function rankMistakes(cases: readonly Case[]): Case[][] {
   const sorted = cases.toSorted(compareCases)
   const countCauses = (group: readonly Case[]): number =>
-    group.filter((a, index) => index === group.findIndex(b => a.recording === b.recording && a.node === b.node)).length
+    group.filter((a, index) => index === group.findIndex(b => a.round === b.round && a.node === b.node)).length
   return [...new Set(sorted.map(({ mistake }) => mistake))]
     .map(mistake => sorted.filter(item => item.mistake === mistake))
     .map(group => ({ group, count: countCauses(group) }))
@@ -120,23 +126,22 @@ function rankCases(cases: readonly Case[]): Case[][] {
 function* explainFirst(mission: Mission, cases: readonly Case[]): Steps<(Case & { slide: CauseSlide }) | null> {
   for (const item of cases.slice(0, CASES_TRIED_MAX)) {
     yield
-    const traced = traceCause(mission, item.recording, item.facts, item.cause)
+    const traced = traceCause(mission, item.round.recording, item.round.results.trace.facts, item.cause)
     const slide = traced === null ? null : buildCauseSlide(mission, traced)
     if (slide !== null) return { ...item, slide }
   }
   return null
 }
 
-/** Returns the slide of a future in which a wrong move leads to a severe violation. */
+/** Returns a future in which a wrong move leads to a severe violation. */
 function* explainFuture(mission: Mission, { recording, move }: WrongMove): Steps<ChosenCause | null> {
   const isCausedByMove = ({ cause: { decision } }: Case) => decision.kind === 'wrong-move' && decision.move.n === move.n
   for (const future of failingFuturesInSteps(mission, recording, move)) {
     yield
     if (future === null) continue
-    const { cases } = yield* analyse(mission, future)
+    const cases = casesOf(mission, yield* analyseRoundInSteps(mission, future))
     const found = yield* explainFirst(mission, cases.filter(isSevere).filter(isCausedByMove))
-    if (found !== null)
-      return { slide: found.slide, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
+    if (found !== null) return { ...found, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
   }
   return null
 }
@@ -145,40 +150,39 @@ function* explainBots(mission: Mission, nodes: number): Steps<ChosenCause | null
   for (const recording of botRoundsInSteps(mission, nodes)) {
     yield
     if (recording === null) continue
-    const { cases } = yield* analyse(mission, recording)
+    const cases = casesOf(mission, yield* analyseRoundInSteps(mission, recording))
     const found = yield* explainFirst(mission, cases.toSorted(compareCases))
-    if (found !== null) return { slide: found.slide, source: 'bots', origin: null }
+    if (found !== null) return { ...found, source: 'bots', origin: null }
   }
   return null
 }
 
 /**
- * Chooses the cause to discuss from the recordings of all clusters, and yields often. Returns null if there are no
- * recordings, or the mission can explain no mistake.
+ * Chooses the cause to discuss from the rounds of all clusters, and yields often. Returns null if there are no rounds,
+ * if their start position has its own question, or if the mission can explain no mistake.
  */
-export function* chooseCauseInSteps(mission: Mission, recordings: readonly Recording[]): Steps<ChosenCause | null> {
-  const [first] = recordings
-  if (first === undefined) return null
-  const rounds = []
-  for (const recording of recordings) rounds.push(yield* analyse(mission, recording))
+export function* chooseCauseInSteps(mission: Mission, rounds: readonly AnalysedRound[]): Steps<ChosenCause | null> {
+  const settings = rounds[0]?.recording.header.settings
+  if (settings === undefined || settings.position !== undefined) return null
 
-  for (const group of rankCases(rounds.flatMap(round => round.cases))) {
+  for (const group of rankCases(rounds.flatMap(round => casesOf(mission, round)))) {
     const found = yield* explainFirst(mission, group)
     if (found === null) continue
-    const { slide, recording, node, cause } = found
+    const { node, cause } = found
+    const { recording } = found.round
     const origin = { recording, node, atMs: cause.atMs }
-    if (isSevere(found) || isLiveness(found)) return { slide, source: 'class', origin }
+    if (isSevere(found) || isLiveness(found)) return { ...found, source: 'class', origin }
     const future =
       cause.decision.kind === 'wrong-move'
         ? yield* explainFuture(mission, { recording, move: cause.decision.move })
         : null
-    return future ?? { slide, source: 'unnoticed', origin }
+    return future ?? { ...found, source: 'unnoticed', origin }
   }
 
-  const harmless = rounds.flatMap(({ wrongMoves }) => wrongMoves).toSorted((a, b) => a.move.atMs - b.move.atMs)
+  const harmless = rounds.flatMap(round => wrongMovesOf(mission, round)).toSorted((a, b) => a.move.atMs - b.move.atMs)
   for (const wrongMove of harmless.slice(0, MOVES_TRIED_MAX)) {
     const future = yield* explainFuture(mission, wrongMove)
     if (future !== null) return future
   }
-  return yield* explainBots(mission, first.header.settings.nodes)
+  return yield* explainBots(mission, settings.nodes)
 }

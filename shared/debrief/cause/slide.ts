@@ -1,7 +1,6 @@
 // Turns a mission's explanation of a cause into what the projector shows: three moments in time order, and a ballot.
 
 import { texts as t } from '#text/cause-slide'
-import { describeFact, describeInterference } from '../../describe/facts.ts'
 import { faultTitle } from '../../describe/faults.ts'
 import { sidesOf } from '../../sim/model/view/shapes.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -16,29 +15,20 @@ import type { RowOrder, ScenePicture } from './picture.ts'
 
 /** One of the three moments. Its pictures have the size `CAUSE_BOARD`. */
 interface SlideMoment extends Pick<CauseScene, 'title'> {
-  sentence: string
   /** `context` takes the place of `fault` if that moment shows no fault. */
   step: 'decision' | 'fault' | 'context' | 'effect'
   atMs: SimMs
-  /** Whether a client receives a reply at this moment. Never in a mission without clients. */
-  isReply: boolean
   question: Board
   /** The same picture with the evidence marked. */
   answer: Board
 }
 
-export interface CauseSlide extends Pick<CauseExplanation, 'symptom' | 'invariant' | 'legend' | 'mistake' | 'advice'> {
+export interface CauseSlide extends Pick<CauseExplanation, 'symptom' | 'invariant' | 'legend' | 'mistake'> {
   /** Three, in time order. */
   moments: readonly SlideMoment[]
   /** Three exclusive options. The nodes are in alphabetical order, so that their place does not give the answer. */
   ballot: { question: string; options: readonly string[]; nodes: readonly NodeId[]; rightIndex: number }
 }
-
-/** The longest sentence that fits below a picture on the projector. */
-export const SENTENCE_WORDS_MAX = 18
-
-export const countWords = (sentence: string): number =>
-  sentence.split(' ').filter(word => /[\p{L}\d]/u.test(word)).length
 
 const FAULT_KINDS: readonly FactKind[] = [
   'fault-started',
@@ -51,30 +41,22 @@ const FAULT_KINDS: readonly FactKind[] = [
 ]
 
 /** Returns the scene of the fault or, if there was none, of the last message that the node sent or received before. */
-function faultSceneOf(cause: TracedCause, mission: Mission): CauseScene {
+function faultSceneOf(cause: TracedCause): CauseScene {
   const { fault, interference, facts, node, decision } = cause
   if ((fault === null || fault.type === 'adversary') && interference !== undefined) {
     const notes = { [interference.from]: [t.sendsTo(interference)] }
-    return {
-      fact: interference,
-      title: t.adversary[interference.kind],
-      sentence: describeInterference(interference),
-      notes,
-    }
+    return { fact: interference, title: t.adversary[interference.kind], notes }
   }
   if (fault !== null) {
     const faultName = faultTitle(fault.type).toLowerCase()
     const title = fault.type === 'partition' ? t.networkSplits : t.faultBegins({ title: faultName })
-    const description = fault.type === 'power-cut' ? t.powerFails : describeFact(fault, mission)
-    const fits = countWords(description) <= SENTENCE_WORDS_MAX
-    return { fact: fault, title, sentence: fits ? description : t.faultBegan({ title: faultName }) }
+    return { fact: fault, title }
   }
   const sent = facts
     .slice(0, decision.n)
     .findLast(fact => fact.kind === 'sent' && (fact.node === node || fact.to === node) && fact.arrivals.length > 0)
-  if (sent?.kind !== 'sent') return { fact: decision, title: t.noFault, sentence: t.noFaultNeeded }
-  const sentence = t.messageTook({ from: sent.node, to: sent.to, ms: sent.arrivals[0] ?? 0 })
-  return { fact: sent, title: t.messageInTransit, sentence, notes: { [sent.node]: [t.sendsTo(sent)] } }
+  if (sent?.kind !== 'sent') return { fact: decision, title: t.noFault }
+  return { fact: sent, title: t.messageInTransit, notes: { [sent.node]: [t.sendsTo(sent)] } }
 }
 
 /** Orders the rows alike in all pictures: by the sides of the first partition among them, the smaller side first. */
@@ -96,20 +78,20 @@ function isValueBlocked({ rows, state }: Pick<ScenePicture, 'rows' | 'state'>, n
 export function buildCauseSlide(mission: Mission, cause: TracedCause): CauseSlide | null {
   const explanation = mission.play.explainCause(cause)
   if (explanation === null) return null
-  const { symptom, invariant, legend, mistake, advice, otherNode, columns = [], rowsOf } = explanation
+  const { symptom, invariant, legend, mistake, otherNode, columns = [], rowsOf } = explanation
   const { fault = cause.fault, blockedNote } = explanation
-  const faultScene = fault !== null && 'title' in fault ? fault : faultSceneOf({ ...cause, fault }, mission)
+  const faultScene = fault !== null && 'title' in fault ? fault : faultSceneOf({ ...cause, fault })
   const scenes = [
     { step: FAULT_KINDS.includes(faultScene.fact.kind) ? ('fault' as const) : ('context' as const), ...faultScene },
     { step: 'decision' as const, ...explanation.decision },
     { step: 'effect' as const, ...explanation.effect },
   ].toSorted((a, b) => a.fact.n - b.fact.n)
-  // The fault comes first, so that the partition line is where its sentence says.
+  // The fault comes first, so that the partition line is that of its picture.
   const order = rowOrderOf(
     [...scenes.filter(({ step }) => step === 'fault'), ...scenes].map(({ fact }) => cause.stateAt(fact)),
     cause.node,
   )
-  const moments = scenes.map(({ step, fact, title, sentence = '', evidence, ...scene }): SlideMoment => {
+  const moments = scenes.map(({ step, fact, title, evidence, ...scene }): SlideMoment => {
     const state = cause.stateAt(fact)
     const rows = scene.rows ?? rowsOf(state)
     const isBlocked = step === 'fault' && blockedNote !== undefined && isValueBlocked({ rows, state }, cause.node)
@@ -117,11 +99,10 @@ export function buildCauseSlide(mission: Mission, cause: TracedCause): CauseSlid
     const picture = { ...scene, ...blocked, title, rows, columns, state, order }
     const question = drawScene(picture)
     const answer = evidence === undefined ? question : drawScene({ ...picture, evidence })
-    const isReply = fact.kind === 'replied' && mission.play.resultLabels === undefined
-    return { step, atMs: fact.atMs, isReply, title, sentence, question, answer }
+    return { step, atMs: fact.atMs, title, question, answer }
   })
   const nodes = [cause.node, otherNode].toSorted()
   const options = [...nodes.map(node => t.node({ node })), t.noNode]
   const ballot = { question: t.question, options, nodes, rightIndex: nodes.indexOf(cause.node) }
-  return { symptom, invariant, legend, mistake, advice, moments, ballot }
+  return { symptom, invariant, legend, mistake, moments, ballot }
 }

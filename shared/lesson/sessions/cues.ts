@@ -9,6 +9,7 @@ import type {
   SessionPlan,
   SessionStep,
 } from '../../classroom/session/plan.ts'
+import type { ResultPart, ResultSlide } from '../../classroom/session/slides.ts'
 import type { Stage } from '../../sim/model/types.ts'
 
 /** A plan and the indices of its shortened steps. */
@@ -56,7 +57,7 @@ export const isChallengeCue = (cue: Cue | undefined): boolean =>
 
 /** Returns true if a cue can be shortened, as opposed to only skipped. */
 export const hasShortForm = (cue: Cue): boolean =>
-  ['round', 'sheet', 'sentences', 'replay'].includes(cue.kind) && !isChallengeCue(cue)
+  ['round', 'sheet', 'sentences'].includes(cue.kind) && !isChallengeCue(cue)
 
 /** Returns true if a step has a cue that can be skipped or shortened. */
 export const canShorten = ({ cues }: SessionStep): boolean =>
@@ -88,6 +89,24 @@ export const roundsBefore = (plan: SessionPlan, position: CuePosition): RoundCue
     .toReversed()
     .flatMap(earlier => roundCueAt(plan, earlier) ?? [])
     .filter(({ isPractice }) => isPractice !== true)
+
+/** Returns the result slides that the plan has after (1) or before (-1) `from`, up to the nearest round. */
+export function resultPartsFrom(plan: SessionPlan, from: CuePosition, direction: 1 | -1): ResultPart[] {
+  const parts: ResultPart[] = []
+  for (const position of cuePositionsFrom({ plan, shortened: [] }, from, direction)) {
+    const cue = cueAt(plan, position)
+    if (cue?.kind === 'round') break
+    if (cue?.kind === 'result') parts.push(cue.part)
+  }
+  return parts
+}
+
+/** Returns the first slide of a story at `position`. Only after the question about a cause is it about that cause. */
+export const storySlideAt = (plan: SessionPlan, position: CuePosition): ResultSlide => ({
+  kind: 'result',
+  part: 'story',
+  subject: resultPartsFrom(plan, position, -1).includes('cause') ? 'cause' : 'class',
+})
 
 /** Returns whether the next round that starts will be practice. */
 export const isPracticeNext = (running: RunningSession): boolean =>

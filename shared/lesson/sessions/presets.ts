@@ -4,6 +4,7 @@
 
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep, LateCuePolicy } from '../../classroom/session/plan.ts'
+import { RESULT_PARTS } from '../../classroom/session/slides.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
 import type { CourseEntry } from '../../missions/meta.ts'
 import type { ConceptCardId } from '../cards/ids.ts'
@@ -29,7 +30,7 @@ const untilFirstDebrief = (minutes: { practice: number; debrief: number }): Sess
   step('brief', 1, { kind: 'rules' }),
   step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
   step('play', 6, { kind: 'round', minutes: 5, isVoted: true }),
-  step('debrief', minutes.debrief, result('chart'), result('cause'), result('answer')),
+  step('debrief', minutes.debrief, ...RESULT_PARTS.map(result)),
 ]
 
 const unguidedStep = step('play', 5, { kind: 'round', minutes: 5, stage: 'unguided' })
@@ -54,7 +55,7 @@ export const firstLesson: SessionPlan = {
     unguidedStep,
     step('compare', 7, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
-    challengeStep('chart'),
+    challengeStep('chart', 'story'),
     step('slack', 3, home('reflection')),
   ],
 }
@@ -111,7 +112,7 @@ export function missionLesson(missionId: string): SessionPlan {
       unguidedStep,
       step('compare', 5, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(contents.sheet, 6, contents.question))),
-      hasClosingQuestion ? challengeStep('chart', 'cause', 'answer') : challengeStep('chart'),
+      hasClosingQuestion ? challengeStep(...RESULT_PARTS) : challengeStep('chart', 'story'),
       step('slack', 3, ...cards.slice(2).map(optionalCard), home()),
     ],
   }
@@ -137,7 +138,7 @@ export const conceptsLecture: SessionPlan = {
       votedCard('quorum'),
     ),
     step('play', 5, { kind: 'round', minutes: 4 }),
-    step('debrief', 4, result('chart'), result('cause'), result('answer')),
+    step('debrief', 4, ...RESULT_PARTS.map(result)),
     step('worksheet', 5, whenLate('short', sheet('partition-table', 5))),
     step(
       'concepts',

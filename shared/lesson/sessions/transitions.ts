@@ -30,6 +30,7 @@ import {
   shortenedCueMinutes,
   homeworkSheetIds,
   stageOfCue,
+  storySlideAt,
   wasPlayed,
 } from './cues.ts'
 import { faultPlanFor } from './round-faults.ts'
@@ -195,9 +196,10 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
   switch (slide.kind) {
     case 'rules':
     case 'round':
-    case 'replay':
     case 'lab':
       return null
+    case 'result':
+      return slide.part === 'story' ? storySlideAt(running.plan, running.at) : slide
     case 'card':
       return { kind: 'card', card: slide.card }
     case 'demo':

@@ -38,17 +38,14 @@ export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation,
 }
 
 /** The picture of the wrong move. Its title and the text of its evidence default to the mistake's. */
-interface DecisionScene<S extends MissionTypes> extends WithOptional<
-  Omit<CauseScene<S>, 'sentence' | 'evidence'>,
-  'title'
-> {
+interface DecisionScene<S extends MissionTypes> extends WithOptional<Omit<CauseScene<S>, 'evidence'>, 'title'> {
   /** Leave it out if only a later picture shows what was wrong. */
   evidence?: WithOptional<Omit<NonNullable<CauseScene['evidence']>, 'isCorrect'>, 'text'>
 }
 
 /** A mission's part of a cause's explanation. The legend defaults to the mistake's. */
 export interface CausePictures<S extends MissionTypes> extends WithOptional<
-  Omit<CauseExplanation<S>, 'mistake' | 'advice' | 'decision'>,
+  Omit<CauseExplanation<S>, 'mistake' | 'decision'>,
   'legend'
 > {
   decision: DecisionScene<S>
@@ -110,18 +107,16 @@ export function withMistakeText<S extends MissionTypes>(
       const explained = play.explainCause(cause)
       if (explained === null) return null
       const { picturedMistake = cause.mistake, ...pictures } = explained
-      const { headline, advice, sentence, ...text } = describeMistake(cause.node, picturedMistake)
-      if (headline === undefined || advice === undefined) return null
+      const { headline, ...text } = describeMistake(cause.node, picturedMistake)
+      if (headline === undefined) return null
       const { title, evidence, ...scene } = pictures.decision
       return {
         ...pictures,
         legend: pictures.legend ?? text.legend ?? anyMistake.legend,
         mistake: headline,
-        advice: advice.replaceAll('**', ''),
         decision: {
           ...scene,
           title: title ?? text.title ?? anyMistake.title(cause),
-          sentence,
           ...(evidence && {
             evidence: { ...evidence, text: evidence.text ?? text.evidence ?? anyMistake.evidence, isCorrect: false },
           }),

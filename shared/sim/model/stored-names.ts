@@ -64,7 +64,12 @@ const resultSlide = fields({ part: name => resultParts.get(name) ?? name })
 /** Steps used to name their built-in text in `script`. */
 const withoutScript: Upgrade = value =>
   isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => key !== 'script')) : value
-const sessionStep: Upgrade = value => fields({ cues: each(resultSlide) })(withoutScript(value))
+/** The cue `replay` used to ask the instructor to open another page. The story replaces it, and has no short form. */
+const cue: Upgrade = value =>
+  isObject(value) && value['kind'] === 'replay'
+    ? fields({ late: replace('short', 'skip') })({ ...value, kind: 'result', part: 'story' })
+    : resultSlide(value)
+const sessionStep: Upgrade = value => fields({ cues: each(cue) })(withoutScript(value))
 
 /** Upgrades the parsed JSON of a session plan. */
 export const upgradeSessionPlan = fields({ mission: setup, steps: each(sessionStep) })

@@ -1,7 +1,7 @@
 // Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist.
 
 import { z } from 'zod'
-import { ROUND_MINUTES_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
+import { CLUSTERS_MAX, ROUND_MINUTES_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
 import {
   CUES_MAX,
   SESSION_FAULTS,
@@ -13,7 +13,7 @@ import {
   LATE_CUE_POLICIES,
 } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
-import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
+import { RESULT_PARTS, STORY_FRAME_MAX, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { LEVELS, STAGES } from '../../sim/model/types.ts'
 import { singleLineTextSchema } from '../single-line-text.ts'
@@ -23,6 +23,11 @@ const QUESTIONS_MAX = 5
 
 const id = z.string().min(1).max(60)
 const minutes = z.int().min(1).max(STEP_MINUTES_MAX)
+const indexBelow = (length: number) =>
+  z
+    .int()
+    .min(0)
+    .max(length - 1)
 const variant = <Kind extends string>(kind: Kind) => z.strictObject({ kind: z.literal(kind) })
 
 const card = variant('card').extend({ card: id })
@@ -39,14 +44,17 @@ const slide = z.discriminatedUnion('kind', [
   card,
   sheet,
   home,
-  result,
+  result.extend({
+    subject: z.union([z.enum(['cause', 'class']), indexBelow(CLUSTERS_MAX)]).exactOptional(),
+    frame: z.int().min(0).max(STORY_FRAME_MAX).exactOptional(),
+  }),
   variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),
   variant('demo').extend({ missionId: id }),
 ]) satisfies z.ZodType<Slide>
 
 const late = { late: z.enum(LATE_CUE_POLICIES).exactOptional() }
 const cue = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'replay', 'lab']), ...late }),
+  z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'lab']), ...late }),
   card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
   sheet.extend(late),
   home.extend(late),
@@ -81,12 +89,6 @@ export const sessionPlanSchema = z.strictObject({
   }),
   steps: z.array(step).min(1).max(STEPS_MAX),
 }) satisfies z.ZodType<SessionPlan>
-
-const indexBelow = (length: number) =>
-  z
-    .int()
-    .min(0)
-    .max(length - 1)
 
 /** Schemas for the variants of `SessionCommand`. */
 export const sessionCommandSchemas = [

@@ -18,7 +18,7 @@ const RESUME_AT_MS = 150_000
 const PRESS_COUNT = 5
 const CLASS_SPEED = 4
 
-const slowDown = ({ cdp }: PageSession): Promise<unknown> =>
+export const slowDown = ({ cdp }: PageSession): Promise<unknown> =>
   cdp.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN })
 
 /** Returns the time from `trigger` until the frame in which the elements that match `selector` have changed. */

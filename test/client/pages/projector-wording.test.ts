@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeChosenCause } from '#client/localized/chosen-cause-text.ts'
 import { listParameters } from '#client/pages/projector/parameters.ts'
-import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
+import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playPacedClass } from '../../shared/analysis/paced-class.ts'
@@ -11,21 +11,18 @@ const quorumStore = missions['quorum-store']!
 describe('describeChosenCause', () => {
   const strategyOf = (seat: number): string => (seat === 0 ? 'agreeing' : 'good')
   const { recording } = playPacedClass(quorumStore, { seed: 3, paceMs: 3_000, minutes: 2, strategyOf })
-  const future = runToCompletion(chooseCauseInSteps(quorumStore, [recording]))!
+  const round = runToCompletion(analyseRoundInSteps(quorumStore, recording))
+  const future = runToCompletion(chooseCauseInSteps(quorumStore, [round]))!
 
   test('words a future as a what-if, from the decision on', () => {
-    const { title, label, headings, readAloud } = describeChosenCause(future)
+    const { title, label } = describeChosenCause(future)
     expect(title).toMatch(/^What could have happened: /)
     expect(label).toMatch(/^What-if: everything after \d:\d\d is simulated\.$/)
-    expect(headings.at(-1)).toBe('What a client could have seen')
-    expect(readAloud).toMatch(/that it needed\. That really happened\. The rest did not.*: \w/)
   })
 
   test('words a real case as a fact', () => {
     const wording = describeChosenCause({ ...future, source: 'class' })
     expect(wording).toMatchObject({ title: future.slide.symptom, label: null })
-    expect(wording.headings.at(-1)).toBe('What a client saw')
-    expect(wording.readAloud).not.toContain('really happened')
   })
 })
 

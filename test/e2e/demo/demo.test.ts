@@ -33,6 +33,13 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     await viewOf(page, 'projector').getByText('No node did').waitFor()
     await viewOf(page, 'student').getByText('No node did').waitFor()
     await followTour(page, 'Show the answer')
+    await followTour(page, 'Tell the story')
+    const projector = viewOf(page, 'projector')
+    for (let n = 1; ; n++) {
+      await projector.getByRole('img', { name: `Step ${n} of` }).waitFor()
+      if (await projector.locator('[data-kind=what-if]').isVisible()) break
+      await page.keyboard.press('Space')
+    }
     await followTour(page, 'Play round 2')
     await viewOf(page, 'projector').locator('.result-arrow').first().waitFor({ state: 'attached' })
 

@@ -45,6 +45,24 @@ export async function pressSpaceFor(page: Page, label: string | RegExp): Promise
   await page.keyboard.press('Space')
 }
 
+/**
+ * Presses Space from the slide before a story until the button offers `nextLabel`. Waits each time until `projector`
+ * shows the instructor's sentence, and returns the kinds of the steps.
+ */
+export async function stepThroughStory(page: Page, projector: Page, nextLabel: string): Promise<string[]> {
+  const kinds: string[] = []
+  let sentences = page.locator('.on-projector:has(.projector-story) .read-aloud p')
+  await pressSpaceFor(page, 'The story')
+  for (;;) {
+    const sentence = await sentences.innerText()
+    await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
+    kinds.push((await projector.locator('.story-step').getAttribute('data-kind')) ?? '')
+    if ((await nextButton(page).innerText()).includes(nextLabel)) return kinds
+    sentences = page.locator('.read-aloud p', { hasNotText: sentence })
+    await page.keyboard.press('Space')
+  }
+}
+
 /** In the lobby, chooses a single round of a mission and its source of faults. Leaves Advanced off. */
 export async function chooseSingleRound(page: Page, missionId: string, faultSource = 'Only you'): Promise<void> {
   await page.getByRole('radio', { name: /^Single round/ }).check()

@@ -4,7 +4,14 @@ import { expectOk, joinAt, until } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { nextButton, pressSpaceFor, showAdvanced, showClassActions, visibleControls } from '../instructor/steps.ts'
+import {
+  nextButton,
+  pressSpaceFor,
+  stepThroughStory,
+  showAdvanced,
+  showClassActions,
+  visibleControls,
+} from '../instructor/steps.ts'
 import { openClass, startIdleRound } from './steps.ts'
 import { isMissing } from '../../needs.ts'
 
@@ -110,6 +117,8 @@ describe.skipIf(isMissing('headless'))('the instructor view outside a round', ()
     await pressSpaceFor(page, 'Talk, then vote again')
     await pressSpaceFor(page, 'Show the answer')
     await students[0]!.first('question', message => message.question?.correctAnswer?.option === rightOption)
+    // The class's own safe round follows the bot's mistake.
+    expect((await stepThroughStory(page, page, 'Next round')).join(' ')).toMatch(/what-if .* result$/)
     await pressSpaceFor(page, 'Next round')
     await nextButton(page).filter({ hasText: 'Start the round' }).waitFor()
   })

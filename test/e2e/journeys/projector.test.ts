@@ -38,6 +38,7 @@ describe.skipIf(isMissing('headless'))('the projector view after a round', () =>
 
     await expectOk(instructor.command({ kind: 'close-question', disclosure: 'answer' }))
     await projector.getByText('✗').waitFor()
-    expect(await projector.locator('.cause-sentences p').count()).toBe(3)
+    await projector.keyboard.press('Space')
+    await projector.locator('.projector-story').getByText('An example played by bots.').waitFor()
   })
 })

@@ -4,7 +4,7 @@ import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
-import { nextButton, pressSpaceFor } from '../instructor/steps.ts'
+import { nextButton, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 
 const ROUND_WAIT_MS = 150_000
 /** How much faster than the chosen speed rounds run. At L2 an instructor can choose at most 4. */
@@ -66,6 +66,7 @@ describe('the built-in lessons', () => {
     await space('Start the vote')
     await space('Show the answer')
     await page.locator('.notes').getByText('Returning the newest value on its side').waitFor()
+    expect(await stepThroughStory(page, projector, 'What silence means')).toContain('what-if')
     await space('What silence means')
     await space('Quorums')
     await space('Start the briefing')

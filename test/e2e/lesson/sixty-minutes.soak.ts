@@ -10,7 +10,7 @@ import { openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { hideAdvanced, openSessionPlans, pressSpaceFor, showAdvanced } from '../instructor/steps.ts'
+import { hideAdvanced, openSessionPlans, pressSpaceFor, showAdvanced, stepThroughStory } from '../instructor/steps.ts'
 import { endRound, setSpeed } from '../instructor/round-steps.ts'
 import { skipCoach } from '../student/steps.ts'
 
@@ -167,9 +167,11 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await next('Start the vote')
     await shoot('cause')
     await next('Show the answer')
-    const [firstSentence = ''] = (await instructorView.locator('.read-aloud p').innerText()).split('. ')
-    await projector.getByText(firstSentence).first().waitFor()
+    const answer = await instructorView.locator('.read-aloud p').innerText()
+    await projector.getByRole('heading', { name: answer.slice(0, -1) }).waitFor()
     await shoot('answer')
+    await stepThroughStory(instructorView, projector, sheetTitle('partition-table'))
+    await shoot('story')
     await next(sheetTitle('partition-table'))
     await projector.getByText('0 handed in').waitFor()
     await submit('partition-table', 'Open the sheet')

@@ -145,6 +145,13 @@ test('upgrades the result slides of a stored class and of its session plan', () 
   )
 })
 
+test('turns the replay of a stored session plan into the story', () => {
+  const recordWith = (cue: object) => ({ session: { plan: { steps: [{ kind: 'replay', cues: [cue] }] } } })
+  expect(upgradeResultSlides(recordWith({ kind: 'replay', late: 'short' }))).toEqual(
+    recordWith({ kind: 'result', part: 'story', late: 'skip' }),
+  )
+})
+
 describe('ids that the missions renamed', () => {
   test('upgrades the cluster-wide parameters of a class', () => {
     expect(upgradeClassRecord({ setUp: { scenario: 'quorum-store', chosen: { read: 1, write: 2 } } })).toEqual({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
+import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { variationsOf } from '#shared/debrief/cause/other-rounds.ts'
 import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -16,8 +16,8 @@ type Round = ReturnType<typeof playPacedClass>
 const quorumStore = missions['quorum-store']!
 
 function choose(mission: Mission, rounds: readonly Round[]) {
-  const recordings = rounds.map(({ recording }) => recording)
-  return runToCompletion(chooseCauseInSteps(mission, recordings))
+  const analysed = rounds.map(({ recording }) => runToCompletion(analyseRoundInSteps(mission, recording)))
+  return runToCompletion(chooseCauseInSteps(mission, analysed))
 }
 
 /** Plays `quorum-store`. The first `count` students follow the strategy, and the others play correctly. */
@@ -45,8 +45,8 @@ describe('chooseCauseInSteps', () => {
     const round = playPacedClass(quorumStore, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
     expect(choose(quorumStore, [round])?.slide.moments).toMatchObject([
       { step: 'decision' },
-      { step: 'context', isReply: true },
-      { step: 'effect', isReply: true },
+      { step: 'context', title: expect.stringContaining('answers a') },
+      { step: 'effect', title: expect.stringContaining('answers a') },
     ])
   })
 

@@ -14,7 +14,7 @@ import { findBoardErrors } from './board-errors.ts'
 import { causesOf } from './cause-samples.ts'
 
 /** Plays a round, and returns the slide of the first violation of an invariant. */
-function firstStory(mission: Mission, invariant: string, options: Partial<PacedClassOptions>) {
+function firstSlide(mission: Mission, invariant: string, options: Partial<PacedClassOptions>) {
   const round = playPacedClass(mission, { seed: 1, paceMs: 1_000, ...options })
   const cause = causesOf(mission, round).find(({ violation }) => violation.invariant === invariant)!
   const slide = buildCauseSlide(mission, cause)!
@@ -27,7 +27,7 @@ function firstStory(mission: Mission, invariant: string, options: Partial<PacedC
 
 describe('explainCause', () => {
   test('pictures a client that timed out at an idle node', () => {
-    const slide = firstStory(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
+    const slide = firstSlide(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
     expect(slide).toMatchObject({
       mistake: latencyTexts.mistakes.unboundedWait.headline({ node: slide.node }),
       errors: [],
@@ -35,7 +35,7 @@ describe('explainCause', () => {
   })
 
   test('pictures a loan that the lender did not subtract', () => {
-    const slide = firstStory(missions['cap']!, 'no-overdraft', {
+    const slide = firstSlide(missions['cap']!, 'no-overdraft', {
       level: 'L1',
       strategyOf: () => 'lends-and-keeps',
     })
@@ -55,7 +55,7 @@ describe('explainCause', () => {
       replaces: { apply: { ...apply, act: withoutMerge } },
     }
     const mission = { ...clocks, protocol: { ...clocks.protocol, misconceptions: { 'no-merge': misconception } } }
-    const slide = firstStory(mission, 'vector-exactness', {
+    const slide = firstSlide(mission, 'vector-exactness', {
       level: 'L0',
       minutes: 2,
       strategyOf: seat => (seat === 0 ? 'no-merge' : 'good'),

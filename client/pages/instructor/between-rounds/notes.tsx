@@ -2,6 +2,7 @@
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import type { CauseSlide } from '#shared/debrief/cause/slide.ts'
+import type { StoryFrame } from '#shared/debrief/class-stories.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -11,7 +12,6 @@ import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { describeChosenCause } from '../../../localized/chosen-cause-text.ts'
 import { texts } from '#text/between-rounds'
 import { texts as common } from '#text/common'
 import { texts as frameTexts } from '#text/instructor-frame'
@@ -27,7 +27,8 @@ import type { Navigation } from '../session/navigation.ts'
 import { pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { describeFaultPlan } from '../setup/setup.tsx'
 import type { SessionProps } from '../state/session.ts'
-import type { PlayedRound } from './played-round.ts'
+import { projectedStory } from './played-round.ts'
+import type { PlayedRound, ProjectedStory } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
 
 interface ProjectedProps {
@@ -45,17 +46,20 @@ function projectedCause({ lobby, played }: ProjectedProps): ChosenCause | undefi
   return isQuestionProjected(lobby) && played?.cause !== 'pending' ? (played?.cause ?? undefined) : undefined
 }
 
-/** The text below the preview: the explanation of a card, or the answer to the question about the round. */
+const sentenceOf = (frame: StoryFrame | undefined): string | undefined => frame?.steps[frame.index]?.sentence
+
+/** The text below the preview: the explanation of a card, the answer about the round, or the story's sentence. */
 export function ReadAloud({ lobby, played }: ProjectedProps) {
   const card = projectedCard(lobby)
   const closing = isQuestionProjected(lobby) ? played?.position?.closing : undefined
   const cause = projectedCause({ lobby, played })
-  const answer = closing?.answer ?? (cause && describeChosenCause(cause).readAloud)
-  const text = card === null ? answer : getConceptCard(card).speakerNotes
+  const answer = closing?.answer ?? (cause && `${cause.slide.mistake}.`)
+  const story = projectedStory(played)
+  const text = card === null ? (answer ?? sentenceOf(story?.frames[story.index])) : getConceptCard(card).speakerNotes
   if (text === undefined) return null
   return (
     <div class="read-aloud" tabIndex={0}>
-      <h2 class="frame-label">{card === null ? texts.answerAloud : texts.readAloud}</h2>
+      <h2 class="frame-label">{answer === undefined ? texts.readAloud : texts.answerAloud}</h2>
       <p>{text}</p>
     </div>
   )
@@ -69,6 +73,8 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const cardId = projectedCard(lobby)
   const card = cardId && getConceptCard(cardId)
   const slide = projectedCause({ lobby, played })?.slide
+  const isStory = currentResultPart(lobby) === 'story'
+  const story = projectedStory(played)
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
   const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
@@ -86,7 +92,13 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           {skipButton}
         </div>
       )}
-      {question === null && (activity !== '' || skip !== null) && (
+      {isStory && (
+        <div>
+          {story !== null && <StoryNotes {...story} />}
+          {skipButton}
+        </div>
+      )}
+      {question === null && !isStory && (activity !== '' || skip !== null) && (
         <div>
           <Note title={texts.students} text={activity || texts.votesNext} />
           {skipButton}
@@ -133,6 +145,17 @@ function Note({ title, text }: { title: string; text: string }) {
       <h2 class="frame-label">{title}</h2>
       <p>{text}</p>
     </div>
+  )
+}
+
+function StoryNotes({ frames, index }: ProjectedStory) {
+  const cluster = frames[index]?.cluster ?? null
+  const t = texts.story
+  return (
+    <>
+      <Note title={t.next} text={sentenceOf(frames[index + 1]) ?? t.end} />
+      <Note title={cluster === null ? t.otherClusters : t.from({ cluster })} text={t.chooseCluster} />
+    </>
   )
 }
 

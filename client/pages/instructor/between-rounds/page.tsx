@@ -10,10 +10,11 @@ import { InstructorFrame } from '../frame/frame.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
 import { currentGuidance } from '../session/names.ts'
-import { currentResultPart, useNavigation } from '../session/navigation.ts'
+import { clusterStoryAction, currentResultPart, useNavigation } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
+import { currentResultSlide } from './played-round.ts'
 import { ClusterSummary, PageLink, ResultList } from './results.tsx'
 import './between-rounds.css'
 
@@ -57,7 +58,13 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           {notes && <notes.ReadAloud lobby={lobby} played={played} />}
         </section>
         <section class="frame-panel notes" key={lobby.shown?.sinceMs} aria-label={texts.notes} tabIndex={0}>
-          {selected !== null && <ClusterSummary session={session} cluster={selected} />}
+          {selected !== null && selected !== currentResultSlide(lobby)?.subject && (
+            <ClusterSummary
+              session={session}
+              cluster={selected}
+              showStory={clusterStoryAction({ ...props, played }, selected)}
+            />
+          )}
           {notes && <notes.Notes {...props} played={played} skip={skip} />}
         </section>
       </main>

@@ -7,7 +7,7 @@ import { capitalize } from '#shared/i18n/format.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { CauseChain } from '../../../components/cause.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
-import { InvariantStatusIcon } from '../../../components/index.ts'
+import { Button, InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -17,6 +17,7 @@ import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
 import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
+import type { NavAction } from '../session/navigation.ts'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
@@ -68,14 +69,21 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
   )
 }
 
+interface ClusterSummaryProps {
+  session: InstructorSession
+  cluster: number
+  showStory: NavAction | null
+}
+
 /** Shows a cluster's first violation with its cause, and why it lacks a star. */
-export function ClusterSummary({ session, cluster: index }: { session: InstructorSession; cluster: number }) {
+export function ClusterSummary({ session, cluster: index, showStory }: ClusterSummaryProps) {
   const classView = session.classView.value
   const cluster = classView?.clusters[index]
   if (classView === null || cluster === undefined) return null
   const [cause] = cluster.causes
   return (
     <div class="cluster-summary">
+      {showStory !== null && <Button onClick={showStory.run}>{showStory.label}</Button>}
       <h2 class="frame-label">
         {cause === undefined ? cluster.name : texts.firstViolationIn({ cluster: cluster.name })}
       </h2>

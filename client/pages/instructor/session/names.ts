@@ -109,7 +109,7 @@ export function describeLateChanges(plan: SessionPlan, cues: readonly Cue[]): st
         : texts.late.skip({ what: cueName(plan, cue) })
     if (cue.late === undefined) return []
     if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind]({ minutes: shortenedCueMinutes(cue) })
-    return cue.kind === 'sentences' || cue.kind === 'replay' ? texts.late[cue.kind] : []
+    return cue.kind === 'sentences' ? texts.late.sentences : []
   })
   return changes.join('; ')
 }

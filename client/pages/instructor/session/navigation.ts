@@ -1,23 +1,32 @@
 // Determines what Space and Back do outside a round. A session plan has its own order of cues. Without one, the order
-// is: lobby, briefing, round, chart, cause with its vote, answer, and the next briefing.
+// is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
+// for each of its frames.
 
 import { signal } from '@preact/signals'
 import { useLayoutEffect } from 'preact/hooks'
 import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
-import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
-import type { ResultPart } from '#shared/classroom/session/slides.ts'
+import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
+import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
 import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
-import { cueAt, cuePositionsFrom, isPracticeNext, wasPlayed } from '#shared/lesson/sessions/cues.ts'
+import {
+  cueAt,
+  cuePositionsFrom,
+  isPracticeNext,
+  resultPartsFrom,
+  storySlideAt,
+  wasPlayed,
+} from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 import { readKey } from '../../../model/read-key.ts'
+import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import { texts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
-import { usePlayedRound } from '../between-rounds/played-round.ts'
+import { currentResultSlide, projectedStory, usePlayedRound } from '../between-rounds/played-round.ts'
 import type { PlayedRound } from '../between-rounds/played-round.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
@@ -37,7 +46,7 @@ export interface NavAction {
 export interface Navigation {
   next: NavAction
   back: NavAction | null
-  /** Omits the vote, or the rest of it. Null if `next` leads to no vote. */
+  /** Omits the vote or the story, or the rest of it. Null if `next` leads to neither. */
   skip: NavAction | null
   played: PlayedRound | null
 }
@@ -107,13 +116,41 @@ const moveAction = (session: InstructorSession, label: string, command: Instruct
 export const goToCue = (session: InstructorSession, position: CuePosition): Promise<void> =>
   moveOn(session, { kind: 'session-go', ...position })
 
-const showResult = (part: ResultPart): InstructorCommand => ({ kind: 'show', slide: { kind: 'result', part } })
+const show = (slide: ResultSlide): InstructorCommand => ({ kind: 'show', slide })
 
-/** Returns the result slide that the projector view shows, if any. A debrief without a slide shows the chart. */
-export function currentResultPart({ phase, shown }: LobbyView): ResultPart | null {
-  if (phase !== 'debrief') return null
-  if (shown === undefined) return 'chart'
-  return shown.slide.kind === 'result' ? shown.slide.part : null
+/** Returns the part of the results that the projector view shows, if any. */
+export const currentResultPart = (lobby: LobbyView): ResultPart | null => currentResultSlide(lobby)?.part ?? null
+
+const hasQuestion = (played: PlayedRound | null): boolean =>
+  played === null || played.position !== undefined || played.cause !== null
+
+const waitAction = (): NavAction => ({ label: texts.next.wait, run() {} })
+
+function resultPartAt({ plan }: RunningSession, position: CuePosition): ResultPart | null {
+  const cue = cueAt(plan, position)
+  return cue?.kind === 'result' ? cue.part : null
+}
+
+/** Returns the action that projects a cluster's story. Null outside the results, and until the answer is shown. */
+export function clusterStoryAction({ session, lobby, played }: NavigationProps, cluster: number): NavAction | null {
+  const slide = currentResultSlide(lobby)
+  if (slide === null || slide.part === 'cause') return null
+  const running = session.runningPlan.value
+  const isQuestionAhead =
+    running === null ? slide.part === 'chart' : resultPartsFrom(running.plan, running.at, 1).includes('cause')
+  if (isQuestionAhead && hasQuestion(played)) return null
+  return moveAction(session, texts.next.clusterStory, show({ ...resultSlide('story'), subject: cluster }))
+}
+
+/** Returns the action that goes to the next (1) or previous (-1) frame of the projected story, if there is one. */
+function frameAction({ session, lobby, played }: NavigationProps, direction: 1 | -1): NavAction | null {
+  const current = currentResultSlide(lobby)
+  const frames = projectedStory(played)?.frames ?? []
+  const slide = current && adjacentFrame(current, direction, frames.length)
+  const frame = slide && frames[frameIndexOf(slide, frames.length)]
+  if (!frame) return null
+  const label = frame.index === 0 ? texts.next.ownStory : (frame.steps[frame.index]?.heading ?? '')
+  return moveAction(session, label, show(slide))
 }
 
 /** Returns the next step of a poll: a second vote if advised, then the votes, the answer, and `finish`. */
@@ -137,8 +174,11 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
+  const isStoryPending = part === 'story' && projectedStory(played) === null
+  const nextFrame = isStoryPending ? waitAction() : frameAction(props, 1)
+  if (nextFrame !== null) return { next: nextFrame, skip: { ...advance, label: texts.next.skipStory } }
   const skip = { ...advance, label: texts.next.skipVote }
-  if (part === 'cause' && played?.cause === 'pending') return { next: { label: texts.next.wait, run() {} }, skip }
+  if (part === 'cause' && played?.cause === 'pending') return { next: waitAction(), skip }
   if (part === 'cause' && slide !== undefined)
     return { next: commandAction(session, texts.next.vote, causeVoteCommand(slide)), skip }
   const card = conceptCardToVoteOn(props)
@@ -152,13 +192,12 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
 /** The vote on a cause ends with the answer slide, while the students' screens show the votes and the answer. */
 function causeVoteActions(props: NavigationProps, question: QuestionView): Pick<Navigation, 'next' | 'skip'> {
   const { session } = props
-  if (question.disclosure === 'answer') return { next: advanceAction(props), skip: null }
+  if (question.disclosure === 'answer') return { next: frameAction(props, 1) ?? advanceAction(props), skip: null }
   const running = session.runningPlan.value
   const [position] = running === null ? [] : cuePositionsFrom(running, running.at, 1)
-  const cue = running && position && cueAt(running.plan, position)
-  const isAnswerNext = position !== undefined && cue?.kind === 'result' && cue.part === 'answer'
+  const isAnswerNext = running !== null && position !== undefined && resultPartAt(running, position) === 'answer'
   const showAnswer = async (): Promise<void> => {
-    await session.command(isAnswerNext ? { kind: 'session-go', ...position } : showResult('answer'))
+    await session.command(isAnswerNext ? { kind: 'session-go', ...position } : show(resultSlide('answer')))
     await session.command({ kind: 'close-question', disclosure: 'answer' })
   }
   const run = (): void => void showAnswer()
@@ -173,18 +212,21 @@ function causeVoteActions(props: NavigationProps, question: QuestionView): Pick<
 function advanceAction(props: NavigationProps): NavAction {
   const { session, lobby, played } = props
   const running = session.runningPlan.value
-  if (running !== null) return advancePlanAction(props, running)
-  const part = currentResultPart(lobby)
-  if (part === null && lobby.shown !== undefined)
+  const slide = currentResultSlide(lobby)
+  if (running !== null) {
+    // The story explains the answer, so it also follows in a plan that does not list it.
+    const lacksStory = slide?.part === 'answer' && !resultPartsFrom(running.plan, running.at, 1).includes('story')
+    if (!lacksStory) return advancePlanAction(props, running)
+  }
+  if (slide === null && lobby.shown !== undefined)
     return commandAction(session, texts.next.takeOff, { kind: 'show', slide: null })
   if (lobby.phase === 'briefing')
     return commandAction(session, texts.next.start, { kind: 'start', chaos: shouldAutoRunPlan.value })
-  if (part === null) return { label: texts.next.brief, run: () => void startActivity(props) }
-  const hasQuestion = played === null || played.position !== undefined || played.cause !== null
-  const nextPart = hasQuestion ? RESULT_PARTS[RESULT_PARTS.indexOf(part) + 1] : undefined
-  return nextPart === undefined
+  if (slide === null) return { label: texts.next.brief, run: () => void startActivity(props) }
+  const next = adjacentPart(slide, 1, hasQuestion(played))
+  return next === null
     ? moveAction(session, texts.next.round, { kind: 'brief' })
-    : moveAction(session, texts.results[nextPart], showResult(nextPart))
+    : moveAction(session, texts.results[next.part], show(next))
 }
 
 /** Returns the action that starts the briefed round, goes to the next cue or, after the last cue, opens the grades. */
@@ -212,17 +254,30 @@ function advancePlanAction({ session, lobby }: SessionProps, running: RunningSes
   }
 }
 
-function backAction({ session, lobby }: SessionProps): NavAction | null {
+function backAction(props: NavigationProps): NavAction | null {
+  const { session, lobby, played } = props
   const running = session.runningPlan.value
   const label = texts.next.back
-  if (running !== null) {
-    const [previous] = cuePositionsFrom(running, running.at, -1)
-    return previous === undefined ? null : moveAction(session, label, { kind: 'session-go', ...previous })
-  }
+  const previousFrame = frameAction(props, -1)
+  if (previousFrame !== null) return { ...previousFrame, label }
+  if (running !== null) return backInPlanAction(props, running)
   if (lobby.phase === 'briefing') return { label, run: () => updateSetup({ session, lobby }, {}) }
-  const part = currentResultPart(lobby)
-  const previousPart = part === null ? undefined : RESULT_PARTS[RESULT_PARTS.indexOf(part) - 1]
-  return previousPart === undefined ? null : moveAction(session, label, showResult(previousPart))
+  const slide = currentResultSlide(lobby)
+  const previous = slide && adjacentPart(slide, -1, hasQuestion(played))
+  return previous && moveAction(session, label, show(previous))
+}
+
+/** Goes to the previous cue, and to the end of a story. From a story outside the plan, goes to the current cue. */
+function backInPlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction | null {
+  const isOutsidePlan = currentResultPart(lobby) === 'story' && resultPartAt(running, running.at) !== 'story'
+  const [position] = isOutsidePlan ? [running.at] : cuePositionsFrom(running, running.at, -1)
+  if (position === undefined) return null
+  const goBack = async (): Promise<void> => {
+    await goToCue(session, position)
+    if (resultPartAt(running, position) === 'story')
+      await session.command(show({ ...storySlideAt(running.plan, position), frame: STORY_FRAME_MAX }))
+  }
+  return { label: texts.next.back, run: () => void goBack() }
 }
 
 export const isBlanked = ({ shown: projected }: LobbyView): boolean =>

@@ -128,32 +128,24 @@ function describeMove(action: Action, coordination: Coordination | undefined, t:
 }
 
 function replyScene(cause: Cause, other: Reply, t: PlayText): Scene {
-  const { node, client, reply } = other
-  const { key } = reply
+  const { node, reply } = other
   const picture = pictureReply(cause, other, t)
   const { outcome } = picture
   // A node that relied on a minority may have chosen quorums that are too small as well.
   const isMajority = outcome.sources.length > cause.stateAt(other).nodes.length / 2
   const isCorrect = node !== cause.node && isMajority && hadQuorums(cause, other)
-  const describeRead = outcome.isWrong ? t.cause.readStale : t.cause.read
   return {
     fact: other,
     title: reply.kind === 'value' ? t.cause.answersRead({ node }) : t.cause.answersWrite({ node }),
-    sentence:
-      reply.kind === 'value'
-        ? describeRead({ ...reply, client: client + 1 })
-        : t.cause.wrote({ client: client + 1, key }),
     ...picture,
     ...(isCorrect && { evidence: { nodes: outcome.sources, text: t.cause.hadQuorum({ node }), isCorrect } }),
   }
 }
 
 /** Returns the scene of the client's operation that conflicts with the decision. */
-function effectOf(cause: Cause, other: Reply | undefined, key: Key, t: PlayText): Scene {
-  if (cause.violation.invariant === 'no-lost-write')
-    return { fact: cause.violation, title: t.cause.recovered, sentence: t.cause.writeLost({ key }) }
-  if (other === undefined)
-    return { fact: cause.violation, title: t.cause.afterwards, sentence: t.cause.atRisk({ key }) }
+function effectOf(cause: Cause, other: Reply | undefined, t: PlayText): Scene {
+  if (cause.violation.invariant === 'no-lost-write') return { fact: cause.violation, title: t.cause.recovered }
+  if (other === undefined) return { fact: cause.violation, title: t.cause.afterwards }
   return replyScene(cause, other, t)
 }
 
@@ -215,6 +207,6 @@ export function explainCause(cause: Cause, t: PlayText): CausePictures<QuorumSto
       evidence: { nodes: sources },
     },
     ...(missed && { fault: replyScene(cause, missed, t) }),
-    effect: effectOf(cause, other, key, t),
+    effect: effectOf(cause, other, t),
   }
 }

@@ -1,5 +1,5 @@
 // What a mission supplies to the class's debrief: its true state at the moments that led to a violation. The class
-// first sees the pictures and votes on which node broke a rule, so only `evidence` and `sentence` may give the answer.
+// first sees the pictures and votes on which node broke a rule, so only `evidence` and `mistake` may give the answer.
 // Text names nodes ("Node A") and clients, and never students or clusters.
 
 import type { Fact, FactOf } from '../facts.ts'
@@ -79,8 +79,6 @@ export interface CauseExplanation<S extends MissionTypes = MissionTypes> {
   legend: string
   /** The answer's headline: which node did what. */
   mistake: string
-  /** What to do next time, in one sentence. */
-  advice: string
   /** The second node on the ballot: where the symptom appeared, or another node in the pictures. */
   otherNode: NodeId
   /** Headings of the cells, if they need any. */

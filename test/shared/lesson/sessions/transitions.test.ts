@@ -204,6 +204,18 @@ test('each preset round but the practice is followed by a result, and only the c
   }
 })
 
+test('each preset tells the story right after the vote and its answer', () => {
+  for (const { steps } of [lesson, firstLesson, ...missionLessons])
+    expect(steps.find(({ kind }) => kind === 'debrief')?.cues).toMatchObject(
+      ['chart', 'cause', 'answer', 'story'].map(part => ({ part })),
+    )
+})
+
+test("a story is about the cause after a vote, and otherwise about the class's own round", () => {
+  expect(go(begun(firstLesson), 4, 3).shown?.slide).toEqual({ kind: 'result', part: 'story', subject: 'cause' })
+  expect(go(begun(firstLesson), 9, 2).shown?.slide).toEqual({ kind: 'result', part: 'story', subject: 'class' })
+})
+
 test('a plan plays Figure 8 with five nodes; unknown positions are rejected', () => {
   const plan = withFigure8
   const fresh = createClassRecord(firstMission, 'Tuesday')
@@ -295,7 +307,7 @@ describe('the first lesson', () => {
       record = commit(shortenStep(record, step, true, atMinute(0)))
     }
     expect(stepToShorten(sessionOf(record))).toBeNull()
-    expect(cuePositionsFrom(sessionOf(record), { step: 4, cue: 2 }, 1)[0]).toEqual({ step: 5, cue: 1 })
+    expect(cuePositionsFrom(sessionOf(record), { step: 4, cue: 3 }, 1)[0]).toEqual({ step: 5, cue: 1 })
     expect(go(record, 10).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
   })
 })

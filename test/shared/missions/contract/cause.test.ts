@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseSlide, countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/slide.ts'
+import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { inLanguage } from '../../../in-language.ts'
@@ -42,11 +42,10 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
 
     test('the text fits the projector', () => {
       const tooLong = slides().flatMap(slide => [
-        ...(['symptom', 'mistake', 'invariant', 'advice', 'legend'] as const)
+        ...(['symptom', 'mistake', 'invariant', 'legend'] as const)
           .filter(part => slide[part].length > LENGTH_MAX[part])
           .map(part => slide[part]),
         ...slide.moments.map(({ title }) => title).filter(title => title.length > LENGTH_MAX.title),
-        ...slide.moments.map(({ sentence }) => sentence).filter(text => countWords(text) > SENTENCE_WORDS_MAX),
       ])
       expect(unique(tooLong)).toEqual([])
     })

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { globSync } from 'tinyglobby'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { actionsOf, completeAction } from '#shared/analysis/decisions/situations.ts'
-import { countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/slide.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { sampledMissions } from '../../../missions.ts'
@@ -30,6 +29,11 @@ function sampleMistakes(mission: Mission, level: 'L1' | 'L2'): Mistake[] {
   })
   return [...mistakes.values()]
 }
+
+/** A mistake's sentence is a step of a story, and is read aloud. */
+const SENTENCE_WORDS_MAX = 18
+
+const countWords = (sentence: string): number => sentence.split(' ').filter(word => /[\p{L}\d]/u.test(word)).length
 
 describe.each(Object.entries(sampledMissions))('the mistakes of %s', (id, mission) => {
   let mistakes: Mistake[] = []
@@ -67,7 +71,7 @@ describe.each(Object.entries(sampledMissions))('the mistakes of %s', (id, missio
     expect(tooLong.slice(0, 3)).toEqual([])
   })
 
-  test('the sentence of each names the node, and fits below a picture', () => {
+  test('the sentence of each names the node, and is short', () => {
     const wrong = descriptions()
       .filter(
         ({ sentence, headline }) =>

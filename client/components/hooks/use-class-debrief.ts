@@ -1,0 +1,36 @@
+// What a class discusses after a round, which is the same on every page. `ids` are the recording ids of all clusters, in
+// order. The hooks return `pending` while there are no ids or the recordings are being analysed.
+
+import type { StorySubject } from '#shared/classroom/session/slides.ts'
+import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
+import type { StoryFrame } from '#shared/debrief/class-stories.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ClassDebrief } from '../../model/class-debrief.ts'
+import { useLoaded } from './use-loaded.ts'
+
+function useClassDebrief<Value>(
+  mission: Mission | undefined,
+  ids: readonly string[],
+  select: (debrief: ClassDebrief) => Promise<Value>,
+  subject?: StorySubject,
+): Value | 'pending' {
+  const key = [...ids, subject].join()
+  const loaded = useLoaded(async () => {
+    if (mission === undefined || ids.length === 0) return null
+    // Imported on demand, because it needs the simulation.
+    const { loadClassDebrief } = await import('../../model/class-debrief.ts')
+    return { key, value: await select(loadClassDebrief(mission, ids)) }
+  }, [mission, key])
+  return loaded?.key === key ? loaded.value : 'pending'
+}
+
+/** Returns the cause to vote on, or null if there is none. */
+export const useChosenCause = (mission: Mission | undefined, ids: readonly string[]): ChosenCause | 'pending' | null =>
+  useClassDebrief(mission, ids, debrief => debrief.cause)
+
+/** Returns the frames of a story, one for each press of Space. */
+export const useStoryFrames = (
+  mission: Mission | undefined,
+  ids: readonly string[],
+  subject: StorySubject = 'cause',
+): readonly StoryFrame[] | 'pending' => useClassDebrief(mission, ids, debrief => debrief.framesOf(subject), subject)

@@ -1,0 +1,83 @@
+// Shows the projector view of a scripted class. The class plays without a server, and the page's requests are answered
+// with its recordings, so that every mission has a real violation within seconds.
+
+import type { Page } from 'playwright-core'
+import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
+import type { Slide } from '#shared/classroom/session/slides.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { playPacedClass } from '../../shared/analysis/paced-class.ts'
+
+const CODE = 'K7M4QX'
+
+interface PlayedCluster {
+  recording: string
+  result: ClusterResult
+}
+
+/** Plays one cluster for each strategy, which all its students follow. */
+export function playRound(mission: Mission, strategies: readonly string[], firstSeed = 1): PlayedCluster[] {
+  return strategies.map((strategy, index) => {
+    const { watcher, recording } = playPacedClass(mission, {
+      seed: firstSeed + index,
+      nodes: mission.setup.nodes.defaultCount,
+      paceMs: 3_000 + 700 * (index % 5),
+      strategyOf: () => strategy,
+    })
+    const result = { ...watcher.result(), name: CLUSTER_NAMES[index] ?? '', addedFaultCount: 0 }
+    return { recording: encodeRecording(recording), result }
+  })
+}
+
+/** Returns an id of the usual length, which is also the cluster's index as a number. */
+export const recordingIdOf = (cluster: number): string => String(cluster).padStart(22, '0')
+
+/** Returns what the server would send after round 1. */
+export function debriefView(mission: Mission, clusters: readonly PlayedCluster[]): ProjectorView {
+  return {
+    code: CODE,
+    title: 'Distributed systems',
+    phase: 'debrief',
+    round: 1,
+    mission: mission.id,
+    level: 'L2',
+    paused: false,
+    loadState: '',
+    speed: 1,
+    elapsedMs: 151_000,
+    durationMs: 540_000,
+    connectedCount: 5 * clusters.length,
+    clusters: clusters.map(({ result }, index) => ({
+      name: result.name,
+      seats: [],
+      availability: result.availability,
+      recording: recordingIdOf(index),
+      result,
+    })),
+    previous: null,
+    question: null,
+    activeSlide: null,
+  }
+}
+
+export const showing = (slide: Slide): Pick<ProjectorView, 'activeSlide'> => ({
+  activeSlide: { slide, sinceMs: 0, isBlanked: false, elapsedMs: 0, submissionCount: null },
+})
+
+/** Opens the projector view on a finished round. `show` changes its state and waits for a selector. */
+export async function openProjector(page: Page, url: string, mission: Mission, clusters: PlayedCluster[], lang = 'en') {
+  const initial = debriefView(mission, clusters)
+  let view = initial
+  await page.route('**/api/projector/*', route => route.fulfill({ json: view }))
+  await page.route('**/api/recordings/*', route =>
+    route.fulfill({ body: clusters[Number(route.request().url().split('/').at(-1))]?.recording ?? '' }),
+  )
+  await page.goto(`${url}/projector?lang=${lang}#${CODE}.key`)
+  async function show(changes: Partial<ProjectorView>, selector: string): Promise<void> {
+    view = { ...initial, ...changes }
+    await page.locator(selector).first().waitFor({ timeout: 60_000 })
+  }
+  return { show, initial }
+}
