@@ -94,6 +94,24 @@ function leaderMoment({ mission, trace }: TracedRun, own: NodeId, nearMs: SimMs)
   return nearestFirst(rivals, nearMs)[0] ?? nearestFirst(hidden, nearMs)[0]
 }
 
+/** Returns when messages stopped getting through before an election, for a split that no partition made. */
+function silenceMoment({ messages }: RoundTrace, own: NodeId, election: RecapMoment): RecapMoment | undefined {
+  const [other = own] = election.nodes
+  function silenceOf(from: NodeId, to: NodeId): RecapMoment[] {
+    const onLink = messages.filter(({ sent }) => sent.node === from && sent.to === to && sent.atMs < election.atMs)
+    const lastArrived = onLink.findLastIndex(({ endings }) =>
+      endings.some(({ kind, atMs }) => kind === 'delivered' && atMs <= election.atMs),
+    )
+    const first = onLink[lastArrived + 1]?.disturbances[0]
+    if (first === undefined) return []
+    const { caption, label } = t.silence
+    return [
+      { kind: 'fault', atMs: first.fact.atMs, caption: caption({ from, to }), label: label({ from }), nodes: [to] },
+    ]
+  }
+  return nearestFirst([...silenceOf(own, other), ...silenceOf(other, own)], 0)[0]
+}
+
 function moveMoment(node: NodeId, { atMs, label }: Review | NodeDecision, isAnswered = true): RecapMoment {
   const unnamed = isAnswered ? t.move : t.noMove
   return { kind: 'move', atMs, nodes: [node], ...(label === '' ? unnamed : { caption: t.choice({ label }), label }) }
@@ -140,7 +158,7 @@ export function selectRecapMoments(run: TracedRun, debrief: Debrief): RecapMomen
   const leader = leaderMoment(run, node, focusMs)
   const essential = [
     (cause && exposureMoment(run, cause)) ?? faultMomentAt(focusMs),
-    leader && faultMomentAt(leader.atMs),
+    leader && (faultMomentAt(leader.atMs) ?? silenceMoment(trace, node, leader)),
     leader,
     review && review.rank !== 'broken-assumption'
       ? moveMoment(node, review, review.decision.action !== 'nothing')

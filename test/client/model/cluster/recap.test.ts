@@ -32,6 +32,13 @@ describe('a recap', () => {
     expect(still.nodes.filter(({ isLeader }) => isLeader)).toMatchObject([{ own: true }, { id: nodes[0], own: false }])
   })
 
+  test('shows the split if an adversary isolated the leader', () => {
+    expect(recapOf('election', { stage: 'guided', isSolo: true }).captions.slice(-2)).toEqual([
+      'Messages from A stop reaching E.',
+      'You are not the only leader: E leads too.',
+    ])
+  })
+
   test('shows a follower the election beyond the partition', () => {
     expect(recapOf('election', { seed: 3 }).captions).toContain('On the other side, B becomes the leader.')
   })
