@@ -11,7 +11,8 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, invariants } from './invariants.ts'
+import { couldCause, involvedFacts } from './blame.ts'
+import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
@@ -19,6 +20,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
+import { createStory } from './play/story.ts'
 import { drawTraitorsInPosition } from './positions/setups.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -78,11 +80,12 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate },
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, couldCause, couldExpose: ({ type }) => type !== 'duplicate' },
+    scoring: { invariants, metrics, couldCause, involvedFacts, couldExpose: ({ type }) => type !== 'duplicate' },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
+    story: createStory({ ...t.story, orders: t.view.orders }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action) => describeBotAction(self, action, t.debrief),

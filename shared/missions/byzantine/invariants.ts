@@ -3,7 +3,6 @@
 
 import { exercisedByEach } from '../../invariants/common/coverage.ts'
 import { sortWitness } from '../../invariants/common/witness.ts'
-import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
@@ -151,15 +150,3 @@ const termination = defineInvariant<State, ByzantineFactTypes>({
 })
 
 export const invariants = { agreement, validity, termination }
-
-/** Rules out the wrong moves of other battles, and decisions that the violation is not about. */
-export function couldCause(
-  { node, action, request }: FactOf<'acted', ByzantineFactTypes>,
-  { invariant, values, because }: FactOf<'violated'>,
-  facts: readonly Fact[],
-): boolean {
-  const replies = because.map(n => facts[n]).filter(fact => fact?.kind === 'replied')
-  if (action.kind === 'decide') return replies.some(reply => reply.request === request)
-  if (action.kind === 'set-threshold') return replies.some(reply => reply.node === node)
-  return action.kind === 'relay' && action.battle === values['battle'] && invariant !== 'termination'
-}

@@ -10,6 +10,7 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -17,6 +18,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -69,18 +71,15 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     scoring: {
       invariants,
       metrics,
-      couldCause({ n, node, action }, { invariant, because, values }, _facts, mistake) {
-        // The reply of the later term is in the witness too, but it is not the stale one.
-        if (action.kind === 'serve' && invariant === 'no-stale-serve') return node === values['node']
-        // A write that was not persisted does harm only if the node has relied on it and then forgotten it.
-        return mistake.code !== 'notPersisted' || n < Math.min(...because)
-      },
+      couldCause,
+      involvedFacts,
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
     play: createPlay(t.play, kit),
+    story: createStory({ ...t.story, raft: kit.raft.story }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake?.code, t.debrief),

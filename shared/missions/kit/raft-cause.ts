@@ -9,7 +9,8 @@ import type { GlobalState } from '../../sim/model/view/screen.ts'
 import type { CausePictures } from './mistakes.ts'
 import type { RaftRole } from './raft.ts'
 
-interface Voting extends MissionTypes {
+/** The mission types that terms and votes need. */
+export interface Voting extends MissionTypes {
   disk: { term: number; votedFor: NodeId | null }
   memory: { role: RaftRole }
   message: { kind: string; term: number; granted?: boolean }
@@ -40,7 +41,7 @@ export const voteOutcome = (node: NodeId, candidate: NodeId, term: number, t: Ra
 })
 
 /** Returns whom a fact gives a vote in `term`, if anyone. A RequestVote is the candidate's vote for itself. */
-function votedFor(fact: Fact<Voting>, term: number): NodeId | undefined {
+export function votedFor(fact: Fact<Voting>, term: number): NodeId | undefined {
   if (fact.kind !== 'sent' || fact.body.term !== term) return undefined
   if (fact.body.kind === 'request-vote') return fact.node
   return fact.body.granted === true ? fact.to : undefined
@@ -55,7 +56,6 @@ export function twoLeadersScene<S extends MissionTypes>({ violation }: TracedCau
   return {
     fact: violation,
     title: t.twoLeaders,
-    sentence: t.bothLed({ first, second, term }),
     notes: { [first]: note, [second]: note },
   }
 }
@@ -82,7 +82,6 @@ export function explainSecondVote<S extends Voting>(
   const effect: CauseScene<S> = {
     fact: received ?? violation,
     title: received === undefined ? t.voteInTransit : t.receivesVote({ node: candidate }),
-    sentence: t.votedForBoth({ first: firstChoice, second: candidate, term }),
     notes:
       received === undefined
         ? { [node]: linesOf(t.sendsVote({ to: candidate })) }
@@ -96,7 +95,6 @@ export function explainSecondVote<S extends Voting>(
     fault: {
       fact: first,
       title: t.votes({ node }),
-      sentence: t.voted({ node, candidate: firstChoice, term, isOwnVote: firstChoice === node }),
       outcome: voteOutcome(node, firstChoice, term, t),
     },
     decision: {

@@ -10,6 +10,7 @@ import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -60,8 +62,8 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     scoring: {
       invariants,
       metrics,
-      // A proposal, however wrong, does not make anyone reply before it is chosen.
-      couldCause: ({ action }, { invariant }) => invariant !== 'chosen-before-said' || action.kind !== 'propose',
+      couldCause,
+      involvedFacts,
       // Proposing a value that no client requested violates validity without any fault.
       couldExpose: (_fault, { invariant }) => invariant !== 'validity',
     },
@@ -69,6 +71,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
+    story: createStory({ ...t.story, gates: t.play.gates }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),

@@ -10,6 +10,7 @@ import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -85,6 +87,8 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     scoring: {
       invariants,
       metrics,
+      couldCause,
+      involvedFacts,
       // Bypassing the log for reads serves five more requests per run, and gives a wrong answer in about half the runs.
       // One wrongly committed entry keeps causing violations until the nodes reconnect.
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
@@ -93,6 +97,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
     play: createPlay(t.play, kit),
+    story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t),

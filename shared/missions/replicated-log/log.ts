@@ -1,6 +1,6 @@
 // Queries on a Raft log. Indexes start at 1. Section numbers refer to the paper that protocol.ts cites.
 
-import type { AppendEntries, EntryId, Log, Operation } from './state.ts'
+import type { AppendEntries, Entry, EntryId, Log, Operation } from './state.ts'
 
 /** Returns the term of the entry at `index`: 0 for index 0, and null beyond the end of the log. */
 export const termAt = (log: Log, index: number): number | null => (index === 0 ? 0 : (log[index - 1]?.term ?? null))
@@ -12,6 +12,10 @@ export const lastEntryId = (log: Log): EntryId => entryIdAt(log, log.length)
  * Returns whether the log has this entry. Applied to the `prevLog` of an AppendEntries, it is the consistency check.
  */
 export const hasEntry = (log: Log, { index, term }: EntryId): boolean => termAt(log, index) === term
+
+/** Returns whether both entries exist, with the same term and command. */
+export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
+  a !== undefined && a.term === b?.term && a.command?.client === b.command?.client && a.command?.seq === b.command?.seq
 
 /** Returns whether a log that ends with `last` is at least as up to date as `log` (section 5.4.1). */
 export function isUpToDate(last: EntryId, log: Log): boolean {

@@ -11,7 +11,7 @@ import { nodesWhere } from '../../kit/debrief.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
 import { judgeDecision, judgeRelay } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { battleOf, commanderOf, isCommander, isTraitor, movesOf } from '../state.ts'
+import { isCommander, isTraitor, movesOf } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
 import { heldOrderOf, tallyOf } from '../votes.ts'
 
@@ -58,13 +58,12 @@ const hasErred = (cause: Cause, node: NodeId): boolean =>
 function traitorScene(cause: Cause, traitor: NodeId, t: Text): Scene {
   const facts = factsOfBattle(cause)
   const lies = facts.find(fact => fact.kind === 'acted' && fact.node === traitor && fact.action.kind === 'betray')
-  if (lies === undefined)
-    return { fact: facts[0] ?? cause.decision, title: t.battleBegins, sentence: t.isTraitor({ node: traitor }) }
+  if (lies === undefined) return { fact: facts[0] ?? cause.decision, title: t.battleBegins }
   // The picture is more telling once the messages have arrived.
   const arrival = facts.findLast(
     fact => fact.kind === 'delivered' && fact.from === traitor && fact.n < cause.decision.n,
   )
-  return { fact: arrival ?? lies, title: t.traitorLies, sentence: t.lied({ node: traitor }) }
+  return { fact: arrival ?? lies, title: t.traitorLies }
 }
 
 export function explainCause(cause: Cause, t: Text): CausePictures<ByzantineTypes> | null {
@@ -98,9 +97,6 @@ export function explainCause(cause: Cause, t: Text): CausePictures<ByzantineType
     effect: {
       fact: reply,
       title: t.armiesMove,
-      sentence: isAgreement
-        ? t.split({ battle: battleOf(self) })
-        : t.disobeyed({ node: reply.node, commander: commanderOf(self) }),
       ...(!isAgreement && { outcome: { ...outcome, isWrong: true } }),
     },
   }

@@ -55,7 +55,6 @@ function electedScene(cause: Cause, fact: ElectionFact, t: CauseText): Scene | u
   return {
     fact,
     title: t.raft.becomesLeader({ node: id }),
-    sentence: t.elected({ node: id, term: disk.term, votes: memory.votes.length, nodes: self.peers.length + 1 }),
     outcome: { node: id, sources: memory.votes, heading: t.raft.leaderOf, value: t.raft.term({ term: disk.term }) },
     ...(hasWonElection(self) && {
       evidence: { nodes: memory.votes, text: t.raft.hadMajority({ node: id }), isCorrect: true },
@@ -79,7 +78,6 @@ function servedScene(cause: Cause, fact: ElectionFact | undefined, t: CauseText)
   return {
     fact,
     title: t.serves({ node }),
-    sentence: (isWrong ? t.servedStale : t.served)({ node, client: client + 1, term: reply.term }),
     outcome: {
       node,
       sources: [node],
@@ -104,7 +102,6 @@ function contradictionScene({ violation, witness, node }: Cause, t: CauseText): 
     return {
       fact,
       title: t.raft.votes({ node }),
-      sentence: t.raft.votedForBoth({ first: String(values['first']), second, term }),
       outcome,
     }
   }
@@ -112,7 +109,6 @@ function contradictionScene({ violation, witness, node }: Cause, t: CauseText): 
   return {
     fact,
     title: t.sends({ node }),
-    sentence: t.wentBack({ node, term, highest: Number(values['highestTerm']) }),
     outcome: { node, sources: [node], heading: t.messageOf, value: t.raft.term({ term }), isWrong: true },
   }
 }
@@ -133,7 +129,7 @@ function symptomOf(
 
 /** What differs between the mistakes. `wrong` names the nodes and the cell to mark in the decision's picture. */
 interface Story extends Pick<Pictures, 'rowsOf' | 'columns'> {
-  decision: Omit<Scene, 'sentence'> | undefined
+  decision: Scene | undefined
   wrong: { nodes: readonly string[]; column: number }
   context: Pictures['fault'] | undefined
   effect: Scene | undefined
@@ -148,7 +144,6 @@ function leadStory(cause: Cause, self: Self, t: CauseText): Story {
   const candidacy = start && {
     fact: start,
     title: t.asksForVotes({ node }),
-    sentence: t.asked({ node, term: disk.term }),
   }
   const hasRival = violation.invariant === 'election-safety'
   return {
@@ -162,7 +157,6 @@ function leadStory(cause: Cause, self: Self, t: CauseText): Story {
       : {
           fact: witness.at(-1) ?? violation,
           title: t.leads({ node }),
-          sentence: t.ledUnelected({ node, term: disk.term }),
         },
   }
 }
@@ -172,7 +166,7 @@ function serveStory(cause: Cause, t: CauseText): Story {
   const request = 'request' in decision ? decision.request : null
   const own = facts.find(fact => fact.kind === 'replied' && fact.request === request)
   const arrival = facts.findLast(fact => fact.kind === 'requested' && fact.request === request)
-  const asked = arrival && { fact: arrival, title: t.requestArrives({ node }), sentence: t.clientAsked({ node }) }
+  const asked = arrival && { fact: arrival, title: t.requestArrives({ node }) }
   const served = servedScene(cause, own, t)
   const effects: { [invariant: string]: () => Scene | undefined } = {
     'no-stale-serve': () => {
@@ -184,7 +178,6 @@ function serveStory(cause: Cause, t: CauseText): Story {
     'quorum-to-lead': () => ({
       fact: violation,
       title: t.clientRelies,
-      sentence: t.ledUnelected({ node, term: Number(violation.values['term']) }),
       ...(served?.outcome && { outcome: { ...served.outcome, isWrong: true } }),
     }),
   }
@@ -243,7 +236,6 @@ function storyOf(cause: Cause, self: Self, action: Action, t: CauseText): Story 
         context: reached && {
           fact: reached,
           title: t.entersTerm({ node, term: currentTerm }),
-          sentence: t.entered({ node, term: currentTerm }),
         },
         effect:
           violation.invariant === 'election-safety' ? twoLeadersScene(cause, t.raft) : contradictionScene(cause, t),

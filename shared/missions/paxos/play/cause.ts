@@ -26,7 +26,7 @@ const ACCEPTED_COLUMN = 1
 /** What differs between the mistakes. `context` and `effect` are shown unless two values were chosen or returned. */
 interface Story {
   value: Gate | undefined
-  decision: Omit<Scene, 'fact' | 'sentence'>
+  decision: Omit<Scene, 'fact'>
   wrong: { nodes: readonly string[]; column?: number }
   context: Scene | undefined
   effect: Scene | undefined
@@ -49,7 +49,6 @@ function replyScene(fact: PaxosFact | undefined, isWrong: boolean, cause: Cause,
     fact,
     notes: Object.fromEntries(movedOn.map(({ id }) => [id, linesOf(t.hadAccepted({ value: gates[reply.value] }))])),
     title: t.answers({ node }),
-    sentence: t.told({ client: client + 1, value: gates[reply.value], flight: reply.flight }),
     outcome: { node, sources, heading: t.client({ number: client + 1 }), value: gates[reply.value], isWrong },
     ...(isCorrect && {
       evidence: { nodes: sources, column: ACCEPTED_COLUMN, text: t.hadMajority({ node }), isCorrect },
@@ -71,7 +70,6 @@ function chosenScene(cause: Cause, { because, values }: Violation, which: 'first
   return {
     fact,
     title: t.majorityAccepted({ ballot }),
-    sentence: (which === 'first' ? t.chosen : t.alsoChosen)({ value, ballot }),
     outcome: { node: fact.node, sources, heading: t.chosenHeading, value, isWrong: which === 'second' },
   }
 }
@@ -91,7 +89,7 @@ function sentScene(
   { facts, decision, node }: Cause,
   flight: number,
   kinds: readonly string[],
-  text: Pick<Scene, 'title' | 'sentence'>,
+  title: string,
   ballot: number,
 ) {
   const fact = facts
@@ -104,7 +102,7 @@ function sentScene(
         sent.body.ballot === ballot &&
         kinds.includes(sent.body.kind),
     )
-  return fact && { fact, ...text }
+  return fact && { fact, title }
 }
 
 function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>, text: Text): Story | undefined {
@@ -128,14 +126,8 @@ function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>,
       outcome: { node, sources, heading: t.ballotHeading({ ballot }), value: gates[value] },
       notes,
     },
-    context: sentScene(
-      cause,
-      flight,
-      ['prepare'],
-      { title: t.prepares({ node }), sentence: t.prepared({ node, ballot }) },
-      ballot,
-    ),
-    effect: { fact: violation, title: t.acceptInTransit, sentence: t.couldReplace({ value: gates[value] }) },
+    context: sentScene(cause, flight, ['prepare'], t.prepares({ node }), ballot),
+    effect: { fact: violation, title: t.acceptInTransit },
     symptom: 'atRisk' as const,
   }
   if (mistake.code === 'ignoredReport') {
@@ -158,10 +150,9 @@ function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>,
     context: {
       fact: request,
       title: t.requestArrives({ node }),
-      sentence: t.requested({ client, value: gates[requestedValue], flight }),
       notes: { [node]: linesOf(t.wants({ client, value: gates[requestedValue] })) },
     },
-    effect: { fact: violation, title: t.valueChosen, sentence: t.chosenUnrequested({ value: gates[value] }) },
+    effect: { fact: violation, title: t.valueChosen },
     symptom: 'unrequested',
   }
 }
@@ -173,17 +164,15 @@ function acceptStory(cause: Cause, decision: DecisionOf<'accept'>, { cause: t, g
   if (sent?.kind !== 'sent' || sent.body.kind !== 'accept') return undefined
   const { value } = sent.body
   const outcome = { node, sources: [node], heading: t.ballotHeading({ ballot }), value: gates[value] }
-  const promise = { title: t.promises({ node }), sentence: t.promised({ node, ballot: promisedBallot }) }
   if (cause.mistake.code !== 'notPersisted')
     return {
       value,
       decision: { title: t.accepts({ node }), outcome },
       wrong: { nodes: [node], column: PROMISED_COLUMN },
-      context: sentScene(cause, flight, ['prepare', 'promise', 'accepted'], promise, promisedBallot),
+      context: sentScene(cause, flight, ['prepare', 'promise', 'accepted'], t.promises({ node }), promisedBallot),
       effect: {
         fact: violation,
         title: t.acceptedInTransit,
-        sentence: t.countsTowards({ value: gates[value], ballot }),
       },
       symptom: 'atRisk',
     }
@@ -195,7 +184,6 @@ function acceptStory(cause: Cause, decision: DecisionOf<'accept'>, { cause: t, g
     context: {
       fact: sent,
       title: t.proposes({ node: sent.node }),
-      sentence: t.proposed({ node: sent.node, value: gates[value], ballot }),
     },
     effect: reply,
     symptom: 'notChosen',
@@ -203,7 +191,7 @@ function acceptStory(cause: Cause, decision: DecisionOf<'accept'>, { cause: t, g
 }
 
 function replyStory(cause: Cause, self: Self, decision: DecisionOf<'reply'>, text: Text): Story | undefined {
-  const { cause: t, gates } = text
+  const { cause: t } = text
   const { node, violation, facts, decision: move } = cause
   const { flight, value } = decision
   const { attempt } = instanceOf(self, flight)
@@ -211,13 +199,12 @@ function replyStory(cause: Cause, self: Self, decision: DecisionOf<'reply'>, tex
   const scene = replyScene(own, false, cause, text)
   if (scene === undefined || attempt === null) return undefined
   const { ballot, acceptedBy } = attempt
-  const proposal = { title: t.proposes({ node }), sentence: t.proposed({ node, value: gates[value], ballot }) }
   return {
     value,
     decision: { title: scene.title, outcome: { ...scene.outcome, sources: acceptedBy } },
     wrong: { nodes: acceptedBy, column: ACCEPTED_COLUMN },
-    context: sentScene(cause, flight, ['accept'], proposal, ballot),
-    effect: { fact: violation, title: t.clientRelies, sentence: t.notChosenYet({ value: gates[value] }) },
+    context: sentScene(cause, flight, ['accept'], t.proposes({ node }), ballot),
+    effect: { fact: violation, title: t.clientRelies },
     symptom: 'notChosen',
   }
 }

@@ -43,7 +43,7 @@ function badge({ acceptorStates }: Disk, self: Self): NodeBadge<Coded<BadgesText
 }
 
 /** Returns a message's fields as its text names them. */
-function argumentsOf(message: Message, gates: PlayText['gates']) {
+export function argumentsOf(message: Message, gates: PlayText['gates']) {
   if (message.kind !== 'promise') return 'value' in message ? { ...message, value: gates[message.value] } : message
   const { accepted } = message
   return { ...message, reportedValue: accepted && gates[accepted.value], reportedBallot: ballotOf(accepted) }

@@ -13,7 +13,7 @@ import { messageOfAction } from '../../kit/play.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { explainSecondVote } from '../../kit/raft-cause.ts'
 import { asCommand } from '../invariants.ts'
-import { isUpToDate, lastNewIndex, termAt } from '../log.ts'
+import { isSameEntry, isUpToDate, lastNewIndex, termAt } from '../log.ts'
 import { hasWonElection, isLeader, majorityMatchIndex } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { Action, Command, Entry, ReplicatedLogFactTypes, RequestVote, Self } from '../state.ts'
@@ -36,7 +36,7 @@ interface Story {
   entry: Entry | undefined
   /** Another index that the class needs to see. */
   otherIndex?: number
-  decision: Omit<Scene, 'fact' | 'sentence'>
+  decision: Omit<Scene, 'fact'>
   /** The nodes whose entry at `index` shows the mistake. */
   marked: readonly string[]
   /** Replaces the mistake's evidence, where that depends on the entry in the picture. */
@@ -57,9 +57,6 @@ function formatCommand(command: Command, t: CauseText): string {
   return command.kind === 'write' ? `${command.key} = ${command.value}` : t.readOf({ key: command.key })
 }
 
-const isSameEntry = (a: Entry, b: Entry | undefined): boolean =>
-  a.term === b?.term && a.command?.client === b.command?.client && a.command?.seq === b.command?.seq
-
 // Scenes
 
 function replyScene(fact: Reply, isWrong: boolean, t: CauseText): Scene {
@@ -68,14 +65,13 @@ function replyScene(fact: Reply, isWrong: boolean, t: CauseText): Scene {
   const result = `${key} = ${reply.value ?? 0}`
   const outcome = { node, sources: [node], heading: t.raft.client({ number: client }), isWrong }
   if (kind === 'write') {
-    const sentence = t.wrote({ client, command: formatCommand(reply.operation, t) })
-    return { fact, title: t.answersWrite({ node }), sentence, outcome: { ...outcome, value: t.stored } }
+    return { fact, title: t.answersWrite({ node }), outcome: { ...outcome, value: t.stored } }
   }
-  const sentence = (isWrong ? t.readStale : t.read)({ client, result })
-  return { fact, title: t.answersRead({ node }), sentence, outcome: { ...outcome, value: result } }
+  return { fact, title: t.answersRead({ node }), outcome: { ...outcome, value: result } }
 }
 
-const replicasOf = ({ id, memory }: Self, index: number): string[] => [
+/** Returns the nodes that a leader knows to have the entry at `index`, including itself. */
+export const replicasOf = ({ id, memory }: Self, index: number): string[] => [
   id,
   ...Object.keys(memory.matchIndex).filter(peer => (memory.matchIndex[peer] ?? 0) >= index),
 ]
@@ -85,7 +81,6 @@ function commitScene(fact: LogFact, self: Self, index: number, t: CauseText): Sc
   return {
     fact,
     title: t.commits({ node: self.id }),
-    sentence: t.committed({ node: self.id, index, count: sources.length }),
     outcome: { node: self.id, sources, heading: t.committedHeading, value: t.index({ index }) },
   }
 }
@@ -102,7 +97,6 @@ function electedScene(cause: Cause, { n, values }: Violation, t: CauseText): Sce
   return {
     fact,
     title: t.raft.becomesLeader({ node: id }),
-    sentence: t.electedWithout({ node: id, term: disk.term, index: Number(values['index']) }),
     outcome: { node: id, sources: voters, heading: t.raft.leaderOf, value: t.raft.term({ term: disk.term }) },
     ...(hasWonElection(self) && {
       evidence: { nodes: voters, text: t.raft.hadMajority({ node: id }), isCorrect: true },
@@ -113,7 +107,7 @@ function electedScene(cause: Cause, { n, values }: Violation, t: CauseText): Sce
 function effectOf(cause: Cause, violation: Violation, t: CauseText): Effect | undefined {
   const { invariant, values, because } = violation
   const index = Number(values['index'])
-  const [first, second] = [String(values['first']), String(values['second'])]
+  const second = String(values['second'])
   switch (invariant) {
     case 'linearizable': {
       const last = cause.facts[Math.max(...because)]
@@ -127,10 +121,9 @@ function effectOf(cause: Cause, violation: Violation, t: CauseText): Effect | un
     case 'state-machine-safety': {
       const value = formatCommand(asCommand(values['secondCommand']), t)
       const outcome = { node: second, sources: [second], heading: t.index({ index }), value, isWrong: true }
-      const sentence = t.appliedDifferent({ first, second, index })
       return {
         symptom: 'differentCommands',
-        scene: { fact: violation, title: t.applies({ node: second }), sentence, outcome },
+        scene: { fact: violation, title: t.applies({ node: second }), outcome },
       }
     }
     case 'log-matching':
@@ -139,12 +132,10 @@ function effectOf(cause: Cause, violation: Violation, t: CauseText): Effect | un
         scene: {
           fact: violation,
           title: t.persists({ node: second }),
-          sentence: t.logsDiffer({ first, second, index }),
         },
       }
     case 'no-lost-commit': {
-      const sentence = values['conflictingTerm'] === null ? t.onMinority({ index }) : t.replaced({ index })
-      return { symptom: 'unsafeCommit', scene: { fact: violation, title: t.countsAsCommitted({ index }), sentence } }
+      return { symptom: 'unsafeCommit', scene: { fact: violation, title: t.countsAsCommitted({ index }) } }
     }
     default:
       return undefined
@@ -209,8 +200,7 @@ function commitStory(cause: Cause, self: Self, last: number, t: CauseText): Stor
     marked,
     evidence: isOnMajority ? undefined : t.minority({ count: marked.length }),
     context:
-      findFault(facts, OUTAGES, decision, violation) ??
-      (appended && { fact: appended, title: t.persists({ node }), sentence: t.appended({ node, index }) }),
+      findFault(facts, OUTAGES, decision, violation) ?? (appended && { fact: appended, title: t.persists({ node }) }),
     effect:
       ack !== undefined && isImmediate
         ? { symptom: 'unsafeCommit', scene: replyScene(ack, false, t) }
@@ -292,7 +282,6 @@ function acceptStory(cause: Cause, self: Self, t: CauseText): Story | undefined 
     context: {
       fact: sent,
       title: t.sendsAppend({ from: sent.node, to: node }),
-      sentence: t.sent({ from: sent.node, to: node, ...prevLog }),
       notes,
     },
     effect: effectOf(cause, violation, t),

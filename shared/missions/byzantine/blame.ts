@@ -1,0 +1,40 @@
+// Finds the wrong moves that can lead to a violation, and the orders and relays that explain a decision.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import type { ByzantineFactTypes } from './state.ts'
+
+export type BattleFact = Fact<ByzantineFactTypes>
+export type BattleIncident = Incident<ByzantineFactTypes>
+
+/** Rules out the wrong moves of other battles, and decisions that the violation is not about. */
+export function couldCause(
+  { node, action, request }: FactOf<'acted', ByzantineFactTypes>,
+  { invariant, values, because }: FactOf<'violated'>,
+  facts: readonly Fact[],
+): boolean {
+  const replies = because.map(n => facts[n]).filter(fact => fact?.kind === 'replied')
+  if (action.kind === 'decide') return replies.some(reply => reply.request === request)
+  if (action.kind === 'set-threshold') return replies.some(reply => reply.node === node)
+  return action.kind === 'relay' && action.battle === values['battle'] && invariant !== 'termination'
+}
+
+/** Returns the battle of an incident: its number, its traitors and its facts so far. */
+export function findBattle(incident: BattleIncident) {
+  const history = historyOf(incident)
+  const start = history.findLast(fact => fact.kind === 'secret-roles')
+  return { battle: start?.period ?? 1, traitors: Object.keys(start?.roles ?? {}), facts: history.slice(start?.n) }
+}
+
+/** Narrows an incident to its battle's orders and lies, and the relays to the generals whose decisions it is about. */
+export function involvedFacts(incident: BattleIncident): BattleFact[] {
+  const { decision, witness } = incident
+  const { traitors, facts } = findBattle(incident)
+  const isRelay = decision.kind === 'acted' && decision.action.kind === 'relay'
+  const deciders = (isRelay ? witness : [decision, ...witness]).map(({ node }) => node)
+  const messages = sentIn(facts).filter(
+    ({ node, to, body }) => body.kind === 'order' || traitors.includes(node) || deciders.includes(to),
+  )
+  return [decision, ...witness, ...messages]
+}

@@ -1,0 +1,145 @@
+// The story of a round of `byzantine`: one battle, with the traitor's lies and each lieutenant's count of the votes.
+
+import type { StoryText, ViewText } from '#text/missions/byzantine'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { findBattle } from '../blame.ts'
+import type { BattleFact, BattleIncident } from '../blame.ts'
+import {
+  battleOf,
+  commanderOf,
+  hasTooFewGenerals,
+  isCommander,
+  isTraitor,
+  movesOf,
+  opposite,
+  ORDERS,
+  usesSignatures,
+} from '../state.ts'
+import type { ByzantineFactTypes, Self } from '../state.ts'
+import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
+
+type Text = StoryText & Pick<ViewText, 'orders'>
+type BattleStatement = Statement<ByzantineFactTypes>
+
+function stateOf(self: Self, { states: t }: Text): LaneState {
+  const { decision } = movesOf(self)
+  const commands = isCommander(self)
+  if (isTraitor(self)) return { label: t.traitor({ commands }), tone: 'rival' }
+  if (decision !== null) return { label: t[decision], tone: decision === 'attack' ? 'strong' : 'active' }
+  return { label: commands ? t.commander : t.tally(tallyOf(self)), tone: 'idle' }
+}
+
+function createLabels(incident: BattleIncident, t: Text): SequenceLabels<ByzantineFactTypes> {
+  const { battle } = findBattle(incident)
+  return {
+    state: self => (battleOf(self) === battle ? stateOf(self, t) : { label: '', tone: 'idle' }),
+    message: body => t.message({ ...body, order: t.orders[body.order] }),
+    request: t.request,
+    reply: ({ order }) => t.orders[order ?? 'none'],
+  }
+}
+
+function describeKnowledge(self: Self, { decision }: BattleIncident, { knowledge: t, orders }: Text): string {
+  const values = { node: self.id, commander: commanderOf(self), ...tallyOf(self) }
+  const kind = decision.kind === 'acted' ? decision.action.kind : null
+  const { sent } = movesOf(self)
+  if (kind === 'set-threshold') return t.voteCount(values)
+  if (isCommander(self)) return t.commander({ ...values, order: sent && orders[sent] })
+  if (kind === 'relay') return t.order({ ...values, held: heldOrderOf(self) })
+  const retreats = votesOf(self).filter(({ status, order }) => status === 'counted' && order === 'retreat').length
+  const missing = values.total - values.attacks - values.due - retreats
+  return t.votes({ ...values, retreats, missing, isSigned: usesSignatures(self) })
+}
+
+/** Says what each traitor sent, and what a loyal commander ordered. */
+function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
+  const { traitors, facts } = findBattle(incident)
+  const moves = facts.filter(fact => fact.kind === 'acted')
+  function messagesFrom(node: NodeId): BattleFact[] {
+    const all = sentIn(facts).filter(fact => fact.node === node)
+    const sent = all.filter(({ atMs }) => atMs === all[0]?.atMs)
+    const arrivals = facts.filter(
+      fact => fact.kind === 'delivered' && sent.some(({ message }) => message === fact.message),
+    )
+    return [...sent, ...arrivals.filter(({ n }) => n < incident.decision.n)]
+  }
+  function describeTraitor(node: NodeId): BattleStatement {
+    const move = moves.find(fact => fact.node === node && fact.action.kind === 'betray')
+    if (move?.action.kind !== 'betray') return { text: t.traitor({ node }), facts: [] }
+    const recipients = Object.entries(move.action.lies)
+    const lies = [...ORDERS, undefined].flatMap(order => {
+      const to = recipients.flatMap(([id, lie]) => (ORDERS.find(other => other === lie) === order ? id : []))
+      return to.length === 0 ? [] : t.lie({ order: order === undefined ? null : t.orders[order], to })
+    })
+    return { text: t.lied({ node, lies: lies.join('; ') }), facts: [move, ...messagesFrom(node)] }
+  }
+  const orders = moves.flatMap(({ node, action }) =>
+    action.kind === 'order' && !traitors.includes(node)
+      ? { text: t.ordered({ node, order: t.orders[action.order] }), facts: messagesFrom(node) }
+      : [],
+  )
+  return [...traitors.map(describeTraitor), ...orders]
+}
+
+/** Marks the node's own decision as the wrong one, although the other lieutenant may have decided later. */
+function describeHarm({ violation, witness, decision }: BattleIncident, t: Text): BattleStatement | null {
+  const own = replyTo(witness, decision)
+  if (violation?.invariant !== 'agreement' || own === undefined) return null
+  const text = t.split({
+    attacker: String(violation.values['attacker']),
+    retreater: String(violation.values['retreater']),
+  })
+  return { text, facts: [...witness.filter(fact => fact.kind === 'replied' && fact !== own), own] }
+}
+
+/** Says what the generals of the violation decide in a fork, if they all do and agree. */
+function describeAlternative(incident: BattleIncident, fork: readonly BattleFact[], t: Text): BattleStatement | null {
+  const { battle } = findBattle(incident)
+  const generals = incident.witness.flatMap(({ kind, node }) =>
+    kind === 'replied' || kind === 'expired' ? (node ?? []) : [],
+  )
+  const replies = fork
+    .filter(fact => fact.kind === 'replied')
+    .filter(({ node, reply }) => generals.includes(node) && reply.kind === 'decision' && reply.battle === battle)
+  const order = ORDERS.find(other => replies.every(({ reply }) => reply.order === other))
+  if (order === undefined || replies.length < generals.length) return null
+  const votes = sentIn(fork).filter(
+    ({ n, to, body }) => body.battle === battle && replies.some(reply => reply.node === to && reply.n > n),
+  )
+  const wasOrdered = incident.violation?.values['order'] === order
+  return {
+    text: t.wouldDecide({ generals: generals.toSorted(), count: generals.length, order, wasOrdered }),
+    facts: [...votes, ...replies],
+  }
+}
+
+function safeguardOf(self: Self, fact: BattleFact, { safeguards }: Text): Safeguard | null {
+  if (fact.kind !== 'acted' || fact.action.kind !== 'decide' || isCommander(self) || hasTooFewGenerals(self))
+    return null
+  const { order, needed, total } = fact.action
+  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
+    const { sentence, ...text } = safeguards[id]
+    return {
+      ...text,
+      sentence: sentence({ node: self.id, order, needed, total }),
+      misconception: 'obeys-the-commander',
+      priority,
+    }
+  }
+  const conflictPriority = Number(votesOf(self).some(vote => vote.order === opposite(order)))
+  if (usesSignatures(self)) return safeguard('signatures', conflictPriority)
+  if (needed !== majorityOfVotes(self)) return null
+  return heldOrderOf(self) === opposite(order) ? safeguard('overruled', 2) : safeguard('majority', conflictPriority)
+}
+
+export const createStory = (t: Text): MissionStory<ByzantineFactTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => describeContext(incident, t),
+  describeHarm: incident => describeHarm(incident, t),
+  describeAlternative: (incident, fork) => describeAlternative(incident, fork, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})

@@ -1,0 +1,102 @@
+// Finds the wrong moves that can lead to a violation, and the votes and heartbeats that explain a decision.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { findTrigger, historyOf, sentIn } from '../kit/incident-messages.ts'
+import { listElections, votingOf } from '../kit/raft-story.ts'
+import type { ElectionTypes } from './state.ts'
+
+type ElectionFact = Fact<ElectionTypes>
+type ElectionIncident = Incident<ElectionTypes>
+type Sent = FactOf<'sent', ElectionTypes>
+
+/** The acks of a heartbeat that is younger than this may be missing without any fault. */
+const ROUND_TRIP_MS = 6_000
+
+/** Rules out replies that the violation is not about, and unpersisted writes that were never forgotten. */
+export function couldCause(
+  { n, node, action, request }: FactOf<'acted', ElectionTypes>,
+  { invariant, because, values }: FactOf<'violated'>,
+  facts: readonly ElectionFact[],
+  mistake: Mistake,
+): boolean {
+  if (action.kind !== 'serve') return mistake.code !== 'notPersisted' || n < Math.min(...because)
+  // The reply of the later term is in the witness too, but it is not the stale one.
+  if (invariant === 'no-stale-serve' && node !== values['node']) return false
+  return because.map(cited => facts[cited]).some(fact => fact?.kind === 'replied' && fact.request === request)
+}
+
+/** Returns whether the decision is a move in an election, and not one about leading or serving. */
+export const isAboutVotes = ({ decision }: ElectionIncident): boolean =>
+  decision.kind === 'acted' &&
+  ['grant-vote', 'deny-vote', 'count-vote', 'start-election', 'become-leader'].includes(decision.action.kind)
+
+/** Returns the last heartbeat of its term that a node received before it served as a follower. That explains it all. */
+function ignoredHeartbeat({ facts, node, decision, mistake }: ElectionIncident): ElectionFact | undefined {
+  if (mistake?.code !== 'notLeader') return undefined
+  return facts
+    .slice(0, decision.n)
+    .filter(fact => fact.kind === 'delivered')
+    .findLast(fact => fact.node === node && fact.body.kind === 'heartbeat' && fact.body.term === mistake.values['term'])
+}
+
+/** Returns the elections of other nodes that the violation is about or, in a safe round, one that replaced the node. */
+export function rivalElections(incident: ElectionIncident) {
+  const { node, violation } = incident
+  if (ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve') return []
+  const elections = listElections(historyOf(incident))
+  const { term, laterTerm, higherTerm } = violation?.values ?? {}
+  const latestTerm = isAboutVotes(incident) ? null : elections.at(-1)?.term
+  const rivalTerm = violation === null ? latestTerm : (laterTerm ?? higherTerm ?? term)
+  return elections.filter(election => election.term === rivalTerm && election.leader !== node)
+}
+
+/** Returns the node's latest heartbeat that there was time to acknowledge, with its acks. */
+function lastRenewal({ node, decision }: ElectionIncident, earlier: readonly Sent[], term: number): Sent[] {
+  const ofTerm = earlier.filter(({ body }) => body.term === term)
+  const own = ofTerm.filter(sent => sent.node === node && sent.body.kind === 'heartbeat')
+  const heartbeat = (own.findLast(({ atMs }) => atMs <= decision.atMs - ROUND_TRIP_MS) ?? own[0])?.body
+  if (heartbeat?.kind !== 'heartbeat') return []
+  const acks = ofTerm.filter(({ to, body }) => to === node && body.kind === 'heartbeat-ack')
+  return [...own, ...acks].filter(({ body }) => 'seq' in body && body.seq === heartbeat.seq)
+}
+
+/** Returns the messages from which the node knew, or failed to learn, what its decision depends on. */
+function groundsOf(incident: ElectionIncident): ElectionFact[] {
+  const { node, decision, mistake } = incident
+  const history = historyOf(incident)
+  const past = history.slice(0, decision.n)
+  const earlier = sentIn(past)
+  const term = Number(mistake?.values['term'] ?? earlier.findLast(sent => sent.node === node)?.body.term ?? 0)
+  const heartbeats = earlier.filter(({ to, body }) => to === node && body.kind === 'heartbeat' && body.term >= term)
+  const heard = past.filter(fact => fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'heartbeat')
+  if (mistake?.code === 'earlyVote' || mistake?.code === 'earlyElection')
+    return [...heard.slice(-1), ...heartbeats.slice(-1)]
+  const trigger = findTrigger(incident)
+  if (isAboutVotes(incident) && trigger?.body.kind === 'request-vote') return votingOf(history, node, trigger.body.term)
+  const candidacy = votingOf(past, node, term).filter(
+    sent => (sent.body.kind === 'vote' ? sent.to : sent.node) === node,
+  )
+  if (isAboutVotes(incident)) return candidacy
+  const ignored = ignoredHeartbeat(incident)
+  if (ignored !== undefined) return [ignored]
+  if (mistake?.code === 'notLeader' || mistake?.code === 'heartbeatAsNonLeader')
+    return [...heartbeats.slice(-1), ...candidacy]
+  return [...lastRenewal(incident, earlier, term), ...heartbeats.slice(0, 1), ...heartbeats.slice(-1)]
+}
+
+/** Narrows an incident to the decision with its grounds and its response, the witness, and the votes of rival leaders. */
+export function involvedFacts(incident: ElectionIncident, defaults: readonly ElectionFact[]): ElectionFact[] {
+  const { node, decision, witness } = incident
+  const response = defaults.filter(fact => fact.kind === 'sent' && fact.node === node && fact.n > decision.n)
+  // A leader's first heartbeat only proves that it led, which its lane shows.
+  const proof = witness.filter(fact => fact.kind !== 'sent' || fact.body.kind !== 'heartbeat' || fact.n > decision.n)
+  return [
+    decision,
+    ...proof,
+    ...response,
+    ...groundsOf(incident),
+    ...rivalElections(incident).flatMap(({ facts }) => facts),
+  ]
+}

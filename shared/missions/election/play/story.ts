@@ -1,0 +1,106 @@
+// The story of a round of `election`: each node's role and term, the votes that it had, and a leader's lease.
+
+import type { StoryText } from '#text/missions/election'
+import type { RaftText } from '#text/missions/kit'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findTrigger, replyTo } from '../../kit/incident-messages.ts'
+import { messageOf } from '../../kit/protocol.ts'
+import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
+import { isAboutVotes, rivalElections } from '../blame.ts'
+import { holdsLease, isCandidate, isLeader, leaseExpiresAtMs, voteMistake } from '../protocol.ts'
+import type { ElectionTypes, Self } from '../state.ts'
+
+type Text = StoryText & { raft: RaftText['story'] }
+type ElectionIncident = Incident<ElectionTypes>
+
+/** Returns how long ago a leader's lease expired. Returns null if it is valid, or if the leader has had none. */
+function expiredForMs(self: Self): number | null {
+  const expiresAtMs = leaseExpiresAtMs(self)
+  return !isLeader(self) || expiresAtMs === null || holdsLease(self) ? null : self.clockMs - expiresAtMs
+}
+
+const createLabels = (incident: ElectionIncident, t: Text): SequenceLabels<ElectionTypes> => ({
+  state: self =>
+    expiredForMs(self) === null ? roleState(self, isAboutVotes(incident), t.raft) : { label: t.noLease, tone: 'rival' },
+  message: body => formatByKind({ ...t.raft.messages, 'heartbeat-ack': t.ack }, body),
+  request: t.request,
+  reply: t.reply,
+})
+
+function describeRole(self: Self, { knowledge: t, raft }: Text): string {
+  const { id: node, disk, memory, clockMs, peers } = self
+  const { leader, votes, restartedAtMs } = memory
+  const values = { node, term: disk.term }
+  const ms = expiredForMs(self)
+  if (ms !== null) return t.leaseExpired({ ...values, ms })
+  if (isLeader(self)) return t.leader({ ...values, hasLease: holdsLease(self) })
+  if (isCandidate(self))
+    return raft.candidate({ ...values, voters: votes.toSorted(), count: votes.length, nodes: peers.length + 1 })
+  if (leader !== null) return t.follower({ node, leader: leader.id, term: leader.term, ms: clockMs - leader.atMs })
+  return restartedAtMs === null ? t.noLeader(values) : t.restarted({ node, ms: clockMs - restartedAtMs })
+}
+
+function describeKnowledge(self: Self, incident: ElectionIncident, t: Text): string {
+  const trigger = findTrigger(incident)
+  if (trigger === undefined) return describeRole(self, t)
+  const { node: from, body } = trigger
+  if (isLeader(self) && body.term > self.disk.term)
+    return t.knowledge.higherTerm({ node: self.id, term: self.disk.term, from, higherTerm: body.term })
+  const dependsOnVote = body.kind === 'request-vote' && voteMistake(self, { from, body })?.code !== 'earlyVote'
+  return dependsOnVote ? describeVoter(self, from, body.term, t.raft) : describeRole(self, t)
+}
+
+/** Says who leads the term in a fork, who serves the harmed client, or that the old leader steps down. */
+function describeAlternative(
+  incident: ElectionIncident,
+  fork: readonly Fact<ElectionTypes>[],
+  firstChanged: number,
+  t: Text,
+): Statement<ElectionTypes> | null {
+  const { decision, violation, witness } = incident
+  const changed = fork.slice(firstChanged)
+  const served = replyTo(changed, decision) ?? replyTo(changed, witness.at(-1))
+  const term = describeTermInFork(incident, fork, t.raft)
+  const wasElected = (reply: NonNullable<typeof served>): boolean =>
+    listElections(fork).some(election => election.leader === reply.node && election.term === reply.reply.term)
+  if (served !== undefined && wasElected(served)) {
+    const values = { client: served.client + 1, leader: served.node, term: served.reply.term }
+    return { text: t.wouldBeServed(values), facts: [served] }
+  }
+  if (violation?.invariant !== 'steps-down') return term
+  const node = String(violation.values['node'])
+  const move = changed.find(fact => fact.kind === 'acted' && fact.node === node && fact.action.kind === 'adopt-term')
+  return move === undefined ? null : { text: t.wouldFollow({ node }), facts: [move] }
+}
+
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', ElectionTypes>,
+  { safeguards }: Text,
+): Safeguard | null {
+  const safeguard = (id: keyof typeof safeguards, misconception: string, priority: number): Safeguard => {
+    const { sentence, ...text } = safeguards[id]
+    return { ...text, sentence: sentence({ node: self.id }), misconception, priority }
+  }
+  if (fact.kind === 'expired') {
+    const ms = expiredForMs(self)
+    // The longer ago the lease expired, the likelier it is that the diagram shows another leader.
+    return ms === null ? null : safeguard('lease', 'overconfident', 3 + ms)
+  }
+  const { action } = fact
+  if (action.kind === 'become-leader') return safeguard('majority', 'eager', 0)
+  if (action.kind === 'adopt-term') return isLeader(self) ? safeguard('stepDown', 'deaf', 2) : null
+  const isSecondVote =
+    action.kind === 'deny-vote' && voteMistake(self, messageOf(self, action.message))?.code === 'secondVote'
+  return isSecondVote ? safeguard('oneVote', 'double-voter', 1) : null
+}
+
+export const createStory = (t: Text): MissionStory<ElectionTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => rivalElections(incident).map(election => describeElection(election, t.raft)),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})

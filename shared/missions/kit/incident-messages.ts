@@ -1,0 +1,35 @@
+// Selects the messages of an incident, for the missions whose nodes broadcast and retransmit.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { MissionTypes } from '../../sim/model/types.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+
+type Sent = FactOf<'sent'>
+
+/** Returns the facts up to the instant of the violation or, in a safe round, of the decision. */
+export const historyOf = <S extends MissionTypes>({ facts, decision, violation }: Incident<S>): Fact<S>[] =>
+  facts.filter(({ atMs }) => atMs <= (violation ?? decision).atMs)
+
+/** Returns the facts that are the sending of a message. */
+export const sentIn = <F extends Fact>(facts: readonly F[]) =>
+  facts.filter((fact): fact is Extract<F, { kind: 'sent' }> => fact.kind === 'sent')
+
+/** Returns the last of the messages from each sender to each receiver. */
+export const lastPerLink = <T extends Sent>(messages: readonly T[]): T[] => [
+  ...new Map(messages.map(sent => [`${sent.node} ${sent.to}`, sent])).values(),
+]
+
+/** Returns the first of the messages from each sender to each receiver. */
+export const firstPerLink = <T extends Sent>(messages: readonly T[]): T[] => lastPerLink(messages.toReversed())
+
+/** Returns the sending of the message to which the decision responds, if there is one. */
+export const findTrigger = <S extends MissionTypes>({ facts, decision }: Incident<S>): FactOf<'sent', S> | undefined =>
+  'message' in decision ? sentIn(facts).find(({ message }) => message === decision.message) : undefined
+
+/** Returns the reply to the request that a fact is about. `facts` may be those of a fork. */
+export function replyTo<F extends Fact>(facts: readonly F[], about: Fact | undefined) {
+  const request = about !== undefined && 'request' in about ? about.request : null
+  return facts.find(
+    (fact): fact is Extract<F, { kind: 'replied' }> => fact.kind === 'replied' && fact.request === request,
+  )
+}

@@ -1,0 +1,104 @@
+// The elections in the story of a round, shared by the missions that elect a leader as in Raft.
+
+import type { RaftText } from '#text/missions/kit'
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { NodeId, Self } from '../../sim/model/types.ts'
+import type { LaneState } from '../../sim/model/view/sequence.ts'
+import type { Incident, Statement } from '../../sim/model/view/story.ts'
+import { firstPerLink, sentIn } from './incident-messages.ts'
+import { votedFor } from './raft-cause.ts'
+import type { Voting } from './raft-cause.ts'
+
+type Text = RaftText['story']
+
+/** A candidate's becoming the leader, with or without a majority. */
+interface Election<S extends Voting> {
+  leader: NodeId
+  term: number
+  /** Sorted, and including the leader. */
+  voters: NodeId[]
+  /** The arrival of each vote, and then the action. */
+  facts: Fact<S>[]
+}
+
+/** Returns every time that a candidate became the leader, in order. */
+export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Election<S>[] {
+  const candidacies = new Map<NodeId | null, Election<S>>()
+  const elections: Election<S>[] = []
+  for (const fact of facts) {
+    const own = candidacies.get(fact.node)
+    if (fact.kind === 'sent' && fact.body.term !== own?.term) {
+      const { node, body } = fact
+      if (body.kind === 'request-vote')
+        candidacies.set(node, { leader: node, term: body.term, voters: [node], facts: [] })
+      else if (body.term > (own?.term ?? 0)) candidacies.delete(node)
+    }
+    if (own === undefined) continue
+    if (fact.kind === 'delivered' && isNewVote(own, fact)) {
+      own.voters.push(fact.from)
+      own.facts.push(fact)
+    }
+    if (fact.kind === 'acted' && fact.action.kind === 'become-leader') {
+      elections.push({ ...own, voters: own.voters.toSorted(), facts: [...own.facts, fact] })
+      candidacies.delete(fact.node)
+    }
+  }
+  return elections
+}
+
+const isNewVote = ({ term, voters }: Election<Voting>, { from, body }: FactOf<'delivered', Voting>): boolean =>
+  body.granted === true && body.term === term && !voters.includes(from)
+
+/** Returns the RequestVotes and votes of a term that a node sent or was sent, without most retransmissions. */
+export function votingOf<S extends Voting>(facts: readonly Fact<S>[], node: NodeId | null, term: number) {
+  const own = sentIn(facts).filter(sent => sent.body.term === term && (sent.node === node || sent.to === node))
+  const answered = new Set(facts.flatMap(fact => (fact.kind === 'acted' ? (fact.message ?? []) : [])))
+  const requests = own.filter(({ body }) => body.kind === 'request-vote')
+  return [
+    ...firstPerLink([...requests.filter(({ message }) => answered.has(message)), ...requests]),
+    ...[true, false].flatMap(granted => firstPerLink(own.filter(({ body }) => body.granted === granted))),
+  ]
+}
+
+/** Labels a lane with the node's role and term. With `showsVote`, a follower's vote replaces its role. */
+export function roleState({ id, disk, memory: { role } }: Self<Voting>, showsVote: boolean, t: Text): LaneState {
+  const { term, votedFor: candidate } = disk
+  if (showsVote && role === 'follower' && candidate !== null && candidate !== id)
+    return { label: t.states.voted({ term, candidate }), tone: 'idle' }
+  const tones = { follower: 'idle', candidate: 'active', leader: 'strong' } as const
+  return { label: t.states[role]({ term }), tone: tones[role] }
+}
+
+/** Says who became the leader, and with whose votes. */
+export const describeElection = <S extends Voting>(election: Election<S>, t: Text): Statement<S> => ({
+  text: t.elected({ ...election, count: election.voters.length }),
+  facts: election.facts,
+})
+
+/** Says what a node knew of terms and votes when a RequestVote arrived. */
+export function describeVoter({ id: node, disk }: Self<Voting>, candidate: NodeId, term: number, t: Text): string {
+  const choice = disk.term === term ? disk.votedFor : null
+  if (choice === null) return t.asked({ node, candidate, term, currentTerm: disk.term })
+  return t.hadVoted({ node, candidate, term, choice, isOwnVote: choice === node })
+}
+
+/** Says how a term went in a fork, if the violation is about its votes or its leader. Otherwise returns null. */
+export function describeTermInFork<S extends Voting>(
+  { violation }: Incident<S>,
+  fork: readonly Fact<S>[],
+  t: Text,
+): Statement<S> | null {
+  const node = String(violation?.values['node'])
+  const term = Number(violation?.values['term'])
+  if (violation?.invariant === 'one-vote') {
+    const facts = votingOf(fork, node, term).filter(fact => fact.node === node)
+    const [candidate, ...others] = new Set(facts.flatMap(fact => votedFor(fact, term) ?? []))
+    return candidate === undefined || others.length > 0 ? null : { text: t.onlyVote({ node, candidate, term }), facts }
+  }
+  if (violation?.invariant !== 'election-safety' && violation?.invariant !== 'quorum-to-lead') return null
+  const elections = listElections(fork).filter(other => other.term === term)
+  const own = elections.find(({ leader }) => leader === node)
+  if (own !== undefined) return { text: t.wouldWin(own), facts: own.facts }
+  const leaders = elections.map(({ leader }) => leader).toSorted()
+  return { text: t.wouldLead({ term, leaders, count: leaders.length }), facts: elections.flatMap(({ facts }) => facts) }
+}

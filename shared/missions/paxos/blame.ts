@@ -1,0 +1,112 @@
+// Finds the wrong moves that can lead to a violation, and the ballots and phases that explain a decision.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import { acceptorState } from './protocol.ts'
+import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
+
+export type PaxosFact = Fact<PaxosFactTypes>
+export type PaxosIncident = Incident<PaxosFactTypes>
+type Sent = FactOf<'sent', PaxosFactTypes>
+
+/** Returns what a node knew when it acted, if the fact is an action that is not routine. */
+export const decisionIn = (fact: PaxosFact): Decision | null =>
+  fact.kind === 'acted' ? (fact.action.decision ?? null) : null
+
+/** Rules out the moves of other flights, and replies that the violation is not about. */
+export function couldCause(
+  move: FactOf<'acted', PaxosFactTypes>,
+  { invariant, values, because }: FactOf<'violated'>,
+  facts: readonly Fact[],
+  mistake: Mistake,
+): boolean {
+  if (decisionIn(move)?.flight !== values['flight']) return false
+  if (invariant === 'validity') return move.action.kind === 'propose' && move.action.value === values['value']
+  // The promises allowed this value, so it can violate nothing else.
+  if (mistake.code === 'unrequestedValue') return false
+  if (move.action.kind === 'reply')
+    return because.map(n => facts[n]).some(fact => fact?.kind === 'replied' && fact.request === move.request)
+  // A proposal, however wrong, does not make anyone reply before it is chosen.
+  return invariant !== 'chosen-before-said' || move.action.kind !== 'propose'
+}
+
+/** Returns the flight that an incident is about. */
+export function flightOf({ decision, violation }: PaxosIncident): number {
+  if (decision.kind === 'requested') return decision.operation.flight
+  return Number(violation?.values['flight'] ?? decisionIn(decision)?.flight ?? 0)
+}
+
+/** A chosen proposal, with its majority and the disk write that completed it. */
+type Choice = Proposal & { acceptors: NodeId[]; write: PaxosFact }
+
+/** Returns the first choice of each value for a flight, in order. */
+export function listChoices(facts: readonly PaxosFact[], flight: number): Choice[] {
+  const majority = facts.map(decisionIn).find(decision => decision !== null && 'majority' in decision)?.majority
+  const byBallot = new Map<number, Set<NodeId>>()
+  const choices: Choice[] = []
+  for (const write of facts.filter(fact => fact.kind === 'stored')) {
+    const { accepted } = acceptorState(write.disk, flight)
+    if (accepted === null || choices.some(({ value }) => value === accepted.value)) continue
+    const acceptors = (byBallot.get(accepted.ballot) ?? new Set<NodeId>()).add(write.node)
+    byBallot.set(accepted.ballot, acceptors)
+    if (acceptors.size === majority) choices.push({ ...accepted, acceptors: [...acceptors].toSorted(), write })
+  }
+  return choices
+}
+
+/** Returns the messages about a flight. */
+export const messagesOf = (facts: readonly PaxosFact[], flight: number): Sent[] =>
+  sentIn(facts).filter(({ body }) => body.flight === flight)
+
+/** Returns the Accepts that brought a chosen proposal to its majority. */
+export const acceptsOf = (messages: readonly Sent[], { ballot, acceptors }: Choice): Sent[] =>
+  messages.filter(({ to, body }) => body.kind === 'accept' && body.ballot === ballot && acceptors.includes(to))
+
+/** Returns the requests of one phase of a ballot, and the responses to them. */
+const messagesOfPhase = (
+  messages: readonly Sent[],
+  ballot: number | undefined,
+  request: 'prepare' | 'accept',
+): Sent[] =>
+  messages.filter(({ body }) => {
+    const kind = body.kind === 'nack' ? body.rejectedKind : body.kind
+    return body.ballot === ballot && (kind === request || kind === (request === 'prepare' ? 'promise' : 'accepted'))
+  })
+
+/** Returns the messages on which a decision rests: a phase of the node's ballot, or its part in two competing ballots. */
+function groundsOf({ node, decision, mistake }: PaxosIncident, move: Decision, messages: readonly Sent[]): Sent[] {
+  const own = messages.filter(sent => sent.n < decision.n && (sent.node === node || sent.to === node))
+  if ('promisedBallot' in move) {
+    const promise = messagesOfPhase(own, move.promisedBallot, 'prepare').filter(
+      ({ to, body }) => to !== node || body.kind === 'prepare',
+    )
+    const implied = promise.some(sent => sent.node === node) ? [] : messagesOfPhase(own, move.promisedBallot, 'accept')
+    return [...promise, ...implied]
+  }
+  const ballot = own.findLast(sent => sent.node === node && sent.body.kind === 'prepare')?.body.ballot
+  if (move.kind !== 'propose') return messagesOfPhase(own, ballot, 'accept')
+  const first = messagesOfPhase(own, ballot, 'prepare')
+  if (mistake?.code === 'tooFewPromises' || move.highestReport === null) return first
+  const reported = messagesOfPhase(messages, move.highestReport.ballot, 'accept').filter(
+    ({ body }) => body.kind === 'accept',
+  )
+  return [...first.filter(({ body }) => body.kind === 'promise'), ...reported]
+}
+
+/** Narrows an incident to the decision with its grounds and its response, and the Accepts of each chosen value. */
+export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosFact[]): readonly PaxosFact[] {
+  const { node, decision, witness } = incident
+  const move = decisionIn(decision)
+  const history = historyOf(incident)
+  const flight = flightOf(incident)
+  const messages = messagesOf(history, flight)
+  const accepts = listChoices(history, flight).flatMap(choice => acceptsOf(messages, choice))
+  if (move === null) return [...accepts, ...defaults]
+  const later = messagesOf(defaults, flight).filter(sent => sent.node === node && sent.n > decision.n)
+  const respondedAtMs = Math.min(...later.map(({ atMs }) => atMs))
+  const response = move.kind === 'reply' ? [] : later.filter(({ atMs }) => atMs === respondedAtMs)
+  return [decision, ...witness, ...groundsOf(incident, move, messages), ...response, ...accepts]
+}

@@ -1,0 +1,142 @@
+// The story of a round of `paxos`: what each acceptor has promised and accepted for one flight, and what a proposer
+// has heard of that.
+
+import type { PlayText, StoryText } from '#text/missions/paxos'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findTrigger, historyOf, replyTo } from '../../kit/incident-messages.ts'
+import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf } from '../blame.ts'
+import type { PaxosFact, PaxosIncident } from '../blame.ts'
+import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
+import type { PaxosFactTypes, Self } from '../state.ts'
+import { argumentsOf } from './describe.ts'
+
+type Text = StoryText & Pick<PlayText, 'gates'>
+type PaxosStatement = Statement<PaxosFactTypes>
+
+function createLabels(incident: PaxosIncident, t: Text): SequenceLabels<PaxosFactTypes> {
+  const flight = flightOf(incident)
+  const [first] = incident.facts.flatMap(fact =>
+    fact.kind === 'stored' ? (acceptorState(fact.disk, flight).accepted ?? []) : [],
+  )
+  return {
+    state({ disk }) {
+      const { promisedBallot: ballot, accepted } = acceptorState(disk, flight)
+      if (accepted === null) return { label: t.states.empty({ ballot }), tone: 'idle' }
+      const label = t.states[accepted.ballot === ballot ? 'accepted' : 'promised']({
+        ballot,
+        value: t.gates[accepted.value],
+      })
+      return { label, tone: accepted.value === first?.value ? 'active' : 'rival' }
+    },
+    message: body => formatByKind(t.messages, argumentsOf(body, t.gates)),
+    request: ({ requestedValue }) => t.request({ value: t.gates[requestedValue] }),
+    reply: ({ value }) => t.gates[value],
+  }
+}
+
+function describeKnowledge(self: Self, incident: PaxosIncident, { knowledge: t, gates }: Text): string {
+  const flight = flightOf(incident)
+  const { attempt } = instanceOf(self, flight)
+  const values = { node: self.id, nodes: clusterSize(self), promised: acceptorState(self.disk, flight).promisedBallot }
+  const { node: from = '', body } = findTrigger(incident) ?? {}
+  if (body?.kind === 'prepare' || body?.kind === 'accept') return t.acceptor({ ...values, ...body, from })
+  if (attempt === null) return t.noBallot(values)
+  const { ballot, value, promises, acceptedBy } = attempt
+  const acceptors = (value === null ? Object.keys(promises) : acceptedBy).toSorted()
+  const progress = { ...values, ballot, acceptors, count: acceptors.length }
+  if (value !== null) return t.acceptances({ ...progress, value: gates[value] })
+  const report = highestReport(reportsOf(self, flight))
+  return t.promises({ ...progress, reportedValue: report && gates[report.value], reportedBallot: ballotOf(report) })
+}
+
+/** Says which values were chosen, except for one whose choice is itself the harm. */
+const describeContext = (incident: PaxosIncident, t: Text): PaxosStatement[] =>
+  listChoices(historyOf(incident), flightOf(incident))
+    .filter(({ write }) => write.n !== incident.witness.at(-1)?.n)
+    .map(choice => ({ text: t.chosen({ ...choice, value: t.gates[choice.value] }), facts: [choice.write] }))
+
+/** Marks the node's own early reply as the wrong one, although the other client may have been answered later. */
+function describeHarm({ witness, decision }: PaxosIncident, t: Text): PaxosStatement | null {
+  const own = replyTo(witness, decision)
+  const other = witness.filter(fact => fact.kind === 'replied').find(reply => reply !== own)
+  if (own === undefined || other === undefined) return null
+  const text = t.twoReplies({
+    node: own.node,
+    value: t.gates[own.reply.value],
+    otherNode: other.node,
+    otherValue: t.gates[other.reply.value],
+  })
+  return { text, facts: [other, own] }
+}
+
+/** Says what the node sends in a fork in place of its wrong Accept or acceptance. */
+function describeMoveInFork(incident: PaxosIncident, changed: readonly PaxosFact[], t: Text): PaxosStatement | null {
+  const move = decisionIn(incident.decision)
+  const messages = messagesOf(changed, flightOf(incident))
+  const own = messages.filter(({ node }) => node === incident.node)
+  if (move?.kind === 'accept') {
+    const nack = own.findLast(({ body }) => body.kind === 'nack' && body.ballot === move.ballot)
+    return nack?.body.kind === 'nack' ? { text: t.wouldReject({ ...nack.body, node: nack.node }), facts: [nack] } : null
+  }
+  if (move?.kind !== 'propose') return null
+  const { node = '', body, atMs = 0 } = own.find(sent => sent.body.kind === 'accept') ?? {}
+  if (body?.kind !== 'accept') return { text: t.wouldNotPropose({ value: t.gates[move.value] }), facts: [] }
+  const values = { node, value: t.gates[body.value], actual: t.gates[move.value], isSame: body.value === move.value }
+  const facts = messages.filter(
+    sent => sent.body.ballot === body.ballot && sent.body.kind !== 'prepare' && sent.atMs <= atMs,
+  )
+  return { text: t.wouldPropose(values), facts }
+}
+
+/** Says what the harmed client is told in a fork, or else what the node sends or what is chosen. */
+function describeAlternative(
+  incident: PaxosIncident,
+  fork: readonly PaxosFact[],
+  firstChanged: number,
+  t: Text,
+): PaxosStatement | null {
+  const { decision, witness } = incident
+  const flight = flightOf(incident)
+  const changed = fork.slice(firstChanged)
+  const choices = listChoices(fork, flight)
+  const proofOf = (choice: (typeof choices)[number]) => [...acceptsOf(messagesOf(fork, flight), choice), choice.write]
+  const told = replyTo(changed, replyTo(witness, decision) ?? witness.at(-1))
+  const basis =
+    told?.reply.flight === flight && choices.find(({ value, write }) => value === told.reply.value && write.n < told.n)
+  if (basis) {
+    const text = t.wouldBeTold({ ...basis, value: t.gates[basis.value], client: told.client + 1 })
+    return { text, facts: [...proofOf(basis), told] }
+  }
+  if (decisionIn(decision)?.kind === 'reply') return told === undefined ? { text: t.wouldWait, facts: [] } : null
+  const [choice, ...others] = choices
+  const instead = describeMoveInFork(incident, changed, t)
+  if (instead !== null || choice === undefined || others.length > 0) return instead
+  return { text: t.onlyChosen({ value: t.gates[choice.value] }), facts: proofOf(choice) }
+}
+
+function safeguardOf({ id: node }: Self, fact: PaxosFact, { safeguards, gates }: Text): Safeguard | null {
+  const move = decisionIn(fact)
+  const { promise, adopt, majority } = safeguards
+  if (move?.kind === 'reject' && move.ballot < move.promisedBallot)
+    return { ...promise, sentence: promise.sentence({ ...move, node }), misconception: 'last-letter-wins', priority: 1 }
+  if (move?.kind === 'propose' && move.value !== move.requestedValue && move.value === move.highestReport?.value) {
+    const sentence = adopt.sentence({ node, value: gates[move.value], requested: gates[move.requestedValue] })
+    return { ...adopt, sentence, misconception: 'my-value', priority: 2 }
+  }
+  if (move?.kind !== 'reply' || move.acceptCount < move.majority) return null
+  return {
+    ...majority,
+    sentence: majority.sentence({ node, value: gates[move.value] }),
+    misconception: 'one-is-enough',
+  }
+}
+
+export const createStory = (t: Text): MissionStory<PaxosFactTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => describeContext(incident, t),
+  describeHarm: incident => describeHarm(incident, t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})

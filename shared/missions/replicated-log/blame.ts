@@ -1,0 +1,173 @@
+// Finds the wrong moves that can lead to a violation, the log entry that an incident is about, and its replication.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { findTrigger, firstPerLink, historyOf, lastPerLink, sentIn } from '../kit/incident-messages.ts'
+import { listElections, votingOf } from '../kit/raft-story.ts'
+import { findConflict, findOperation, hasEntry, isUpToDate, lastNewIndex } from './log.ts'
+import type { Mistake } from './protocol.ts'
+import type { Entry, Log, ReplicatedLogFactTypes } from './state.ts'
+
+export type LogFact = Fact<ReplicatedLogFactTypes>
+export type LogIncident = Incident<ReplicatedLogFactTypes>
+type Sent = FactOf<'sent', ReplicatedLogFactTypes>
+
+const isAboutElection = (invariant: string | undefined): boolean =>
+  invariant === 'one-vote' || invariant === 'election-safety'
+
+/** Rules out moves that cannot affect the invariant. A commit changes no log, and says nothing about later entries. */
+export function couldCause(
+  { action }: FactOf<'acted', ReplicatedLogFactTypes>,
+  { invariant, values }: FactOf<'violated'>,
+  _facts: unknown,
+  mistake: Mistake,
+): boolean {
+  if (invariant === 'linearizable') return true
+  if (mistake.code === 'outdatedCandidate') {
+    const { candidateLast, last } = mistake.values
+    const couldLackEntry = candidateLast.term < last.term || candidateLast.index < Number(values['index'])
+    return couldLackEntry && invariant !== 'log-matching' && !isAboutElection(invariant)
+  }
+  if (isAboutElection(invariant)) return action.kind === 'grant-vote' || action.kind === 'become-leader'
+  if (action.kind === 'commit') return invariant !== 'log-matching' && action.index >= Number(values['index'])
+  return action.kind !== 'reply' && action.kind !== 'append'
+}
+
+/** Returns the log on a node's disk just after a fact at that node. */
+export function logAt(facts: readonly LogFact[], { n, node }: LogFact): Log {
+  const write = facts.findLast(fact => fact.n <= n && fact.node === node && fact.kind === 'stored')
+  return write?.kind === 'stored' ? write.disk.log : []
+}
+
+/** The index that an incident is about, with the entry that `holder` has there and others may lack. */
+export interface Subject {
+  index: number
+  holder: NodeId | null
+  entry: Entry | undefined
+}
+
+/** Returns the entry at `index` on the disk of the node at which `fact` happened. */
+export const subjectAt = (facts: readonly LogFact[], fact: LogFact, index: number): Subject => ({
+  index,
+  holder: fact.node,
+  entry: logAt(facts, fact)[index - 1],
+})
+
+const isCommit = (fact: LogFact): boolean => fact.kind === 'acted' && fact.action.kind === 'commit'
+
+function subjectOfViolation({ facts, witness }: LogIncident, { values }: FactOf<'violated'>): Subject | null {
+  const { index, firstPrevTerm, secondPrevTerm } = values
+  const source = witness.find(isCommit) ?? witness[0]
+  if (typeof index === 'number' && source !== undefined)
+    return subjectAt(facts, source, firstPrevTerm === secondPrevTerm ? index : index - 1)
+  const write = witness
+    .filter(fact => fact.kind === 'replied')
+    .findLast(({ reply }) => reply.operation.kind === 'write')
+  const written = write && (write.reply.index ?? findOperation(logAt(facts, write), write.reply.operation))
+  return write && typeof written === 'number' ? subjectAt(facts, write, written) : null
+}
+
+function subjectOfDecision(incident: LogIncident): Subject | null {
+  const { facts, decision } = incident
+  const log = logAt(facts, decision)
+  const trigger = findTrigger(incident)
+  if (decision.kind === 'acted' && decision.action.kind === 'commit')
+    return subjectAt(facts, decision, decision.action.index)
+  if (trigger?.body.kind === 'request-vote')
+    return isUpToDate(trigger.body.lastLog, log) ? null : subjectAt(facts, decision, log.length)
+  if (trigger?.body.kind === 'append-entries') {
+    const { body } = trigger
+    const index = hasEntry(log, body.prevLog) ? (findConflict(log, body) ?? lastNewIndex(body)) : body.prevLog.index
+    return subjectAt(facts, trigger, index)
+  }
+  const arrival = facts.find(
+    fact => fact.kind === 'requested' && 'request' in decision && fact.request === decision.request,
+  )
+  const index = arrival?.kind === 'requested' ? findOperation(log, arrival.operation) : null
+  return index === null ? null : subjectAt(facts, decision, index)
+}
+
+/** Returns the entry that an incident is about, or null if it is about none. */
+export function subjectOf(incident: LogIncident): Subject | null {
+  const { violation } = incident
+  if (isAboutElection(violation?.invariant)) return null
+  return (violation && subjectOfViolation(incident, violation)) ?? subjectOfDecision(incident)
+}
+
+/** Returns the AppendEntries that contain an entry. */
+export const carriersOf = (facts: readonly LogFact[], { index, entry }: Subject): Sent[] =>
+  sentIn(facts).filter(
+    ({ body }) =>
+      body.kind === 'append-entries' &&
+      body.prevLog.index < index &&
+      index <= lastNewIndex(body) &&
+      body.entriesTerm === entry?.term,
+  )
+
+/** Returns the holder's last attempt to send an entry to each follower, and their answers. */
+export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent[] {
+  const all = sentIn(facts)
+  const carriers = lastPerLink(carriersOf(facts, subject).filter(({ node }) => node === subject.holder))
+  return carriers.flatMap(carrier => {
+    const answers = all.filter(
+      ({ node, to, body }) => node === carrier.to && to === carrier.node && body.term === carrier.body.term,
+    )
+    const answer =
+      answers.find(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index) ??
+      answers.find(({ n, body }) => body.kind === 'append-rejected' && n > carrier.n)
+    return answer === undefined ? [carrier] : [carrier, answer]
+  })
+}
+
+/** Returns the elections of other nodes that one must know of: those of a disputed term, or one that replaced the node. */
+export function rivalElections(incident: LogIncident) {
+  const { node, decision, violation } = incident
+  const elections = listElections(historyOf(incident))
+  const isOther = ({ leader }: { leader: NodeId }): boolean => leader !== node
+  if (isAboutElection(violation?.invariant) || violation?.invariant === 'leader-completeness')
+    return elections.filter(({ term }) => term === violation?.values['term']).filter(isOther)
+  const { node: candidate, body } = findTrigger(incident) ?? {}
+  if (body?.kind === 'request-vote')
+    return elections.filter(({ leader, term }) => leader === candidate && term === body.term)
+  const isLeaderMove = isCommit(decision) || ('request' in decision && decision.request !== null)
+  return isLeaderMove ? elections.slice(-1).filter(isOther) : []
+}
+
+/** Returns the commit that the violation is about, unless that is the decision itself. */
+export const earlierCommitOf = ({ witness, decision }: LogIncident): LogFact | undefined =>
+  witness.filter(isCommit).find((fact, position) => position === 0 && fact.n !== decision.n)
+
+/** Returns the messages that brought an entry to the nodes of an incident, or failed to, and its client's request. */
+function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
+  const { node, witness } = incident
+  const history = historyOf(incident)
+  const trigger = findTrigger(incident)
+  const carriers = carriersOf(history, subject).filter(({ to }) => to === node || to === trigger?.node)
+  const replication = replicationOf(history.slice(0, witness.find(isCommit)?.n), subject)
+  if (trigger !== undefined) return [...firstPerLink(carriers), ...(witness.some(isCommit) ? replication : [])]
+  const command = subject.entry?.command
+  const arrivals = history.filter(
+    fact =>
+      fact.kind === 'requested' && fact.operation.client === command?.client && fact.operation.seq === command.seq,
+  )
+  return [...replication, ...arrivals]
+}
+
+/** Narrows an incident to the decision and its response, the replication of its entry, and the votes of rival leaders. */
+export function involvedFacts(incident: LogIncident, defaults: readonly LogFact[]): readonly LogFact[] {
+  const { node, decision, violation, witness } = incident
+  const subject = subjectOf(incident)
+  if (subject === null && !isAboutElection(violation?.invariant)) return defaults
+  const response = defaults.filter(fact => fact.kind === 'sent' && fact.node === node && fact.n > decision.n)
+  return [
+    decision,
+    // A leader's first AppendEntries only proves that it led, which its lane shows.
+    ...witness.filter(fact => fact.kind !== 'sent' || fact.body.kind !== 'append-entries').toReversed(),
+    ...response.slice(0, findTrigger(incident) === undefined ? 0 : 1),
+    ...(subject === null
+      ? votingOf(historyOf(incident), node, Number(violation?.values['term']))
+      : journeyOf(incident, subject)),
+    ...rivalElections(incident).flatMap(({ facts }) => facts),
+  ]
+}

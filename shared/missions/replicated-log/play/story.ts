@@ -1,0 +1,212 @@
+// The story of a round of `replicated-log`: what each node has at one index of its log, and how that entry got there.
+
+import type { RaftText } from '#text/missions/kit'
+import type { StoryText, ViewText } from '#text/missions/replicated-log'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { findTrigger, sentIn } from '../../kit/incident-messages.ts'
+import { messageOf } from '../../kit/protocol.ts'
+import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
+import { carriersOf, earlierCommitOf, logAt, replicationOf, rivalElections, subjectAt, subjectOf } from '../blame.ts'
+import type { LogFact, LogIncident, Subject } from '../blame.ts'
+import {
+  findConflict,
+  findOperation,
+  hasEntry,
+  isSameEntry,
+  isUpToDate,
+  lastEntryId,
+  lastNewIndex,
+  termAt,
+} from '../log.ts'
+import { isCandidate, isLeader, majorityMatchIndex } from '../protocol.ts'
+import type { AppendEntries, Command, ReplicatedLogFactTypes, Self } from '../state.ts'
+import { replicasOf } from './cause.ts'
+import { entriesAfter } from './describe.ts'
+
+type Text = StoryText & Pick<ViewText, 'command'> & { raft: RaftText['story'] }
+type LogStatement = Statement<ReplicatedLogFactTypes>
+
+function labelCommand(command: Command, t: Text): string {
+  if (command === null) return t.noOp
+  return command.kind === 'write' ? `${command.key}=${command.value}` : formatByKind(t.command, command)
+}
+
+/** Labels a lane with the node's entry at one index: with its command if `showsCommand`, and else with its term. */
+function entryState(self: Self, { index, entry }: Subject, showsCommand: boolean, t: Text): LaneState {
+  const own = self.disk.log[index - 1]
+  const leads = isLeader(self)
+  if (own === undefined) return { label: t.states.lacks({ leads, index }), tone: 'idle' }
+  const content = showsCommand ? labelCommand(own.command, t) : t.states.term(own)
+  const label = t.states.has({ leads, index, content })
+  if (entry !== undefined && !isSameEntry(own, entry)) return { label, tone: 'rival' }
+  const showsCommit = leads && !showsCommand && self.memory.commitIndex >= index
+  return showsCommit ? { label: t.states.committed({ index }), tone: 'strong' } : { label, tone: 'active' }
+}
+
+function createLabels(incident: LogIncident, t: Text): SequenceLabels<ReplicatedLogFactTypes> {
+  const subject = subjectOf(incident)
+  const { invariant, values = {} } = incident.violation ?? {}
+  const showsCommand = invariant === 'linearizable' || ('firstCommand' in values && values['index'] === subject?.index)
+  return {
+    state: self => (subject === null ? roleState(self, true, t.raft) : entryState(self, subject, showsCommand, t)),
+    message(body) {
+      if (body.kind !== 'append-entries') return formatByKind({ ...t.raft.messages, ...t.answers }, body)
+      const { prevLog, commands } = body
+      return commands.length === 0
+        ? t.raft.messages.heartbeat(body)
+        : t.entries(entriesAfter(prevLog.index, commands.length))
+    },
+    request: operation => formatByKind(t.command, operation),
+    reply: ({ operation, value, index }) => formatByKind(t.replies, { kind: operation.kind, value: value ?? 0, index }),
+  }
+}
+
+/** Compares an AppendEntries with the follower's term and log. */
+function describeAppend({ id: node, disk }: Self, from: string, body: AppendEntries, { knowledge: t }: Text): string {
+  const { log } = disk
+  const values = { node, from, length: log.length }
+  if (body.term < disk.term) return t.staleAppend({ ...values, term: body.term, currentTerm: disk.term })
+  if (!hasEntry(log, body.prevLog))
+    return t.gap({ ...values, ...body.prevLog, ownTerm: termAt(log, body.prevLog.index) })
+  const index = findConflict(log, body)
+  if (index === null) return t.noConflict({ ...values, last: lastNewIndex(body) })
+  return t.conflict({ ...values, index, term: body.entriesTerm, ownTerm: termAt(log, index) ?? 0 })
+}
+
+function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
+  const { id: node, disk, memory, peers } = self
+  const { decision, mistake } = incident
+  const { node: from = '', body } = findTrigger(incident) ?? {}
+  const values = { node, term: disk.term, nodes: peers.length + 1 }
+  if (body?.kind === 'append-entries') return describeAppend(self, from, body, t)
+  if (body?.kind === 'request-vote') {
+    if (mistake !== null && mistake.code !== 'outdatedCandidate') return describeVoter(self, from, body.term, t.raft)
+    const own = lastEntryId(disk.log)
+    return t.knowledge.logs({ node, from, ...body.lastLog, ownIndex: own.index, ownTerm: own.term })
+  }
+  if (isCandidate(self)) {
+    const voters = Object.keys(memory.votes).filter(voter => memory.votes[voter])
+    return t.raft.candidate({ ...values, voters: voters.toSorted(), count: voters.length })
+  }
+  const subject = subjectOf(incident)
+  const ownIndex = subject?.holder === node && mistake?.code !== 'uncommittedRead' ? subject.index : null
+  const index = decision.kind === 'acted' && decision.action.kind === 'commit' ? decision.action.index : ownIndex
+  if (index === null || !isLeader(self)) return t.knowledge.applied({ ...values, index: memory.lastApplied })
+  const followers = replicasOf(self, index)
+    .filter(replica => replica !== node)
+    .toSorted()
+  return t.knowledge.replicas({ ...values, index, followers, count: followers.length + 1 })
+}
+
+function describeContext(incident: LogIncident, t: Text): LogStatement[] {
+  const commit = earlierCommitOf(incident)
+  const elections = rivalElections(incident).map(election => describeElection(election, t.raft))
+  if (commit?.kind !== 'acted' || commit.action.kind !== 'commit') return elections
+  return [{ text: t.committed({ node: commit.node, ...commit.action }), facts: [commit] }, ...elections]
+}
+
+/** Says with whose acks an entry is committed in a fork, or that it is not. */
+function describeCommitInFork(fork: readonly LogFact[], subject: Subject, t: Text): LogStatement | null {
+  const { index, entry } = subject
+  const commit = fork
+    .filter(fact => fact.kind === 'acted')
+    .find(
+      fact =>
+        fact.action.kind === 'commit' && fact.action.index >= index && isSameEntry(logAt(fork, fact)[index - 1], entry),
+    )
+  if (commit === undefined) return entry === undefined ? null : { text: t.wouldStayUncommitted({ index }), facts: [] }
+  const past = fork.slice(0, commit.n)
+  const disks = new Map(past.filter(fact => fact.kind === 'stored').map(({ node, disk }) => [node, disk.log]))
+  const holders = [...disks].flatMap(([node, log]) => (isSameEntry(log[index - 1], entry) ? node : [])).toSorted()
+  return {
+    text: t.wouldCommit({ index, holders }),
+    facts: [...replicationOf(past, { ...subject, holder: commit.node }), commit],
+  }
+}
+
+/** Says that a follower gets the right entry in the changed part of a fork, or at least that it rejects the wrong one. */
+function describeFollowerInFork(
+  changed: readonly LogFact[],
+  node: string,
+  subject: Subject,
+  t: Text,
+): LogStatement | null {
+  const { index, entry, holder } = subject
+  const own = changed.filter(fact => fact.node === node)
+  const rejections = sentIn(own)
+    .filter(({ body }) => body.kind === 'append-rejected')
+    .slice(0, 1)
+  const write = own.find(fact => fact.kind === 'stored' && isSameEntry(fact.disk.log[index - 1], entry))
+  if (write === undefined || holder === null || holder === node)
+    return rejections.length === 0 ? null : { text: t.wouldReject({ node }), facts: rejections }
+  const resent = carriersOf(changed, subject).filter(({ n, to }) => to === node && n < write.n)
+  const facts = [...rejections.filter(({ n }) => n < write.n), ...resent.slice(0, 1), ...resent.slice(-1), write]
+  return { text: t.wouldMatch({ node, index, holder, isResent: resent.length > 0 }), facts }
+}
+
+function describeAlternative(
+  incident: LogIncident,
+  fork: readonly LogFact[],
+  firstChanged: number,
+  t: Text,
+): LogStatement | null {
+  const { facts, node, decision } = incident
+  const subject = subjectOf(incident)
+  if (subject === null || node === null) return describeTermInFork(incident, fork, t.raft)
+  if (decision.kind === 'acted' && decision.action.kind === 'commit') {
+    const index = Math.min(subject.index, decision.action.index)
+    return describeCommitInFork(fork, subjectAt(facts, decision, index), t)
+  }
+  const changed = fork.slice(firstChanged)
+  const { node: candidate = '', body } = findTrigger(incident) ?? {}
+  if (body?.kind === 'append-entries') return describeFollowerInFork(changed, node, subject, t)
+  if (body?.kind !== 'request-vote') return null
+  if (listElections(fork).some(({ leader, term }) => leader === candidate && term === body.term)) return null
+  const votes = sentIn(changed).filter(sent => sent.node === node && sent.to === candidate && sent.body.kind === 'vote')
+  return { text: t.wouldLose({ candidate, term: body.term }), facts: votes.slice(0, 1) }
+}
+
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', ReplicatedLogFactTypes>,
+  { safeguards }: Text,
+): Safeguard | null {
+  const { log, term } = self.disk
+  const safeguard = (
+    id: keyof typeof safeguards,
+    index: number,
+    misconception: string,
+    priority: number,
+  ): Safeguard => {
+    const { sentence, ...text } = safeguards[id]
+    return { ...text, sentence: sentence({ node: self.id, index }), misconception, priority }
+  }
+  if (fact.kind === 'expired') {
+    const request = self.requests.find(({ n }) => n === fact.local)
+    const index = (request && findOperation(log, request.operation)) ?? 0
+    const isUncommitted = isLeader(self) && index > Math.max(majorityMatchIndex(self), self.memory.commitIndex)
+    return isUncommitted ? safeguard('noMajority', index, 'commits-alone', 3) : null
+  }
+  const { action } = fact
+  if (action.kind === 'commit') return safeguard('majority', action.index, 'commits-alone', 0)
+  if (action.kind === 'deny-vote') {
+    const { body } = messageOf(self, action.message)
+    return body.term < term || isUpToDate(body.lastLog, log) ? null : safeguard('upToDate', log.length, 'any-log', 2)
+  }
+  if (action.kind !== 'reject') return null
+  const { body } = messageOf(self, action.message)
+  return body.term < term || hasEntry(log, body.prevLog)
+    ? null
+    : safeguard('consistency', body.prevLog.index, 'takes-all', 1)
+}
+
+export const createStory = (t: Text): MissionStory<ReplicatedLogFactTypes> => ({
+  labels: incident => createLabels(incident, t),
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
+  describeContext: incident => describeContext(incident, t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t),
+})
