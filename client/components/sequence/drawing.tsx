@@ -1,4 +1,4 @@
-// Draws a sequence diagram that has been laid out. All lines are painted before all labels, so that no line hides a text.
+// Draws a sequence diagram that has been laid out. All lines are painted before all labels, so no line hides a text.
 
 import { useId } from 'preact/hooks'
 import { clamp } from '#shared/missions/kit/arithmetic.ts'

@@ -1,4 +1,4 @@
-// The sizes and the plane geometry that the layout and the drawing of a sequence diagram share. Lengths are in the units
+// The sizes and the geometry that the layout and the drawing of a sequence diagram share. Lengths are in the units
 // of the figure's view box.
 
 import type { MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
@@ -13,7 +13,7 @@ export const MARK_RADIUS = 13
 /** The space on each side of a text in a bar or a label. */
 export const PADDING = 6
 
-/** Upper bounds in em, measured in the strong weight. The boards' average per character is too loose for a tight box. */
+/** Upper bounds in em, measured in the strong weight. The boards' average per character is too loose for a label. */
 const CHARACTER_WIDTHS: readonly (readonly [characters: string, em: number])[] = [
   ["'!,.:;ijí|·", 0.3],
   [' ()[]l', 0.35],

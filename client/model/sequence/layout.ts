@@ -1,5 +1,5 @@
-// Turns a sequence diagram into geometry, at the largest scale at which its labels fit. The layout does not depend on how
-// much of the diagram is uncovered, so the figure stays still from step to step.
+// Turns a sequence diagram into geometry, at the largest scale at which its labels fit. The layout does not depend on
+// how much of the diagram is uncovered, so the figure stays still from step to step.
 
 import { groupBy } from '#shared/consistency/group-by.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'

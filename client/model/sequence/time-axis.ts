@@ -1,4 +1,4 @@
-// The time axis of a sequence diagram. A round has latencies of 0.3 s beside pauses of 40 s, so the axis keeps the order
+// The time axis of a sequence diagram. A round has latencies of 0.3 s beside pauses of 40 s, so it keeps the order
 // of events but not their proportions: it gives room to what must be drawn, and shares the rest by duration.
 
 import type { SimMs } from '#shared/sim/model/types.ts'
