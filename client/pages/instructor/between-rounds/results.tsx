@@ -83,10 +83,10 @@ export function ClusterSummary({ session, cluster: index, showStory }: ClusterSu
   const [cause] = cluster.causes
   return (
     <div class="cluster-summary">
-      {showStory !== null && <Button onClick={showStory.run}>{showStory.label}</Button>}
       <h2 class="frame-label">
         {cause === undefined ? cluster.name : texts.firstViolationIn({ cluster: cluster.name })}
       </h2>
+      {showStory !== null && <Button onClick={showStory.run}>{showStory.label}</Button>}
       {cause !== undefined && (
         <>
           <b>{describeBlame(cause.decision)}</b>
