@@ -67,14 +67,12 @@ function withSeats(
     const recording = recordingsById.get(id)
     return (record && recording && seatingOf(record, recording.round)?.clusters[recording.cluster]) ?? []
   }
-  const storedStarsOf = ({ round }: PlayedRound, name: string): number | undefined =>
-    record?.results?.find(stored => stored.round === round)?.clusters.find(cluster => cluster.name === name)?.stars
   return rounds.map(played => ({
     ...played,
     clusters: played.clusters.map(item => ({
       ...item,
       seats: seatsOf(item.id),
-      stars: played.isOutdated && storedStarsOf(played, item.name),
+      stars: played.isOutdated && item.stars,
     })),
   }))
 }

@@ -30,14 +30,18 @@ export function roundsFor(
       (Pick<RecordingHeader, 'missionId' | 'missionVersion'> | { scenario: string })
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
+    const round = record === null ? item.round : roundNumberOf(record, item.round)
+    const results = record?.results?.find(stored => stored.round === round)
+    const stars = results?.clusters.find(({ name }) => name === header.cluster)?.stars
     rounds.set(item.round, {
-      round: record === null ? item.round : roundNumberOf(record, item.round),
+      round,
+      startedAtMs: item.startedAtMs,
       mission: 'missionId' in header ? header.missionId : header.scenario,
       ...(header.settings?.stage && { stage: header.settings.stage }),
       ...(simVersions === null ? {} : { simVersions }),
       ...('missionId' in header &&
         header.missionVersion !== missions[header.missionId]?.version && { isOutdated: true }),
-      clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
+      clusters: [...clusters, { id: item.recordingId, name: header.cluster, stars }],
     })
   }
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)

@@ -1,9 +1,10 @@
-// Runs one fork many times with different seeds; each run is a "future". The share of futures that violate an invariant
-// shows how far the history up to the fork had already determined the violation. Students' later decisions are retained
-// as in any fork. Bots with the correct rules decide everything else from the fork time on, because with a different
-// seed every node's history diverges.
+// Runs one fork many times with different seeds; each run is a "future". The share of futures without a violation shows
+// whether an outcome was luck. With another seed every node's history diverges, so correct bots take over the students'
+// seats at the fork time. The students' later decisions are retained as in any fork, unless the plan delegates them.
 
+import { isUnsafe } from '../analysis/root-cause.ts'
 import { drawBetween } from '../sim/engine/random.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { ForkPlan } from './change.ts'
 import { prepareOrigin, runFork } from './run.ts'
@@ -12,52 +13,33 @@ import type { ForkOrigin } from './run.ts'
 /** Returns the seed of future `n` (1-based) of the round with this seed. */
 export const futureSeed = (seed: Seed, n: number): Seed => drawBetween(seed, 'future', n, 0, 0, 0x7fff_ffff)
 
-/** Runs future `n` of a fork and returns the violated invariants, including those violated before the fork. */
-export function runFuture(origin: ForkOrigin, plan: ForkPlan, n: number): string[] {
-  return runFork({ ...origin, facts: null }, plan, { forkSeed: futureSeed(origin.header.seed, n), skipDigest: true })
-    .violated
-}
-
-/** Simulates the history up to the fork once, and returns a function that runs future `n` from there. */
-export function createFutureRunner(origin: ForkOrigin, plan: ForkPlan): (n: number) => string[] {
-  const prepared = prepareOrigin(origin, plan.atMs)
-  return n => runFuture(prepared, plan, n)
-}
-
-/** Counts over `total` futures: how many violated any invariant, and how many violated each one. */
-export interface FutureCounts {
-  total: number
-  violating: number
-  byInvariant: { readonly [invariant: string]: number }
-}
-
-export const NO_FUTURES: FutureCounts = { total: 0, violating: 0, byInvariant: {} }
-
-/** Returns the counts with one more future added. `violated` lists the relevant invariants that it violated. */
-export function countFuture(
-  { total, violating, byInvariant }: FutureCounts,
-  violated: readonly string[],
-): FutureCounts {
-  return {
-    total: total + 1,
-    violating: violating + (violated.length > 0 ? 1 : 0),
-    byInvariant: Object.fromEntries(
-      [...new Set([...Object.keys(byInvariant), ...violated])].map(invariant => [
-        invariant,
-        (byInvariant[invariant] ?? 0) + (violated.includes(invariant) ? 1 : 0),
-      ]),
-    ),
+/** Simulates the history up to the fork once. The returned function runs future `n`, and lists its new violations. */
+export function createFutureRunner(origin: ForkOrigin, plan: ForkPlan): (n: number) => FactOf<'violated'>[] {
+  const prepared = prepareOrigin({ ...origin, facts: null }, plan.atMs)
+  return n => {
+    const violations: FactOf<'violated'>[] = []
+    const sink = (fact: Fact): void => {
+      if (fact.kind === 'violated') violations.push(fact)
+    }
+    runFork(prepared, plan, { sink, forkSeed: futureSeed(origin.header.seed, n), skipDigest: true })
+    return violations
   }
 }
 
-/** The percentage of violating futures at or above which a violation counts as unavoidable. */
-const NO_RETURN_PERCENT = 95
+/** The futures of one fork, each followed until `untilMs`. */
+export interface FutureSample {
+  plan: ForkPlan
+  untilMs: SimMs
+  count: number
+  /** An invariant whose violations count even if they are excused, or concern only liveness. */
+  invariant: string | null
+}
 
-/**
- * Returns the earliest fork time from which the share of violating futures stays at 95% or more, or null if there is
- * none. `points` must be sorted by time.
- */
-export function pointOfNoReturn(points: readonly { atMs: SimMs; percent: number }[]): SimMs | null {
-  const last = points.findLastIndex(({ percent }) => percent < NO_RETURN_PERCENT)
-  return points[last + 1]?.atMs ?? null
+/** Returns how many futures have no violation of safety between the fork and `untilMs`. */
+export function countSafeFutures(origin: ForkOrigin, { plan, untilMs, count, invariant }: FutureSample): number {
+  const inputs = origin.inputs.filter(({ atMs }) => atMs <= untilMs)
+  const runFuture = createFutureRunner({ ...origin, inputs, endMs: untilMs }, plan)
+  return Array.from({ length: count }, (_, index) => runFuture(index + 1)).filter(
+    violations => !violations.some(violation => isUnsafe(violation) || violation.invariant === invariant),
+  ).length
 }

@@ -44,7 +44,7 @@ const LANES_MAX = 5
 /** The time that is shown before the first event and after the last. */
 const MARGIN_MS = 500
 /** How long after the last event the diagram waits for messages to arrive. */
-const ARRIVAL_MS = 3_000
+export const ARRIVAL_MS = 3_000
 
 /** What a diagram shows. */
 export interface Scene extends Involvement {
@@ -88,7 +88,8 @@ export function fitToDiagram(essential: Involvement, wanted: Involvement): Invol
 
 type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
 
-function intervalOf({ messages, requests, marks, instantsMs }: Scene, endMs: SimMs): Interval {
+/** Returns the time that a scene's diagram covers, in a round that ends at `endMs`. */
+export function intervalOf({ messages, requests, marks, instantsMs }: Scene, endMs: SimMs): Interval {
   const timesMs = [
     ...instantsMs,
     ...marks.map(({ atMs }) => atMs),
@@ -220,10 +221,14 @@ function* readLanes(run: TracedRun, labels: SequenceLabels, { fromMs, toMs }: In
 
 /** Returns the diagram of a scene, which must have at least one mark or instant. */
 export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagram> {
+  return drawScene(run, scene, yield* readLanes(run, scene.labels, intervalOf(scene, recordingEndMs(run.recording))))
+}
+
+/** Returns the diagram of a scene whose lanes the caller has read for `intervalOf`. */
+export function drawScene(run: TracedRun, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
   const interval = intervalOf(scene, recordingEndMs(run.recording))
   const spans = toSpans(run.trace, scene, interval)
   const nodes = orderLanes(run.trace.nodes, scene, spans)
-  const lanes = yield* readLanes(run, scene.labels, interval)
   return {
     ...interval,
     lanes: nodes.flatMap(node => lanes.filter(lane => lane.node === node)),

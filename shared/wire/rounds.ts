@@ -13,7 +13,10 @@ export interface PlayedRound {
   simVersions?: SimVersions
   /** Set if another version of the mission was played. */
   isOutdated?: true
-  clusters: readonly { id: string; name: string }[]
+  /** In Unix ms. Absent if an earlier version recorded the round. */
+  startedAtMs?: number | undefined
+  /** A class stores `stars` only for its latest few rounds. */
+  clusters: readonly { id: string; name: string; stars?: number | undefined }[]
 }
 
 /**

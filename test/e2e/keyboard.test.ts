@@ -136,7 +136,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       const opened = page.context().waitForEvent('page')
       await page.keyboard.press('Enter')
       const replay = await opened
-      await replay.locator('.replay-overview').waitFor()
+      await replay.locator('.replay-story').waitFor()
       expect(await clicked(page)).toBeUndefined()
       await page.context().close()
     },

@@ -7,6 +7,7 @@ import { startLargeClass } from '../server/harness/large-class.ts'
 import { setUpApp } from './browser.ts'
 import { startRoundWithDefaultPlan } from './student/resume-solo.ts'
 import { chooseMenuItem, openReplay, optionSelector, pressUntil, startSoloRound } from './student/steps.ts'
+import { explore } from './replay/steps.ts'
 
 /** Waits until the element at `selector` has shown `count` texts. Returns what the live regions held meanwhile. */
 const listenWhileTicking = (page: Page, selector: string, count: number): Promise<string[]> =>
@@ -88,7 +89,9 @@ describe.skipIf(isMissing('chromium'))('a screen reader', () => {
   test("gets the time at a replay's cursor", async () => {
     const page = await playSolo('heartbeat')
     await chooseMenuItem(page, 'End the round')
-    const cursor = (await openReplay(page)).locator('.timeline-cursor')
+    const replay = await openReplay(page)
+    await explore(replay)
+    const cursor = replay.locator('.timeline-cursor')
     expect(await cursor.getAttribute('aria-valuetext')).toMatch(/^\d\d:\d\d\.\d$/)
   })
 })

@@ -110,7 +110,7 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
     await app.browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
     writeFileSync(path, encodeRecording(long))
     await page.locator('input[type="file"]').first().setInputFiles(path)
-    const digest = page.locator('.replay-digest')
+    const digest = page.locator('.replay-name')
     await digest.waitFor()
     const longestMs = longestTaskMs(await app.browser.stopTracing())
     await expect.poll(() => digest.getAttribute('data-digest')).toBe(replay(long).digest)

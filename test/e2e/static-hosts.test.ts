@@ -145,7 +145,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
         await frame.getByRole('button', { name, exact: true }).click()
       await frame.locator('.debrief-screen').press('Escape')
       const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
-      await replay.getByRole('button', { name: 'Messages and facts' }).waitFor()
+      await replay.locator('.replay-story').waitFor()
       expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-coached')
       await frame.locator('.debrief-more').click()
       const sheet = await openTab(frame.locator('.ws-links a').first())
@@ -153,7 +153,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       expect(await sheet.evaluate(() => sessionStorage.getItem('netsplit-recording'))).toContain('heartbeat')
       await page.close()
       await replay.reload()
-      await replay.getByRole('button', { name: 'Messages and facts' }).waitFor()
+      await replay.locator('.replay-story').waitFor()
     })
   })
 

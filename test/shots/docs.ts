@@ -165,9 +165,9 @@ async function reviewRound({ instructor, projector }: Classroom, recording: stri
   await stepThroughStory(instructor, projector, 'What if')
   await capture('story', projector)
   const replay = await open(`/replay/${recording}`)
-  await replay.locator('.diagram').waitFor()
-  await replay.keyboard.press('b')
-  await replay.locator('.walk-steps').waitFor()
+  await replay.locator('.seq-drawing').waitFor()
+  await replay.keyboard.press('End')
+  await replay.keyboard.press('ArrowLeft')
   await capture('replay', replay)
 }
 

@@ -39,7 +39,6 @@ const OVERLAYS = [
   '.more-faults',
   '.instructor-say',
   '.demo-busy',
-  '.diagram-more',
 ]
 /** What opens a menu, a drawer, a section of the instructor's drawer or a dialog. */
 const OPENERS = [
@@ -58,9 +57,8 @@ export async function findLayoutProblems(page: Page, forbidScroll = false): Prom
   const options: ProbeOptions = {
     forbidScroll,
     overlays: OVERLAYS.join(),
-    // A worksheet's timeline hides a label that does not fit by clipping all of it. A witness's numbers travel with
-    // its messages, and pass over each other.
-    ignored: '[inert], .detector-span, .witness',
+    // A worksheet's timeline hides a label that does not fit by clipping all of it.
+    ignored: '[inert], .detector-span',
     boardSizes: [COMPACT_BOARD, WIDE_BOARD],
     boardTextPxMin: BOARD_TEXT_PX_MIN,
   }

@@ -10,6 +10,7 @@ import { waitForRound, waitForDebrief } from '../e2e/student/steps.ts'
 import { createTestClass, expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
 import { STUDENT_SCREENS } from './tour-small-screens.ts'
+import { explore, showWhatIf } from '../e2e/replay/steps.ts'
 
 /** Tours a class in Spanish, which has the longer texts, from the lobby through a paused round to the replay. */
 export async function tourIdleClass(tour: TourContext): Promise<void> {
@@ -90,19 +91,13 @@ export async function tourIdleClass(tour: TourContext): Promise<void> {
 
 async function tourReplay({ visit, capture }: TourContext, id: string): Promise<void> {
   const page = await visit(`/replay/${id}?lang=es#decision=C.0`)
-  await page.locator('.eyes-screen').waitFor()
-  await capture('idle-replay-overview', page)
-  await page.locator('.overview-further .button').last().click()
-  await page.keyboard.press('b')
-  await page.keyboard.press('.')
-  await page.locator('.walk-steps .is-current').waitFor()
-  await capture('idle-replay-details', page)
-  await page.keyboard.press('w')
-  await page.locator('.future-curve svg').waitFor()
-  await page.locator('.what-if-stop').waitFor({ state: 'detached' })
+  await page.locator('.seq-drawing').waitFor()
+  await capture('idle-replay-story', page)
+  await showWhatIf(page)
   await capture('idle-replay-what-if', page)
-  await page.locator('.replay-views button').last().click()
-  await page.locator('.eyes-screen').waitFor()
+  await explore(page)
+  await capture('idle-replay-diagram', page)
+  await explore(page, 'screen')
   await capture('idle-replay-screen', page)
 }
 

@@ -60,7 +60,7 @@ export async function tourVariants({ browser, url, capture, visit }: TourContext
     await capture('instructor-debrief-spanish', instructorView)
     const replayPath = await instructorView.locator('a[href^="/replay/"]').first().getAttribute('href')
     const replay = await visit(`${replayPath?.split('#')[0]}?lang=es`)
-    await replay.locator('.replay').waitFor()
+    await replay.locator('.replay-story[aria-busy="false"]').waitFor()
     await capture('replay-spanish', replay, true)
     await expectOk(instructor.command({ kind: 'close' }))
   } finally {

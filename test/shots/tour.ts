@@ -28,6 +28,7 @@ import { openCoach, openDetails, skipCoach, waitForDebrief, waitForRound } from 
 import { tourDebriefs } from './tour-debrief.ts'
 import { tourPositions } from './lesson/tour-positions.ts'
 import { hideAdvanced, openSessionPlans, showDrawerSection } from '../e2e/instructor/steps.ts'
+import { explore, showWhatIf } from '../e2e/replay/steps.ts'
 
 /** A tour through every page and state, driven as a user would. The caller decides what to do at each stop. */
 
@@ -202,42 +203,15 @@ async function tourLesson(walk: TourContext): Promise<void> {
   await capture('projector-debrief', projector)
   const { recordings } = await instructor.first('recordings')
   const replay = await visit(`/replay/${recordings[0]?.id ?? ''}`)
-  await replay.locator('.stage-container canvas').waitFor()
-  // Go to the first fact of the first violation's witness.
-  await replay.keyboard.press('b')
-  await replay.keyboard.press('.')
-  await replay.locator('.walk-steps .is-current').waitFor()
+  await replay.locator('.seq-drawing').waitFor()
+  await replay.keyboard.press('End')
   await capture('replay', replay)
-  await replay.getByRole('radio', { name: 'C', exact: true }).click()
-  await capture('replay-horizon', replay)
-  await replay.keyboard.press('l')
-  await capture('replay-diagram', replay)
-  await replay.keyboard.press('l')
-  await replay.getByRole('radio', { name: "C's screen" }).click()
-  await replay.locator('.eyes-screen').waitFor()
-  await capture('replay-eyes', replay)
-  await replay.getByRole('button', { name: 'Projector' }).click()
-  await replay.locator('.is-projector').waitFor()
-  await capture('replay-projector-eyes', replay)
-  await replay.keyboard.press('v')
-  await replay.locator('.diagram').waitFor()
-  await capture('replay-projector', replay)
-  await replay.keyboard.press('w')
-  await replay.locator('.what-if').waitFor()
-  await capture('replay-projector-what-if', replay)
-  await replay.keyboard.press('p')
-  await replay.locator('.is-projector').waitFor({ state: 'detached' })
-  await replay.getByRole('button', { name: 'Another change' }).click()
-  await replay.getByRole('dialog').waitFor()
-  await capture('replay-compose', replay)
-  await replay.keyboard.press('Escape')
-  await replay.getByRole('dialog').waitFor({ state: 'detached' })
-  await replay.locator('.what-if').getByRole('radio', { name: 'by the rules' }).check()
-  await replay.locator('.what-if-stop').waitFor({ state: 'detached', timeout: 90_000 })
+  await showWhatIf(replay)
   await capture('replay-what-if', replay)
-  await replay.getByRole('button', { name: 'Show this history' }).click()
-  await replay.locator('.replay-branch').waitFor()
-  await capture('replay-branch', replay)
+  for (const view of ['diagram', 'cluster', 'screen'] as const) {
+    await explore(replay, view)
+    await capture(`replay-${view}`, replay)
+  }
   await expectOk(instructor.command({ kind: 'remove', student: classContext.own.id }))
   await student.getByRole('button', { name: 'Join again' }).waitFor()
   await capture('removed', student)

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
+import { language } from '#language'
 import { texts as common } from '#text/common'
 import { Button } from '../controls.tsx'
 import { pathTo } from '../../link/page/paths.ts'
@@ -52,15 +53,22 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
     <>
       {header}
       <ol class="rounds">
-        {visibleRounds.map(({ round, mission, stage, clusters }) => (
+        {visibleRounds.map(({ round, mission, stage, startedAtMs, clusters }) => (
           <li key={round}>
             <h3>
               {texts.round({ n: round })} <span class="quiet">{missionTitle?.(mission, stage)}</span>
             </h3>
+            {startedAtMs !== undefined && (
+              <p class="quiet">
+                {new Date(startedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
+              </p>
+            )}
             <ul>
-              {clusters.map(({ id, name }) => (
+              {clusters.map(({ id, name, stars }) => (
                 <li key={id}>
-                  <b>{name}</b>
+                  <b>
+                    {name} {stars !== undefined && <small class="quiet">{texts.stars({ stars })}</small>}
+                  </b>
                   <a
                     href={pathTo(`/replay/${id}`)}
                     target="_blank"

@@ -13,30 +13,24 @@ import { readKey } from '../../model/read-key.ts'
 
 export interface TimelineProps {
   durationMs: number
-  /** Start of the visible range, for a round that is shown in parts. `durationMs` is then the length of that range. */
-  fromMs?: number
-  /** The latest time that the keyboard can seek to. Defaults to the end of the visible range. */
-  endMs?: number
   /** Bookmarked instants, each drawn as its icon. */
   bookmarks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
   bands: readonly TimelineBand[]
   violations?: readonly { key: string; atMs: number; label: string }[]
+  /** In time order. */
+  mistakes?: readonly { atMs: number; label: string }[]
   cursorMs?: number | null
   ticks?: readonly { atMs: number; label: string }[]
   /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
-  /**
-   * Called when a violation's marker is clicked. Defaults to seeking there. Without either handler the marker is not a
-   * button.
-   */
-  onViolation?: (key: string) => void
   label?: string
   /** The maximum number of rows of bands. Further overlapping bands share the last row. */
   rowsMax?: number
   children?: ComponentChildren
 }
 
-function ViolationGlyph() {
+/** The cracked ring that marks a violation. */
+export function ViolationGlyph() {
   return (
     <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
       <path
@@ -59,38 +53,35 @@ function thinTicks<T extends { atMs: number }>(ticks: readonly T[], msPerPx: num
 }
 
 /**
- * A round's timeline. Hatched bands are faults that ran, dashed bands are planned faults, and cracked-ring icons mark
- * invariant violations.
+ * A round's timeline. Hatched bands are faults that ran, dashed bands are planned faults, crosses are mistakes,
+ * and cracked rings are invariant violations.
  */
 export function Timeline({
   durationMs,
-  fromMs = 0,
-  endMs = fromMs + durationMs,
   bookmarks = [],
   bands: allBands,
   violations: allViolations = [],
+  mistakes = [],
   cursorMs = null,
   ticks: allTicks = [],
   onSeek,
-  onViolation,
   label = texts.timeline,
   rowsMax = Infinity,
   children,
 }: TimelineProps) {
   const container = useRef<HTMLDivElement>(null)
   const { width } = useSize(container)
-  const toMs = fromMs + durationMs
-  const isVisible = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
-  const bands = allBands.filter(band => band.fromMs <= toMs && band.toMs >= fromMs)
+  const isVisible = ({ atMs }: { atMs: number }) => atMs <= durationMs
+  const bands = allBands.filter(band => band.fromMs <= durationMs)
   const violations = allViolations.filter(isVisible)
   const ticks = thinTicks(allTicks, durationMs / Math.max(1, width)).filter(isVisible)
-  const percent = (atMs: number) => `${Math.max(0, Math.min(1, (atMs - fromMs) / Math.max(1, durationMs))) * 100}%`
+  const percent = (atMs: number) => `${Math.max(0, Math.min(1, atMs / Math.max(1, durationMs))) * 100}%`
   const rows = assignBandRows(bands).map(row => Math.min(row, rowsMax - 1))
   const rowCount = Math.max(1, ...rows.map(row => row + 1))
   const seek = (event: PointerEvent) => {
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return
     const box = event.currentTarget.getBoundingClientRect()
-    onSeek(Math.round(fromMs + Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * durationMs))
+    onSeek(Math.round(Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * durationMs))
   }
   const seekMsByKey: Record<string, number> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 }
   return (
@@ -136,8 +127,8 @@ export function Timeline({
                 role: 'slider',
                 tabIndex: 0,
                 'aria-label': label,
-                'aria-valuemin': Math.round(fromMs / 1000),
-                'aria-valuemax': Math.round(toMs / 1000),
+                'aria-valuemin': 0,
+                'aria-valuemax': Math.round(durationMs / 1000),
                 'aria-valuenow': Math.round(cursorMs / 1000),
                 'aria-valuetext': formatClock(cursorMs),
               } as const)
@@ -147,64 +138,52 @@ export function Timeline({
             if (step !== undefined && onSeek) {
               event.preventDefault()
               event.stopPropagation()
-              onSeek(Math.max(0, Math.min(endMs, cursorMs + step)))
+              onSeek(Math.max(0, Math.min(durationMs, cursorMs + step)))
             }
           }}
         />
       )}
       {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
         const description = more === 0 ? violation.label : texts.andMore({ label: violation.label, more })
-        const attributes = {
-          class: 'violation-mark',
-          style: { left: percent(violation.atMs) },
-          'aria-label': description,
-          title: description,
-        }
-        if (!onViolation && !onSeek)
-          return (
-            <span {...attributes} key={violation.key} role="img">
-              <ViolationGlyph />
-            </span>
-          )
         return (
-          <button
-            {...attributes}
+          <span
             key={violation.key}
-            type="button"
-            onPointerDown={event => event.stopPropagation()}
-            onClick={() => {
-              if (onViolation) onViolation(violation.key)
-              else onSeek?.(violation.atMs)
-            }}
+            class="violation-mark"
+            style={{ left: percent(violation.atMs) }}
+            role="img"
+            aria-label={description}
+            title={description}
           >
             <ViolationGlyph />
-          </button>
-        )
-      })}
-      {bookmarks.filter(isVisible).map(bookmark => {
-        const attributes = {
-          class: 'timeline-mark',
-          style: { left: percent(bookmark.atMs) },
-          'aria-label': bookmark.label,
-          title: bookmark.label,
-        }
-        const icon = <Icon name={bookmark.icon} sizePx={14} />
-        return onSeek ? (
-          <button
-            {...attributes}
-            key={bookmark.key}
-            type="button"
-            onPointerDown={event => event.stopPropagation()}
-            onClick={() => onSeek(bookmark.atMs)}
-          >
-            {icon}
-          </button>
-        ) : (
-          <span {...attributes} key={bookmark.key} role="img">
-            {icon}
           </span>
         )
       })}
+      {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) => {
+        const description = more === 0 ? first.label : texts.andMore({ label: first.label, more })
+        return (
+          <span
+            class="timeline-mark is-mistake"
+            style={{ left: percent(first.atMs) }}
+            role="img"
+            aria-label={description}
+            title={description}
+          >
+            <Icon name="cross" sizePx={14} />
+          </span>
+        )
+      })}
+      {bookmarks.filter(isVisible).map(bookmark => (
+        <span
+          key={bookmark.key}
+          class="timeline-mark"
+          style={{ left: percent(bookmark.atMs) }}
+          role="img"
+          aria-label={bookmark.label}
+          title={bookmark.label}
+        >
+          <Icon name={bookmark.icon} sizePx={14} />
+        </span>
+      ))}
     </div>
   )
 }

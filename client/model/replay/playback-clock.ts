@@ -17,12 +17,12 @@ export interface PlaybackClock {
   setSpeed(speed: number, wallMs: number): void
 }
 
-/** Creates a clock that runs from 0 and stops at `endMs`. Playing from the end restarts it. */
-export function createPlaybackClock(endMs: SimMs): PlaybackClock {
+/** Creates a clock that runs from `startMs` and stops at `endMs`. Playing from the end restarts it at 0. */
+export function createPlaybackClock(endMs: SimMs, startMs: SimMs = 0): PlaybackClock {
   const playing = signal(false)
   const speed = signal(1)
   const version = signal(0)
-  let base = { ms: 0, wallMs: 0 }
+  let base = { ms: startMs, wallMs: 0 }
   const at = (wallMs: number): SimMs =>
     Math.min(endMs, playing.value ? base.ms + Math.max(0, wallMs - base.wallMs) * speed.value : base.ms)
   const rebase = (ms: SimMs, wallMs: number): void => {

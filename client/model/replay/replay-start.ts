@@ -1,40 +1,40 @@
-// Where a replay opens when a debrief links to it.
+// What a link says about how a replay starts. Every replay opens on a story, and the link can choose which.
 
-import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from './replay.ts'
 
-/**
- * Returns the time at which a node's screen shows what it knew when it decided. A student's card is gone after the
- * decision, whereas a bot decides in the same millisecond in which it learns something.
- */
-export const decisionTimeOf = ({ atMs, blame }: ReplayRound['causes'][number]): SimMs =>
-  blame.kind === 'wrong-move' && blame.move.rule === null ? Math.max(0, atMs - 1) : atMs
-
 export interface ReplayStart {
-  /** Null if nothing was violated, or if the linked node caused no violation. */
-  cause: ReplayRound['causes'][number] | null
-  /** The node whose screen is shown. Null selects the first student's. */
-  node: NodeId | null
-  atMs: SimMs
+  /** The violation whose story is shown. Null leaves the choice to the story. */
+  violation: FactNo | null
+  /** The reader's node. */
+  ownNode: NodeId | null
+  /** Where Explore starts. Null means at the story's current step. */
+  atMs: SimMs | null
+  /** Whether Explore starts on the cluster instead of the diagram. */
+  showsCluster: boolean
 }
 
 /**
- * Reads `#cause=FACT`, which names a violation, or `#decision=NODE.MS`, which names a student's decision.
- * Returns null for any other hash.
+ * Reads a URL's fragment, and ignores whatever the round does not have.
+ *
+ * - `violation=FACT` or `cause=FACT` names a violation.
+ * - `decision=NODE.MS` names the reader's node, and selects the violation that it caused nearest to that time.
+ * - `t=MS` or `what-if=MS` names a time, and `above` the view of the cluster.
  */
-export function findReplayStart({ causes, violations, replayed }: ReplayRound, hash: string): ReplayStart | null {
-  const [, node, ms] = /^#decision=([A-Z])\.(\d{1,9})$/.exec(hash) ?? []
-  if (node !== undefined && replayed.recording.header.nodes.includes(node)) {
-    const atMs = Number(ms)
-    const [cause = null] = causes
-      .filter(({ blame }) => 'node' in blame && blame.node === node)
-      .toSorted((a, b) => Math.abs(a.atMs - atMs) - Math.abs(b.atMs - atMs))
-    return { cause, node, atMs }
+export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment: string): ReplayStart {
+  const params = new URLSearchParams(fragment.slice(1))
+  const toNumber = (text?: string | null): number | null => (/^\d{1,9}$/.test(text ?? '') ? Number(text) : null)
+  const [node, decisionTime] = params.get('decision')?.split('.') ?? []
+  const ownNode = replayed.recording.header.nodes.find(id => id === node) ?? null
+  const atMs = toNumber(params.get('t') ?? params.get('what-if') ?? decisionTime)
+  const fact = toNumber(params.get('violation') ?? params.get('cause'))
+  const [nearest] = (evaluation?.occurrences() ?? [])
+    .filter(({ decision, effect }) => 'node' in decision && decision.node === ownNode && effect.severity !== 'liveness')
+    .toSorted((a, b) => Math.abs(a.atMs - (atMs ?? 0)) - Math.abs(b.atMs - (atMs ?? 0)))
+  return {
+    violation: (replayed.violations.find(({ n }) => n === fact) ?? nearest?.effect)?.n ?? null,
+    ownNode,
+    atMs: atMs === null ? null : Math.min(atMs, replayed.endMs),
+    showsCluster: params.has('above'),
   }
-  const [, fact] = /^#cause=(\d{1,9})$/.exec(hash) ?? []
-  if (fact === undefined) return null
-  const index = violations.findIndex(({ n }) => n === Number(fact))
-  const cause = causes.find(candidate => candidate.violations.includes(index))
-  if (cause === undefined) return null
-  return { cause, node: 'node' in cause.blame ? cause.blame.node : null, atMs: decisionTimeOf(cause) }
 }

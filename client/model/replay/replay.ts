@@ -1,17 +1,14 @@
-import { describeChain, describeFact, describeViolation } from '#shared/describe/facts.ts'
-import type { RoundResult, Blame } from '#shared/sim/model/results.ts'
+import type { RootCause, RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
-import type { Chain } from '#shared/describe/facts.ts'
-import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { invariantName } from '#shared/describe/invariant-name.ts'
 import { assignBandRows } from '../timeline-layout.ts'
 import type { TimeBand } from '../timeline-layout.ts'
 import { faultBandLabel } from './replay-text.ts'
@@ -19,28 +16,11 @@ import { createClusterObserver } from '../cluster/observer.ts'
 import type { ClusterObserver } from '../cluster/observer.ts'
 import { texts as instructorViewTexts } from '#text/instructor-view'
 
-/** A violation with the steps that explain it. */
-export interface ViolationWalkthrough {
-  n: FactNo
+/** A wrong decision. `fact` is the move, or the event to which the node did not respond. */
+interface MistakeMark {
+  fact: FactNo
+  node: NodeId
   atMs: SimMs
-  invariant: string
-  invariantName: string
-  severity: Severity
-  sentence: string
-  prevention: string
-  /** The violation's witness: the facts that suffice to demonstrate it, in causal order. */
-  steps: readonly { fact: Fact; description: string }[]
-}
-
-/** A root cause. `effect` and `violations` are indices into the round's violations. */
-interface ReplayCause {
-  /** The time of the decision, or else of the first violation. */
-  atMs: SimMs
-  blame: Blame
-  /** Null for a round that is shown from stored facts, in which decisions cannot be evaluated. */
-  chain: Chain | null
-  effect: number
-  violations: readonly number[]
 }
 
 /** A replayed round that can be inspected at any time. */
@@ -50,9 +30,9 @@ export interface ReplayRound {
   observer: ClusterObserver
   cursor: ReplayCursor
   /** In time order. */
-  violations: readonly ViolationWalkthrough[]
+  mistakes: readonly MistakeMark[]
   /** In the order of `compareCauses`. */
-  causes: readonly ReplayCause[]
+  causes: readonly RootCause[]
   /** Null for a round of another version, which may have been played under another rule for stars. */
   result: RoundResult | null
   /** The source of `result` and `causes`, from which a report can be built without another replay. */
@@ -82,17 +62,9 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     yield
   }
   const results = replayed.fromCache ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
-  const indices = new Map(replayed.violations.map(({ n }, index) => [n, index]))
-  const causes = results?.causes().map((cause): ReplayCause => ({
-    atMs: cause.atMs,
-    blame: cause.decision,
-    chain: describeChain(cause, mission),
-    effect: indices.get(cause.effect.n) ?? 0,
-    violations: cause.violations.flatMap(({ n }) => indices.get(n) ?? []),
-  }))
   return {
     replayed,
-    causes: causes ?? groupByInvariant(replayed.violations),
+    causes: results?.causes() ?? groupByInvariant(replayed.violations),
     result: replayed.version === 'same' ? (results?.result() ?? null) : null,
     evaluation: results,
     mission,
@@ -100,48 +72,33 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     isExercised: coverage.isSafetyExercised(),
     cursor: createReplayCursor(replayed),
     endMs: replayed.endMs,
-    violations: replayed.violations.map(violation => buildWalkthrough(violation, replayed.facts, mission)),
+    mistakes: results === null ? [] : listMistakes(results),
     bands: buildFaultBands(observer, replayed.endMs),
     ticks: timelineTicks(replayed.endMs),
   }
 }
 
 /** Groups violations whose causes cannot be traced, earliest first. */
-const groupByInvariant = (violations: readonly FactOf<'violated'>[]): ReplayCause[] =>
-  [...new Set(violations.map(({ invariant }) => invariant))].map(invariant => {
-    const indices = violations.flatMap((violation, index) => (violation.invariant === invariant ? [index] : []))
-    const [effect = 0] = indices
-    return { atMs: violations[effect]?.atMs ?? 0, blame: { kind: 'unknown' }, chain: null, effect, violations: indices }
-  })
+const groupByInvariant = (violations: readonly FactOf<'violated'>[]): RootCause[] =>
+  [...groupBy(violations, ({ invariant }) => invariant).values()].flatMap(group =>
+    group
+      .slice(0, 1)
+      .map(effect => ({ atMs: effect.atMs, decision: { kind: 'unknown' }, fault: null, effect, violations: group })),
+  )
 
-/** Returns the leader at a time, for resolving the `leader` selector, or the first node if there was none. */
-export function leaderAt({ replayed, mission }: ReplayRound, atMs: SimMs): NodeId {
-  const leaders = watchLeaders(mission)
-  for (const fact of replayed.facts) {
-    if (fact.atMs > atMs) break
-    leaders.onFact(fact)
-  }
-  return leaders.current()[0] ?? replayed.recording.header.nodes[0] ?? ''
-}
-
-function buildWalkthrough(
-  violation: FactOf<'violated'>,
-  facts: readonly Fact[],
-  mission: Mission,
-): ViolationWalkthrough {
-  return {
-    n: violation.n,
-    atMs: violation.atMs,
-    invariant: violation.invariant,
-    invariantName: invariantName(mission, violation.invariant),
-    severity: violation.severity,
-    sentence: describeViolation(violation, mission),
-    prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
-    steps: violation.because.flatMap(n => {
-      const fact = facts[n]
-      return fact === undefined ? [] : [{ fact, description: describeFact(fact, mission, violation) }]
-    }),
-  }
+/** Returns the students' wrong moves, and every other decision that caused a violation. */
+function listMistakes(results: ResultWatcher): MistakeMark[] {
+  const moves = results.quality
+    .decisions()
+    .filter(({ kind, mistake }) => mistake !== null && (kind === 'move' || kind === 'wait'))
+  const blamed = results
+    .occurrences()
+    .flatMap(({ decision, atMs }) =>
+      'node' in decision
+        ? { node: decision.node, atMs, fact: (decision.kind === 'late' ? decision.trigger : decision.move).n }
+        : [],
+    )
+  return [...new Map([...moves, ...blamed].map(mark => [mark.fact, mark])).values()].toSorted((a, b) => a.atMs - b.atMs)
 }
 
 /** Returns a labelled band for each fault. Bands that do not fit are merged into the last row. */
@@ -171,7 +128,7 @@ function buildFaultBands(observer: ClusterObserver, endMs: SimMs): TimeBand[] {
 }
 
 /** Describes the nodes in a fault's parameters, e.g. `A B`. */
-export function describeFaultTarget(fault: { params: { readonly [name: string]: unknown } }): string {
+function describeFaultTarget(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
   const labels = lists.map(list => list.join(' '))
   const { to, eachToEach } = instructorViewTexts.faults
@@ -234,55 +191,4 @@ export function factsAround(
     position = adjacent
   }
   return list
-}
-
-/**
- * Returns the index of the violation to go to from the fact at the cursor, or null if there are none. That is the
- * selected violation until the cursor is on it. The order is the effect of each cause, then their other violations, and
- * it wraps around.
- */
-export function nextViolation(
-  { causes, violations }: Pick<ReplayRound, 'causes' | 'violations'>,
-  selected: number | null,
-  cursor: FactNo,
-): number | null {
-  if (selected !== null && violations[selected]?.n !== cursor) return selected
-  const order = [...new Set([...causes.map(({ effect }) => effect), ...causes.flatMap(cause => cause.violations)])]
-  return order[(order.indexOf(selected ?? -1) + 1) % order.length] ?? null
-}
-
-/**
- * Returns the next or previous step of a walkthrough, which runs through the witness to the violation. Stepping forward
- * wraps around; stepping back from the first step returns null.
- */
-export function adjacentWitnessStep(
-  { n, steps }: Pick<ViolationWalkthrough, 'n' | 'steps'>,
-  from: FactNo,
-  direction: 1 | -1,
-): FactNo | null {
-  const stops = [...steps.map(({ fact }) => fact.n), n]
-  return direction === 1
-    ? (stops.find(stop => stop > from) ?? stops[0] ?? null)
-    : (stops.findLast(stop => stop < from) ?? null)
-}
-
-/** Returns the node where a fact happened and, for a message, its sender and receiver. */
-export function factEndpoints(fact: Fact): { at: NodeId | null; from: NodeId | null; to: NodeId | null } {
-  switch (fact.kind) {
-    case 'sent':
-    case 'redirected':
-      return { at: fact.node, from: fact.node, to: fact.to }
-    case 'delivered':
-      return { at: fact.node, from: fact.from, to: fact.node }
-    case 'lost':
-    case 'held':
-    case 'released':
-    case 'caught':
-      return { at: null, from: fact.from, to: fact.to }
-    case 'asked':
-    case 'unreachable':
-      return { at: fact.to, from: null, to: null }
-    default:
-      return { at: fact.node, from: null, to: null }
-  }
 }

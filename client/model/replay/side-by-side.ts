@@ -1,4 +1,6 @@
 import { formatMoves, formatSafety } from '#shared/describe/results.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { inputsOf } from '#shared/recording/format.ts'
 import { buildReportInSteps } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
@@ -13,6 +15,31 @@ const texts = all.compare
 
 /** With fewer replies, the 99th percentile is the slowest reply and is labelled as such. */
 const P99_SAMPLES_MIN = 100
+
+/** Returns why two rounds cannot be compared, or null if they have the same mission and size. */
+export function comparisonError(round: ReplayRound, other: ReplayRound): string | null {
+  if (round.mission.id !== other.mission.id) return texts.otherMission({ title: other.mission.title })
+  const nodes = other.replayed.recording.header.nodes.length
+  return nodes === round.replayed.recording.header.nodes.length ? null : texts.otherSize({ nodes })
+}
+
+/** Describes the first decision that only one of two rounds has. Returns null without one, or if their seeds differ. */
+export function describeFirstDifference(round: ReplayRound, other: ReplayRound): string | null {
+  const { seed, nodes } = round.replayed.recording.header
+  if (seed !== other.replayed.recording.header.seed) return null
+  const pressesOf = ({ replayed }: ReplayRound) => inputsOf(replayed.recording).filter(input => input.kind === 'act')
+  const firstOnlyIn = (source: ReplayRound, reference: ReplayRound) => {
+    const expected = pressesOf(reference)
+    const press = pressesOf(source).find((own, index) => JSON.stringify(own) !== JSON.stringify(expected[index]))
+    return press === undefined ? [] : [{ ...press, source }]
+  }
+  const [first] = [...firstOnlyIn(other, round), ...firstOnlyIn(round, other)].toSorted((a, b) => a.atMs - b.atMs)
+  if (first === undefined) return null
+  const { atMs, seat, action, source } = first
+  const self = source.cursor.at(atMs).selves[seat]
+  const did = (self && round.mission.protocol.actions[action.kind]?.label(self)) ?? action.kind
+  return texts.decision({ node: nodes[seat] ?? '', clock: formatClock(atMs), did })
+}
 
 /** Returns the names of two rounds' clusters, qualified if they are the same. */
 export function distinctClusterNames(round: ReplayRound, other: ReplayRound): readonly [string, string] {

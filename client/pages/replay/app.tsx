@@ -7,7 +7,7 @@ import { HAND_OVER_PARAM, loadHandedOverRecording } from '../../link/storage/han
 import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFromPath } from './load.ts'
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
-import { RoundPage } from './round/round.tsx'
+import { RoundPage } from './round.tsx'
 import { currentPath } from '../../link/page/paths.ts'
 
 /** Offers to open a local recording. */

@@ -4,6 +4,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { median } from '../measure.ts'
 import { measureFrameRate, heapMb, openPage } from './browser.ts'
+import { explore, showWhatIf } from '../../e2e/replay/steps.ts'
 
 /**
  * Measures the replay page on a long round, and how quickly it computes what-if futures. Times are taken inside the
@@ -14,26 +15,21 @@ const HOUR_MS = 3_600_000
 const ROUND_MS = 300_000
 const SEEKS = 200
 const MEASURE_MS = 5_000
-const FORK_POSITIONS: readonly number[] = [0, 0.25, 0.5]
-/** Number of fork times on the curve. Must match the what-if model. */
-const CURVE_POINT_COUNT = 60
 
 export interface LongRoundCost {
   missionId: string
   facts: number
   openedMs: number
   seekMs: { p50: number; p99: number }
+  /** Frames a second while the cluster plays at 16x, and while it stands still. */
   frames: number
+  stillFrames: number
   heapMb: number
 }
 export interface FuturesCost {
   missionId: string
-  /** Time to compute 100 futures at each of `FORK_POSITIONS`. Median of three. */
-  hundredMs: readonly number[]
-  /** Times until the curve has every other point, all points, and all futures. */
-  shapeMs: number
-  allPointsMs: number
-  wholeMs: number
+  /** From the press on What if until the first answer has its 100 futures, half of them without the change. */
+  hundredMs: number
 }
 
 const recordRoundText = (id: string, rules: string, durationMs: number): string => {
@@ -44,8 +40,8 @@ const recordRoundText = (id: string, rules: string, durationMs: number): string 
   )
 }
 
-/** Opens a recording in the page and returns the ms until it is displayed. */
-export function openFile(page: Page, text: string): Promise<number> {
+/** Opens a recording in the page and returns the ms until its story is displayed. */
+function openFile(page: Page, text: string): Promise<number> {
   return page.evaluate(
     content =>
       new Promise<number>((resolve, reject) => {
@@ -59,7 +55,7 @@ export function openFile(page: Page, text: string): Promise<number> {
         files.items.add(new File([content], 'round.jsonl'))
         input.files = files.files
         const poll = (): void => {
-          if (document.querySelector('.replay-digest') === null) requestAnimationFrame(poll)
+          if (document.querySelector('.replay-story[aria-busy="false"]') === null) requestAnimationFrame(poll)
           else requestAnimationFrame(() => resolve(performance.now() - startMs))
         }
         input.dispatchEvent(new Event('change', { bubbles: true }))
@@ -85,7 +81,7 @@ async function timeSeeks(page: Page, positions: readonly number[]): Promise<numb
       },
       true,
     )
-    const clock = document.querySelector('.scrub-clock time')
+    const clock = document.querySelector('.playback time')
     if (clock !== null)
       new MutationObserver(() => {
         if (startMs > 0) {
@@ -95,7 +91,7 @@ async function timeSeeks(page: Page, positions: readonly number[]): Promise<numb
         }
       }).observe(clock, { childList: true, characterData: true, subtree: true })
   })
-  const box = await page.locator('.scrub .timeline').boundingBox()
+  const box = await page.locator('.timeline').boundingBox()
   if (box === null) throw new Error('there is no line of time')
   for (const position of positions) {
     await page.mouse.click(box.x + position * box.width, box.y + 4)
@@ -112,7 +108,7 @@ export async function measureLongRound(browser: Browser, url: string, id: string
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   const openedMs = await openFile(page, recordRoundText(id, 'good', HOUR_MS))
-  await page.locator('.stage-container canvas').waitFor()
+  await explore(page)
   // A fixed-seed generator, so that every run seeks to the same positions.
   let state = 12_345
   const positions = Array.from({ length: SEEKS }, () => {
@@ -120,11 +116,13 @@ export async function measureLongRound(browser: Browser, url: string, id: string
     return state / 2_147_483_648
   })
   const times = (await timeSeeks(page, positions)).toSorted((a, b) => a - b)
+  await explore(page, 'cluster')
+  const still = await measureFrameRate(page, MEASURE_MS)
   await page.getByRole('button', { name: /^Speed/ }).click({ clickCount: 4 })
   await page.keyboard.press('Home')
   await page.keyboard.press(' ')
   const { perSecond } = await measureFrameRate(page, MEASURE_MS)
-  const facts = Number(await page.locator('.replay-digest').getAttribute('data-facts'))
+  const facts = Number(await page.locator('.replay-name').getAttribute('data-facts'))
   const heap = await heapMb(cdp)
   await context.close()
   return {
@@ -133,6 +131,7 @@ export async function measureLongRound(browser: Browser, url: string, id: string
     openedMs,
     seekMs: { p50: median(times), p99: quantile(times, 0.99) },
     frames: perSecond,
+    stillFrames: still.perSecond,
     heapMb: heap,
   }
 }
@@ -142,70 +141,9 @@ export async function measureFutures(browser: Browser, url: string, id: string, 
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   await openFile(page, recordRoundText(id, rules, ROUND_MS))
-  await page.locator('.stage-container canvas').waitFor()
   const startMs = performance.now()
-  await page.keyboard.press('w')
-  await page.locator('.what-if-stop').waitFor()
-  const timeUntilPoints = (count: number): Promise<number> =>
-    page
-      .evaluate(
-        min =>
-          new Promise<void>(resolve => {
-            const poll = (): void => {
-              if ((document.querySelector('.future-path')?.getAttribute('d')?.split('L').length ?? 0) >= min) resolve()
-              else setTimeout(poll, 10)
-            }
-            poll()
-          }),
-        count,
-      )
-      .then(() => performance.now() - startMs)
-  const [shapeMs, allPointsMs] = await Promise.all([
-    timeUntilPoints(CURVE_POINT_COUNT / 2),
-    timeUntilPoints(CURVE_POINT_COUNT),
-  ])
-  await page.locator('.what-if-stop').waitFor({ state: 'detached', timeout: 180_000 })
-  const wholeMs = performance.now() - startMs
-  const hundredMs: number[] = []
-  for (const position of FORK_POSITIONS) {
-    const timesMs: number[] = []
-    for (let n = 0; n < 3; n++) timesMs.push(await timeHundredFutures(page, position + (n + 1) / 200))
-    hundredMs.push(median(timesMs))
-  }
+  await showWhatIf(page)
+  const hundredMs = performance.now() - startMs
   await context.close()
-  return { missionId: id, hundredMs, shapeMs, allPointsMs, wholeMs }
-}
-
-/** Clicks the curve at a position and returns the ms until its 100 futures are computed. */
-async function timeHundredFutures(page: Page, position: number): Promise<number> {
-  const box = await page.locator('.future-curve svg').boundingBox()
-  if (box === null) throw new Error('there is no curve')
-  // Install the listener before clicking.
-  await page.evaluate(() => {
-    Object.assign(window, {
-      hundredTook: new Promise<number>((resolve, reject) => {
-        setTimeout(() => reject(new Error('a hundred futures did not come within a minute')), 60_000)
-        addEventListener(
-          'pointerdown',
-          () => {
-            const startMs = performance.now()
-            let hasReset = false
-            const poll = (): void => {
-              const sum = [...(document.querySelector('.what-if-grid p')?.textContent ?? '').matchAll(/\d+/g)].reduce(
-                (total, [digits]) => total + Number(digits),
-                0,
-              )
-              if (sum < 100) hasReset = true
-              if (hasReset && sum === 100) resolve(performance.now() - startMs)
-              else setTimeout(poll, 4)
-            }
-            poll()
-          },
-          { once: true, capture: true },
-        )
-      }),
-    })
-  })
-  await page.mouse.click(box.x + 30 + position * (box.width - 42), box.y + box.height / 2)
-  return page.evaluate(() => (window as unknown as { hundredTook: Promise<number> }).hundredTook)
+  return { missionId: id, hundredMs }
 }

@@ -122,7 +122,7 @@ export async function measureScriptWeights(browser: Browser, url: string, missio
     )
   return {
     homework: await measureHomework(browser, url, mission),
-    replay: await measureRecording('replay', '.stage-container canvas'),
+    replay: await measureRecording('replay', '.replay-story[aria-busy="false"]'),
     report: await measureRecording('report', '.report-head'),
     projector,
   }

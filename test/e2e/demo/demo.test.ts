@@ -76,7 +76,7 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     await followTour(page, 'The class discusses it')
     await page.getByRole('radio', { name: 'Instructor' }).click()
     await viewOf(page, 'instructor').getByRole('link', { name: 'Open the replay' }).click()
-    await page.frameLocator('.demo-linked iframe').locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await page.frameLocator('.demo-linked iframe').locator('.replay-name[data-digest-ok="true"]').waitFor()
     expect(page.context().pages()).toHaveLength(1)
   })
 

@@ -125,7 +125,7 @@ describe('the npm package', () => {
     await waitForBoard(page, '1 of 3 votes')
     await expectOk(instructor.command({ kind: 'end' }))
     await waitForDebrief(page)
-    await (await openReplay(page)).locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await (await openReplay(page)).locator('.replay-name[data-digest-ok="true"]').waitFor()
   })
 
   test('prints its version', async () => {

@@ -119,10 +119,11 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
 
     await endRound(instructor)
     const replay = await openReplay(candidate.page)
-    const digest = replay.locator('.replay-digest[data-digest]')
+    const digest = replay.locator('.replay-name[data-digest]')
     await digest.waitFor()
     const path = new URL(replay.url()).pathname
-    await replay.getByText(sentence).first().waitFor()
+    await replay.getByRole('button', { name: 'Witness' }).click()
+    await replay.getByRole('dialog').getByText(sentence).waitFor()
 
     const file = join(app.folder, 'round.jsonl')
     writeFileSync(file, await (await fetch(`${app.served.url}/api/recordings/${path.replace('/replay/', '')}`)).text())

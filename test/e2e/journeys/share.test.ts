@@ -14,6 +14,7 @@ import { memoryStore } from '../../server/store/memory.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { isMissing } from '../../needs.ts'
+import { chooseFromMenu, explore } from '../replay/steps.ts'
 
 describe.skipIf(isMissing('headless'))('a shared round', () => {
   const store = memoryStore()
@@ -26,7 +27,7 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
       await createShareLink(app.served.url, played.recordings[0]!, played.opened.secret, { names: false, days: 1 })
     ).body
     const page = await app.visit(`/replay/${link.id}`)
-    await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await page.locator('.replay-name[data-digest-ok="true"]').waitFor()
     aheadMs = 2 * 86_400_000
     await page.reload()
     await page.getByRole('alert').getByText('This link has expired. Ask your instructor for a new one.').waitFor()
@@ -48,13 +49,15 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
       .getByText(`This file exceeds ${RECORDING_CHARS_MAX / 1_000_000} MB when decompressed.`)
       .waitFor()
     await page.getByLabel('Choose a recording').setInputFiles(file)
-    await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await page.locator('.replay-name[data-digest-ok="true"]').waitFor()
   })
 
   test('keeps its bookmarks when the file is opened in another browser', { tags: 'slow' }, async () => {
     const played = await playedClass(app.served.url, 1)
     const page = await app.visit(`/replay/${played.recordings[0]}`)
-    await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await page.locator('.replay-name[data-digest-ok="true"]').waitFor()
+    await explore(page)
+    await page.keyboard.press('Home')
     await page.keyboard.press('m')
     await page.getByRole('button', { name: 'Bookmarks and questions' }).press('Enter')
     await page.getByLabel('Note for 00:00.0').fill('Look here')
@@ -63,7 +66,7 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
       ['Share', 'Download as one file (gzip)', 'marked.gz'],
       ['Export', 'The recording', 'marked.jsonl'],
     ] as const) {
-      await page.getByRole('button', { name: open, exact: true }).click()
+      await chooseFromMenu(page, open)
       const [download] = await Promise.all([
         page.waitForEvent('download'),
         page.getByRole('button', { name: save }).click(),
@@ -72,8 +75,9 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
       await download.saveAs(join(app.folder, file))
       const elsewhere = await app.visit('/replay/')
       await elsewhere.getByLabel('Choose a recording').setInputFiles(join(app.folder, file))
-      await elsewhere.locator('.replay-digest[data-digest-ok="true"]').waitFor()
-      await elsewhere.getByRole('button', { name: 'Bookmark at 00:00.0: Look here' }).waitFor()
+      await elsewhere.locator('.replay-name[data-digest-ok="true"]').waitFor()
+      await explore(elsewhere)
+      await elsewhere.getByRole('img', { name: 'Bookmark at 00:00.0: Look here' }).waitFor()
     }
   })
 
@@ -88,7 +92,7 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
       JSON.stringify([{ code: played.opened.code, secret: played.opened.secret, title: 'A class' }]),
     )
     await page.goto(`${app.served.url}/replay/${id}`)
-    await page.getByRole('button', { name: 'Share', exact: true }).click()
+    await chooseFromMenu(page, 'Share')
     const sheet = page.getByRole('dialog', { name: 'Share this round' })
     await sheet.getByRole('radio', { name: 'With names' }).click()
     await sheet.getByRole('radio', { name: '30 days' }).click()

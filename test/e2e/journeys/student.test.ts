@@ -42,7 +42,7 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await expectOk(opened.instructor.command({ kind: 'end' }))
     await waitForDebrief(ben)
     const replay = await openReplay(ben)
-    await replay.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await replay.locator('.replay-name[data-digest-ok="true"]').waitFor()
   })
 
   test('opens the rules with ?, closes them with Escape, and decides with a number key', async () => {

@@ -8,15 +8,15 @@ import { createTestClass, expectOk, startRound, until } from '../../server/harne
 import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { chooseFromMenu } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
   const app = setUpApp('compare')
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
 
-  test('compares two recordings by keyboard, finds where they diverge and rejects another mission', async () => {
+  test('compares two recordings, finds where they diverge and rejects another mission', async () => {
     const page = await app.visit('/replay')
-    const { keyboard } = page
     const election = missions['election']!
     const file = (name: string, mission: string, strategy: string, cluster = 'Heron'): string => {
       const path = join(app.folder, name)
@@ -28,39 +28,17 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
       .locator('input[type="file"]')
       .first()
       .setInputFiles(file('one.jsonl', 'election', 'good'))
-    await page.locator('.scrub').waitFor()
-    await page.getByRole('button', { name: 'Compare', exact: true }).focus()
-    await keyboard.press('Enter')
+    await chooseFromMenu(page, 'Compare')
     const sheet = page.getByRole('dialog', { name: 'Compare with another cluster' })
     await sheet.locator('input[type="file"]').setInputFiles(file('heartbeat.jsonl', 'heartbeat', 'good'))
     await sheet.getByText(/^That is a round of another mission/).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     await sheet.locator('input[type="file"]').setInputFiles(file('two.jsonl', 'election', 'double-voter', 'Otter'))
-    await page.locator('.replay-branch').waitFor()
-    expect(await page.locator('.fact-list h3').allTextContents()).toEqual([
-      expect.stringMatching(/^Heron/),
-      expect.stringMatching(/^Otter, with the same seed/),
-    ])
-    const both = page.getByRole('region', { name: 'Heron and Otter' })
-    await both.getByRole('row', { name: /^Safety safe [1-9]\d* violation/ }).waitFor()
-    expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
-    await both.getByText('Heron violates no invariant.').waitFor()
-    const violation = both.getByRole('button', { name: /A made a wrong move/ })
-    const clock = await violation.locator('time').innerText()
-    await violation.focus()
-    await keyboard.press('Enter')
-    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toContain(`${clock}.`)
-    await page
-      .getByRole('heading', { name: /with the same seed/ })
-      .first()
-      .waitFor()
-    await page.getByRole('button', { name: /^First decision that differs: A at / }).focus()
-    await keyboard.press('Enter')
-    await both.getByRole('button', { name: /^They diverge at / }).waitFor()
+    await sheet.getByRole('row', { name: /^Safety safe [1-9]\d* violation/ }).waitFor()
+    expect(await sheet.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
+    await sheet.getByText(/^First decision that differs: A at /).waitFor()
     await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small, wide])
     expect(await findAxeViolations(page)).toEqual([])
-    await keyboard.press('Escape')
-    await page.locator('.replay-branch').waitFor({ state: 'detached' })
   })
 
   test("gives a class's clusters the same seed on request, and compares them side by side", async () => {
@@ -85,12 +63,9 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
       JSON.stringify([{ code: opened.code, secret: opened.secret, title: 'A class' }]),
     )
     await page.goto(`${app.served.url}/replay/${ids[0]}`)
-    await page.getByRole('button', { name: 'Compare', exact: true }).click()
+    await chooseFromMenu(page, 'Compare')
     await page.getByRole('dialog').getByText('the same seed as this one').first().waitFor()
     await page.getByRole('dialog').locator('.compare-list button').first().click()
-    await page
-      .getByRole('heading', { name: /with the same seed/ })
-      .first()
-      .waitFor()
+    await page.locator('.compared-metrics').waitFor()
   })
 })

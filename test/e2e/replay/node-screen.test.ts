@@ -7,11 +7,12 @@ import { startRoundWithStudents } from '../student/seated.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { decisionOption, openReplay } from '../student/steps.ts'
+import { explore } from './steps.ts'
 
 const OWN_NODE = '.play-board > .sr-only'
 const BOARD = '.live-board .sr-only'
 
-/** Tests a node's own screen in the replay, displayed beside the true state. */
+/** Tests a node's own screen in the replay. */
 describe.skipIf(isMissing('chromium'))("a node's screen", () => {
   const app = setUpApp('eyes')
   const small = { width: 1024, height: 600 }
@@ -71,10 +72,8 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     expect(Object.values(liveTexts).filter(texts => texts.length === 0)).toEqual([])
     await expectOk(instructor.command({ kind: 'end' }))
     const replay = await openReplay(ada)
-    await replay.locator('.replay-digest[data-digest]').waitFor()
+    await explore(replay, 'screen')
     await replay.keyboard.press('End')
-    await replay.getByRole('radio', { name: 'A', exact: true }).click()
-    await replay.getByRole('radio', { name: /A's screen/ }).click()
     await replay.locator('.eyes-screen .decision-card').waitFor()
     // The live page's clock ran until it learned of the pause, so ages may differ by the network latency.
     await expect.poll(async () => diffTexts(await read(replay, '.eyes-screen'), liveTexts)).toBe('')
@@ -92,7 +91,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
     }
     expect(await findAxeViolations(replay)).toEqual([])
     // At the start of the replay, the screen shows the earlier state.
-    await replay.keyboard.press('Home')
+    await replay.getByRole('slider').press('Home')
     await expect.poll(async () => (await read(replay, '.eyes-screen'))[BOARD]).not.toEqual(liveTexts[BOARD])
   })
 })

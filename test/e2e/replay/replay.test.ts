@@ -11,31 +11,22 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
-import { formatClock } from '#shared/i18n/format.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { memoryStore } from '../../server/store/memory.ts'
-import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { setUpApp } from '../browser.ts'
 import { fileStem } from '#client/link/storage/document-name.ts'
 import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 import { replay } from '../../recordings.ts'
+import { chooseFromMenu, explore, showWhatIf } from './steps.ts'
 
 /** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 
-const small = { width: 1024, height: 600 }
 const replayReportSchema = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
   facts: z.number(),
-  violations: z.array(
-    z.object({
-      invariant: z.string(),
-      severity: z.enum(['severe', 'minor', 'liveness']),
-      atMs: z.number(),
-      sentence: z.string(),
-    }),
-  ),
 })
 
 const { election } = missions
@@ -102,10 +93,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     return { store }
   })
 
-  /** Returns the time of the first violation, formatted like the page's clock. */
-  const firstViolationTime = (): string => formatClock(replay(eager).violations[0]?.atMs ?? -1)
-  const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
-  const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-digest').getAttribute('data-digest')
+  const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-name').getAttribute('data-digest')
   async function file(name: string, text: string): Promise<string> {
     const path = join(app.folder, name)
     writeFileSync(path, text)
@@ -134,15 +122,13 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     const text = await (await fetch(`${app.served.url}/api/recordings/recording-0`)).text()
     const cliReport = await netsplitReplay(await file('served.jsonl', text))
     const page = await app.visit('/replay/recording-0')
-    const digest = page.locator('.replay-digest')
+    const digest = page.locator('.replay-name')
     await digest.waitFor()
     await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
     expect(await digest.getAttribute('data-facts')).toBe(String(cliReport.facts))
-    expect(await digest.textContent()).toContain('replayed to the same digest')
+    expect(await digest.getAttribute('title')).toContain('replayed to the same digest')
     expect(cliReport.digestOk).toBe(true)
-    await expect
-      .poll(async () => (await page.locator('.walk-list .consequences span').allTextContents()).toSorted())
-      .toEqual(cliReport.violations.map(violation => violation.sentence).toSorted())
+    await page.locator('.story-step').waitFor()
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
@@ -170,169 +156,19 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       instructor.all('facts').reduce((max, { facts }) => Math.max(max, (facts.at(-1)?.n ?? -1) + 1), 0),
     )
     const page = await app.visit(`/replay/${recording?.id}`)
-    await page.locator('.replay-digest').waitFor()
+    await page.locator('.replay-name').waitFor()
     await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
     await instructor.leave()
-  })
-
-  test('jumps to a selected violation, and describes and highlights its witness', async () => {
-    const page = await app.visit('/replay/recording-0')
-    const [violation] = replay(eager).violations
-    if (violation === undefined) throw new Error('this round has no violation')
-    await page.locator('.violation-mark').first().click()
-    await expect.poll(() => clock(page)).toBe(firstViolationTime())
-    await expect.poll(() => page.locator('.scrub-fact').textContent()).toBe(`fact ${violation.n}`)
-    const steps = page.locator('.walk-steps ol li')
-    await expect.poll(() => steps.count()).toBe(violation.because.length + 1)
-    expect(await steps.first().textContent()).toMatch(/'s vote for term \d+ reaches [A-E]\./)
-    await expect
-      .poll(() => page.locator('.walk-rule').textContent())
-      .toContain('lead only with more than half of all nodes')
-    await expect.poll(() => page.locator('.replay-stage .witness-mark').count()).toBe(violation.because.length)
-    await page.getByRole('button', { name: 'Previous step of the witness' }).click()
-    await expect
-      .poll(() => page.locator('.walk-steps .is-current i').textContent())
-      .toBe(String(violation.because.length))
-    await expect.poll(() => page.locator('.replay-stage .witness-mark.is-current').count()).toBe(1)
-  })
-
-  test('opens at the violation named in the URL, and seeks on a click in the space-time diagram', async () => {
-    const [violation] = replay(eager).violations
-    const page = await app.visit(`/replay/recording-0#violation=${violation?.n}`)
-    const diagram = page.locator('.diagram-plot')
-    await diagram.waitFor()
-    await expect.poll(() => clock(page)).toBe(firstViolationTime())
-    await expect
-      .poll(async () => Number(await page.locator('.diagram-lower').getAttribute('data-witness')))
-      .toBeGreaterThan(0)
-    await expect
-      .poll(() => page.locator('.diagram-upper').getAttribute('data-marker-count'))
-      .toBe(String(violation?.because.length))
-    const box = await diagram.boundingBox()
-    if (box === null) throw new Error('no diagram')
-    await page.mouse.click(box.x + box.width - 12, box.y + box.height - 32)
-    await expect.poll(() => clock(page)).not.toBe(firstViolationTime())
-    await expect.poll(() => page.locator('.scrub-fact').textContent()).not.toBe(`fact ${violation?.n}`)
-  })
-
-  test('supports Space, the arrow keys, Home, End and B as shortcuts', async () => {
-    const page = await app.visit('/replay/recording-0')
-    await page.locator('.scrub').waitFor()
-    await page.keyboard.press('End')
-    await expect.poll(() => clock(page)).toBe('05:00.0')
-    await page.keyboard.press('Home')
-    await expect.poll(() => clock(page)).toBe('00:00.0')
-    const fact = page.locator('.scrub-fact')
-    for (const at of ['fact 0', 'fact 1', 'fact 2']) {
-      await page.keyboard.press('ArrowRight')
-      await expect.poll(() => fact.textContent()).toBe(at)
-    }
-    await page.keyboard.press('ArrowLeft')
-    await expect.poll(() => fact.textContent()).toBe('fact 1')
-    await page.keyboard.press('b')
-    await expect.poll(() => clock(page)).toBe(firstViolationTime())
-    await page.keyboard.press(' ')
-    await page.getByRole('button', { name: 'Pause, Space' }).waitFor()
-    await page.waitForFunction(
-      at => document.querySelector('.scrub-clock time')?.textContent !== at,
-      firstViolationTime(),
-    )
-    await page.keyboard.press(' ')
-    await page.getByRole('button', { name: 'Play, Space' }).waitFor()
-  })
-
-  test('cycles through a witness with . and , and changes speed with < and >', async () => {
-    const page = await app.visit('/replay/recording-0')
-    const { keyboard } = page
-    const [violation] = replay(eager).violations
-    if (violation === undefined) throw new Error('this round has no violation')
-    const fact = page.locator('.scrub-fact')
-    const current = page.locator('.walk-steps .is-current')
-    await page.locator('.scrub').waitFor()
-    await keyboard.press('b')
-    await expect.poll(() => fact.textContent()).toBe(`fact ${violation.n}`)
-    for (const [at, n] of [...violation.because, violation.n, violation.because[0]].entries()) {
-      await keyboard.press('.')
-      await expect.poll(() => fact.textContent()).toBe(`fact ${n}`)
-      expect(await current.locator('i').allTextContents()).toEqual(
-        n === violation.n ? [] : [String((at % (violation.because.length + 1)) + 1)],
-      )
-    }
-    await keyboard.press('.')
-    await keyboard.press(',')
-    await expect.poll(() => fact.textContent()).toBe(`fact ${violation.because[0]}`)
-    // Stepping back stops at the first fact.
-    await keyboard.press(',')
-    expect(await fact.textContent()).toBe(`fact ${violation.because[0]}`)
-    expect(await page.getByRole('button', { name: 'Next step' }).getAttribute('title')).toContain('Key .')
-    const speed = page.locator('.scrub-speed')
-    for (const [key, expected] of [
-      ['>', '2x'],
-      ['<', '1x'],
-      ['<', '0.5x'],
-      ['<', '0.25x'],
-      ['<', '0.25x'],
-    ] as const) {
-      await keyboard.press(key)
-      await expect.poll(() => speed.textContent()).toMatch(new RegExp(`[^.\\d]${expected.replace('.', '\\.')}$`))
-    }
-  })
-
-  test('keeps its shortcuts after a click, but leaves keys to a control focused by keyboard', async () => {
-    const page = await app.visit('/replay/recording-0')
-    await page.getByRole('radio', { name: 'C', exact: true }).click()
-    await page.keyboard.press('ArrowRight')
-    await expect
-      .poll(() => page.getByRole('radio', { name: 'C', exact: true }).getAttribute('aria-checked'))
-      .toBe('true')
-    await expect.poll(() => page.locator('.fact-list .is-current i').textContent()).toBe('C')
-    await page.locator('.walk-list button').first().click()
-    await page.keyboard.press(' ')
-    await page.getByRole('button', { name: 'Pause, Space' }).waitFor()
-    await page.getByRole('radio', { name: 'C', exact: true }).focus()
-    await page.keyboard.press('ArrowRight')
-    await expect
-      .poll(() => page.getByRole('radio', { name: 'D', exact: true }).getAttribute('aria-checked'))
-      .toBe('true')
-  })
-
-  test('shows what a selected node knew at the cursor, by its own clock', async () => {
-    const page = await app.visit('/replay/recording-0')
-    await page.locator('.replay-digest').waitFor()
-    await page.keyboard.press('b')
-    await page.getByRole('radio', { name: 'B', exact: true }).click()
-    const known = page.getByRole('region', { name: 'What B knew' })
-    await expect.poll(() => known.textContent()).toContain('Leader')
-    await expect.poll(() => page.locator('.fact-list h3').textContent()).toContain('What B observed')
-    const nodes = await page.locator('.fact-list i').allTextContents()
-    expect(new Set(nodes)).toEqual(new Set(['B']))
-    await page.keyboard.press('Escape')
-    await known.waitFor({ state: 'detached' })
-  })
-
-  test('seeks on a timeline click and selects a node on the stage', async () => {
-    const page = await app.visit('/replay/recording-0')
-    await page.locator('.stage-container canvas').waitFor()
-    const box = await page.locator('.timeline').boundingBox()
-    if (box === null) throw new Error('no line of time')
-    await page.mouse.click(box.x + box.width / 2, box.y + box.height - 30)
-    await expect.poll(() => clock(page)).toMatch(/^02:(29|30)\./)
-    await page.keyboard.press('v')
-    await page.locator('.stage-label').nth(1).waitFor()
-    const label = await page.locator('.stage-label').nth(1).boundingBox()
-    if (label === null) throw new Error('no label')
-    await page.mouse.click(label.x + label.width / 2, label.y - 30)
-    await page.getByRole('region', { name: 'What B knew' }).waitFor()
   })
 
   test('shows a diverging older recording from its stored facts, and refuses it without them', async () => {
     const page = await app.visit('/replay/older')
     await page.getByText('shown from the facts that were kept').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
-    await page.keyboard.press('b')
+    await page.getByRole('region', { name: 'Majority to lead' }).waitFor()
+    await explore(page)
     await page.getByText('Only the facts of this round were kept').waitFor()
-    await expect.poll(() => page.locator('.replay-walk, .walk').first().textContent()).toContain('Majority to lead')
-    await page.keyboard.press('w')
+    await showWhatIf(page)
     await page.getByText('but not forked').waitFor()
     expect(await page.locator('.what-if').count()).toBe(0)
     const bare = await app.visit('/replay/older-bare')
@@ -342,12 +178,13 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
   test('shows an older recording with a matching digest normally, but disables what-if', async () => {
     const page = await app.visit('/replay/older-alike')
     const { simVersion, missionVersion } = eager.header
-    await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await page.locator('.replay-name[data-digest-ok="true"]').waitFor()
     expect(await digestOf(page)).toBe(replay(eager).digest)
     expect(await page.locator('.replay-warnings').count()).toBe(0)
-    await page.keyboard.press('2')
-    await page.getByRole('region', { name: 'What B knew' }).waitFor()
-    await page.keyboard.press('w')
+    await page.locator('.story-step').waitFor()
+    await page.keyboard.press('End')
+    await page.locator('.story-step[data-kind="harm"]').waitFor()
+    await showWhatIf(page)
     await page
       .getByText(
         `(simulation ${simVersion}, mission 0; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but not forked.`,
@@ -356,23 +193,18 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     expect(await page.locator('.what-if').count()).toBe(0)
   })
 
-  test('reports no violations for a correct round', async () => {
-    const page = await app.visit('/replay/recording-1')
-    await page.getByText('No invariant was violated.').waitFor()
-  })
-
   test('explains an unknown recording id and offers to open a file', async () => {
     const page = await app.visit('/replay/nothing-here')
     await page.getByText('There is no recording under this address.').waitFor()
     await openFile(page, await file('good.jsonl', encodeRecording(good)))
-    await page.locator('.replay-digest').waitFor()
+    await page.locator('.replay-name').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(good).digest)
   })
 
   test('opens a local file that is chosen or dropped', async () => {
     const page = await app.visit('/replay/')
     await openFile(page, await file('eager.jsonl', encodeRecording(eager)))
-    await page.locator('.replay-digest').waitFor()
+    await page.locator('.replay-name').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
     const dropped = await page.evaluateHandle(text => {
       const files = new DataTransfer()
@@ -381,7 +213,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     }, encodeRecording(good))
     await page.dispatchEvent('body', 'drop', { dataTransfer: dropped })
     await page.waitForFunction(
-      digest => document.querySelector('.replay-digest')?.getAttribute('data-digest') === digest,
+      digest => document.querySelector('.replay-name')?.getAttribute('data-digest') === digest,
       replay(good).digest,
     )
   })
@@ -389,7 +221,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
   test('exports the recording unchanged, and in each format for other tools', async () => {
     const page = await app.visit('/replay/recording-0')
     const played = replay(eager)
-    await page.getByRole('button', { name: 'Export' }).click()
+    await chooseFromMenu(page, 'Export')
     expect(await findAxeViolations(page)).toEqual([])
     const downloadExport = async (name: string): Promise<[string, string]> => {
       const download = page.waitForEvent('download')
@@ -425,7 +257,8 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     const page = await app.visit('/replay/')
     await openFile(page, await file('damaged.jsonl', lines.join('\n')))
     await page.getByText(`Line ${lines.length - 2} is damaged`).waitFor()
-    await expect.poll(() => page.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('true')
+    await page.locator('.story-step').waitFor()
+    await expect.poll(() => page.locator('.replay-name').getAttribute('data-digest-ok')).toBe('true')
   })
 
   test('reports a digest mismatch and the fact where it starts', async () => {
@@ -437,7 +270,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await page
       .getByText('This replay differs from the recording at fact 0 or soon after. Do not trust what follows.')
       .waitFor()
-    await expect.poll(() => page.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('false')
+    await expect.poll(() => page.locator('.replay-name').getAttribute('data-digest-ok')).toBe('false')
   })
 
   test('rejects a file that is not a recording', async () => {
@@ -445,32 +278,5 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     await openFile(page, await file('letter.txt', '<script>alert(1)</script>'))
     await page.getByText('This recording cannot be replayed.').waitFor()
     expect(await page.locator('script:not([src], head > title + script)').count()).toBe(0)
-  })
-
-  test('fits without clipping or scrolling at 1366x768, 1366x600 and 1024x600', async () => {
-    const page = await app.visit('/replay/recording-0')
-    await page.locator('.replay-digest').waitFor()
-    await page.keyboard.press('b')
-    await page.getByRole('radio', { name: 'D', exact: true }).click()
-    for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
-      await page.setViewportSize(size)
-      const layout = await page.evaluate(() => {
-        const root = document.documentElement
-        const buttons = [...document.querySelectorAll('.walk-keys .button, .scrub-play, .topbar .button')]
-        return {
-          scrolls: root.scrollHeight > root.clientHeight || root.scrollWidth > root.clientWidth,
-          outside: buttons.filter(key => {
-            const box = key.getBoundingClientRect()
-            return box.bottom > innerHeight || box.right > innerWidth
-          }).length,
-          stageHeight: document.querySelector('.replay-stage')?.clientHeight ?? 0,
-          viewHeight: document.querySelector('.replay-view')?.clientHeight ?? 0,
-        }
-      })
-      expect(layout.scrolls).toBe(false)
-      expect(layout.outside).toBe(0)
-      expect(layout.stageHeight).toBeGreaterThan(110)
-      expect(layout.viewHeight).toBeGreaterThan(240)
-    }
   })
 })

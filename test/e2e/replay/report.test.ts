@@ -21,6 +21,7 @@ import { openDetails, waitForDebrief } from '../student/steps.ts'
 import { hideAdvanced, showClassActions, showDrawerSection } from '../instructor/steps.ts'
 import { endRound, showSection } from '../instructor/round-steps.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { explore } from './steps.ts'
 
 const texts = encodeClassRecordings()
 function reportOn(id: string): Report {
@@ -253,7 +254,8 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
       .poll(() => other.locator('.report-seats tbody td:nth-child(2)').allInnerTexts())
       .toEqual(['student', 'bot', 'bot', 'bot', 'bot'])
     await other.goto(app.served.url + replayPath)
-    await expect.poll(() => other.getByRole('button', { name: /^Bookmark at / }).count()).toBe(2)
+    await explore(other)
+    await expect.poll(() => other.getByRole('img', { name: /^Bookmark at / }).count()).toBe(2)
     await other.goto('about:blank')
 
     // Go from the briefing back to the lobby, where the debrief's links are gone.

@@ -18,6 +18,7 @@ import { setUpFlakyStudent } from './flaky-student.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from './resume-solo.ts'
 import { chooseMenuItem, openReplay, pressUntil, skipRecap, waitForDebrief, waitForRound } from './steps.ts'
+import { explore } from '../replay/steps.ts'
 
 describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
   const app = setUpApp('summary', () => ({ newSeed: () => 1 }))
@@ -81,9 +82,9 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     const [, minutes, seconds] = /^(\d+):(\d+) into/.exec(await page.locator('.debrief-headline').innerText())!
     const stars = await page.locator('.debrief-stars').getAttribute('aria-label')
     const replay = await openReplay(page)
-    await replay.locator('.replay-digest').waitFor()
+    await explore(replay)
     const startMs = Number(/#decision=A\.(\d+)$/.exec(replay.url())?.[1])
-    expect(await replay.locator('.scrub-clock time').innerText()).toBe(formatClock(startMs))
+    expect(await replay.locator('.playback time').innerText()).toBe(formatClock(startMs))
     const leadInS = 60 * Number(minutes) + Number(seconds) - startMs / 1_000
     expect(Math.abs(leadInS - 3)).toBeLessThan(1)
     await replay.close()

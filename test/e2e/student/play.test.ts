@@ -106,7 +106,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await waitForDebrief(page)
     await fits(page)
     const replay = await openReplay(page)
-    await replay.locator('.replay-digest[data-digest-ok="true"]').waitFor()
+    await replay.locator('.replay-name[data-digest-ok="true"]').waitFor()
     await openDetails(page)
     await expect.poll(() => page.locator('.debrief-questions li').count()).toBe(3)
   })

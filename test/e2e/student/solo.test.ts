@@ -14,6 +14,7 @@ import {
   suspectSilentPeer,
   waitForDebrief,
 } from './steps.ts'
+import { explore } from '../replay/steps.ts'
 
 async function secondsPlayed(page: Page): Promise<number> {
   const [minutes = '', seconds = ''] = (await page.locator('.round-timer').innerText()).split(/[: ]/)
@@ -92,7 +93,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.context().setOffline(false)
     await page.keyboard.press('Escape')
     const replay = await openReplay(page)
-    await replay.getByRole('slider').first().waitFor()
+    await explore(replay, 'cluster')
     await replay.getByText('Practice, round 1').waitFor()
     await expect.poll(() => replay.locator('.stage-label').count()).toBeGreaterThan(0)
     // The result is still displayed, and the URL contains the seed.

@@ -137,13 +137,13 @@ export async function openDetails(page: Page): Promise<void> {
   await page.locator('.debrief-more').click()
 }
 
-/** Opens the replay from the debrief, and returns its tab with the details shown. */
+/** Opens the replay from the debrief, and returns its tab once the story is shown. */
 export async function openReplay(page: Page): Promise<Page> {
   await waitForDebrief(page)
   const opened = page.context().waitForEvent('page', { predicate: tab => !tab.isClosed() })
   await page.getByRole('button', { name: 'Replay', exact: true }).click()
   const replay = await opened
-  await replay.getByRole('button', { name: 'Messages and facts' }).click()
+  await replay.locator('.replay-story[aria-busy="false"]').waitFor()
   return replay
 }
 

@@ -50,7 +50,12 @@ describe('the rounds of a class', () => {
       expect(response.body.rounds[1]).toEqual({
         round: 1,
         mission: 'election',
-        clusters: mainClass.recordings.map((id, index) => ({ id, name: ['Heron', 'Plover'][index] })),
+        startedAtMs: expect.any(Number),
+        clusters: mainClass.recordings.map((id, index) => ({
+          id,
+          name: ['Heron', 'Plover'][index],
+          stars: expect.any(Number),
+        })),
       })
       for (const { id } of response.body.rounds.flatMap(({ clusters }) => clusters))
         expect((await httpRequest(server.url, `/api/recordings/${id}`)).status).toBe(200)

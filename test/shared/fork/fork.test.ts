@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import { validateFork } from '#shared/fork/change.ts'
 import type { ForkChange } from '#shared/fork/change.ts'
 import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import type { ForkResult } from '#shared/fork/run.ts'
@@ -33,7 +32,6 @@ function fork(
 ): Branch {
   const facts: Fact[] = []
   const origin = forkOriginOf(mission, round, atMs)
-  expect(validateFork(mission, round.recording, round.endMs, { atMs, changes })).toBeNull()
   const result = runFork(
     origin,
     { atMs, changes },
@@ -70,8 +68,6 @@ describe.each(fastSample(ids, 1))('a fork of %s', id => {
       expect(round.recording.entries.some(entry => entry.t === 'input' && entry.input.kind === 'act')).toBe(true)
       for (let n = 0; n < FORKS_PER_ROUND; n++) {
         const { result, again: replayed } = fork(mission, round, Math.floor((round.endMs * n) / FORKS_PER_ROUND) + n)
-        expect(result.dropped).toEqual([])
-        expect(result.takenOver).toEqual([])
         expect(result.inputs).toEqual(inputsOf(round.recording))
         expect(replayed.digest).toBe(round.digest)
       }
@@ -142,45 +138,6 @@ describe.each(fastSample(ids, 1))('a fork of %s', id => {
     ).toEqual([atMs])
   })
 
-  test('does not repeat a withdrawn decision, and applies or reports every later one', () => {
-    const round = replayedRound(id, 'good', 6)
-    const inputs = inputsOf(round.recording)
-    const acts = inputs.flatMap((input, inputIndex) => (input.kind === 'act' ? [{ input, inputIndex }] : []))
-    const answers = acts.filter(({ input }) => input.action.message !== undefined || input.action.request !== undefined)
-    const chosen = answers.length > 0 ? answers[Math.floor(answers.length / 3)] : acts[Math.floor(acts.length / 3)]
-    assert(chosen !== undefined, 'the student did something')
-    const { input, inputIndex } = chosen
-    const { result, again: replayed } = fork(mission, round, input.atMs, [{ kind: 'withdraw', input: inputIndex }])
-    expect(result.dropped[0]).toEqual({ input: inputIndex, cause: 'withdrawn', why: null })
-    expect(result.takenOver.map(({ seat }) => seat)).toEqual([0])
-    const about = ({ message, request }: { message: string | null; request: string | null }): boolean =>
-      message === (input.action.message ?? '') || request === (input.action.request ?? '')
-    // An automatic rule may have acted on the same request just before, in the same millisecond.
-    const withdrawn = round.facts.find(fact => fact.kind === 'acted' && fact.rule === null && fact.atMs === input.atMs)
-    assert(withdrawn !== undefined, 'the decision took effect at once')
-    const touched = replayed.facts.filter(
-      fact => fact.kind === 'acted' && fact.node === 'A' && about(fact) && fact.n >= withdrawn.n,
-    )
-    const others = acts.filter(
-      item =>
-        item.inputIndex > inputIndex &&
-        about({ message: item.input.action.message ?? null, request: item.input.action.request ?? null }),
-    )
-    expect(touched.length).toBeLessThanOrEqual(others.length)
-    const later = acts.filter(item => item.input.atMs >= input.atMs)
-    expect(result.appliedCount + result.dropped.length).toBe(later.length)
-    for (const item of result.dropped.slice(1))
-      expect(item).toMatchObject({ cause: 'refused', why: { code: expect.any(String) as string } })
-    // Only the retained decisions count as the student's. A rule made all others.
-    const manualActions = replayed.facts.filter(
-      fact => fact.kind === 'acted' && fact.node === 'A' && fact.rule === null && fact.atMs >= input.atMs,
-    )
-    expect(manualActions.length).toBeLessThanOrEqual(result.appliedCount)
-    const refused = (facts: readonly Fact[]): number =>
-      facts.filter(({ kind, node }) => kind === 'refused' && node === 'A').length
-    expect(refused(replayed.facts)).toBeLessThanOrEqual(refused(round.facts))
-  })
-
   test('with a new seed has the same past and a different, reproducible future', () => {
     const round = replayedRound(id, 'good', 7)
     const atMs = 100_000
@@ -200,7 +157,7 @@ describe.each(fastSample(ids, 1))('a fork of %s', id => {
       100_000,
       [
         {
-          kind: 'withdraw',
+          kind: 'delegate',
           input: inputsOf(round.recording).findIndex(input => input.kind === 'act' && input.atMs >= 100_000),
         },
       ],
@@ -245,7 +202,7 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
     const inputs = inputsOf(round.recording)
     const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.atMs >= 60_000)
     const first = inputs[inputIndex]!
-    const { again: replayed } = fork(mission, round, first.atMs, [{ kind: 'withdraw', input: inputIndex }])
+    const { again: replayed } = fork(mission, round, first.atMs, [{ kind: 'delegate', input: inputIndex }])
     for (const input of inputs.slice(inputIndex + 1)) {
       if (input.kind !== 'act' || input.action.message === undefined) continue
       const early = replayed.facts.filter(
@@ -275,61 +232,4 @@ test('a misconception introduced at the fork violates the invariant that it name
       if (fact.kind === 'violated') violated.add(fact.invariant)
   }
   expect(violated).toContain('one-vote')
-})
-
-test('a replaced decision is performed by the student at the original time', () => {
-  const mission = missions['election']!
-  const round = replayedRound('election', 'good', 1)
-  const inputs = inputsOf(round.recording)
-  const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant-vote')
-  const grant = inputs[inputIndex]
-  assert(grant?.kind === 'act', 'the student granted a vote')
-  const { again: replayed, result } = fork(mission, round, grant.atMs, [
-    { kind: 'decide', input: inputIndex, action: { kind: 'deny-vote', message: grant.action.message! } },
-  ])
-  const acted = replayed.facts.find(
-    fact => fact.kind === 'acted' && fact.node === 'A' && fact.message === grant.action.message && fact.rule === null,
-  )
-  expect(acted).toMatchObject({ atMs: grant.atMs, action: { kind: 'deny-vote' } })
-  expect(result.takenOver).toMatchObject([{ seat: 0, atMs: expect.any(Number) }])
-  expect(result.takenOver[0]!.atMs).toBeGreaterThanOrEqual(grant.atMs)
-  const refusedFork = fork(mission, round, grant.atMs, [
-    { kind: 'decide', input: inputIndex, action: { ...grant.action, kind: 'deny-vote' } },
-  ])
-  expect(refusedFork.result.dropped[0]).toEqual({
-    input: inputIndex,
-    cause: 'refused',
-    why: { code: 'unknown-field', name: 'durable' },
-  })
-})
-
-test('validateFork explains why a fork is invalid', () => {
-  const mission = missions['election']!
-  const round = replayedRound('election', 'good', 3)
-  const inputs = inputsOf(round.recording)
-  const act = inputs.findIndex(input => input.kind === 'act')
-  const fault = inputs.find(input => input.kind === 'fault')
-  assert(fault !== undefined, 'the mission has a fault in its plan')
-  const errorFor = (atMs: number, ...changes: ForkChange[]): string | null =>
-    validateFork(mission, round.recording, round.endMs, { atMs, changes })
-  expect(errorFor(-1)).toBe(`A fork must be at a whole number of ms from 0 to ${round.endMs}, not at -1.`)
-  expect(errorFor(round.endMs + 1)).toContain('A fork must be at a whole number')
-  expect(errorFor(1.5)).toContain('not at 1.5')
-  expect(errorFor(0, { kind: 'drop-fault', input: act })).toBe(`Input ${act} did not start a fault.`)
-  expect(errorFor(0, { kind: 'withdraw', input: 9_999 })).toBe('Input 9999 is not a decision.')
-  expect(errorFor(round.endMs, { kind: 'withdraw', input: act })).toMatch(
-    /^That was decided at \d+ ms, before the fork/,
-  )
-  expect(errorFor(0, { kind: 'play', seat: 5, misconception: null })).toBe('There is no seat 5 in a cluster of 5.')
-  expect(errorFor(0, { kind: 'play', seat: 0, misconception: 'toString' })).toMatch(
-    /^The misconceptions of election are eager, .*; not toString\.$/,
-  )
-  expect(errorFor(0, { kind: 'add-fault', fault })).toBe(`There is a fault ${fault.id} already.`)
-  expect(errorFor(0, { kind: 'add-fault', fault: { ...fault, id: 'new', type: 'meteor' } })).toBe(
-    'There is no fault meteor.',
-  )
-  expect(errorFor(0, { kind: 'add-fault', fault: { ...fault, id: 'new', params: { nodes: ['Z'] } } })).toMatch(
-    /A, B, C, D, E|no parameter/,
-  )
-  expect(errorFor(round.endMs, { kind: 'add-fault', fault: { ...fault, id: 'new' } })).toContain('before the fork')
 })

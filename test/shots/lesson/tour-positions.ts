@@ -7,6 +7,7 @@ import { countedInFigure8, mission } from '../../shared/missions/replicated-log/
 import type { TourContext } from '../tour-context.ts'
 import { showAdvanced, showDrawerSection } from '../../e2e/instructor/steps.ts'
 import { skipCoach, waitForDebrief } from '../../e2e/student/steps.ts'
+import { explore } from '../../e2e/replay/steps.ts'
 
 /** Tours the start positions of `replicated-log`, in solo play and in a class. */
 export async function tourPositions(walk: TourContext): Promise<void> {
@@ -133,7 +134,8 @@ async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: st
   await projector.locator('.projector-closing').waitFor({ state: 'detached' })
   await projector.getByText('FLP').first().waitFor()
   await capture(`${name}-projector-card`, projector, true)
-  const replay = await visit(`/replay/${(await instructor.first('recordings')).recordings[0]?.id}?lang=${lang}#above`)
+  const replay = await visit(`/replay/${(await instructor.first('recordings')).recordings[0]?.id}?lang=${lang}#t=0`)
+  await explore(replay, 'cluster')
   await replay.locator('.held .is-final').first().waitFor()
   await capture(`${name}-replay`, replay, true)
   await expectOk(instructor.command({ kind: 'close' }))

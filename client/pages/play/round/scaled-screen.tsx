@@ -21,7 +21,6 @@ export function ScaledScreen({ game, lobby, theme }: { game: StudentSession; lob
       {seat !== null && width > 0 && (
         <div
           class="eyes-screen"
-          // Use the student page's text size even when the surrounding page is in projector mode.
           data-theme={theme}
           inert
           style={{

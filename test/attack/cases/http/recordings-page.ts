@@ -26,7 +26,7 @@ export const recordingsPage: Attack = {
           .locator('input[type=file]')
           .setInputFiles({ name: 'round.jsonl.gz', mimeType: 'application/gzip', buffer })
         await page
-          .locator('.replay-failure, .replay-digest')
+          .locator('.replay-failure, .replay-name')
           .first()
           .waitFor({ timeout: TIMEOUT_MS })
           .catch(() => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { LONG_ROUND_MS, TIMELINE_PART_MS, activityHistogram, timelinePartAt } from '#client/model/replay/activity.ts'
 import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
@@ -186,24 +185,5 @@ describe('bookmarks and questions', () => {
         'x',
       ),
     ).toBeNull()
-  })
-
-  test('counts each fact in one histogram bar and splits a long round into contiguous parts', () => {
-    const { facts, endMs } = replay(recordWith([]))
-    for (const columns of [1, 7, 200])
-      expect(activityHistogram(facts, 0, endMs, columns).reduce((sum, count) => sum + count, 0)).toBe(facts.length)
-    expect(activityHistogram(facts, 10_000, 20_000, 9).reduce((sum, count) => sum + count, 0)).toBe(
-      facts.filter(({ atMs }) => atMs >= 10_000 && atMs <= 20_000).length,
-    )
-    expect(activityHistogram([], 0, 0, 3)).toEqual([0, 0, 0])
-    const hour = 3_600_000
-    for (let ms = 0; ms <= hour; ms += 61_000) {
-      const { fromMs, toMs } = timelinePartAt(ms, hour)
-      expect(ms >= fromMs && ms <= toMs && fromMs % TIMELINE_PART_MS === 0 && toMs - fromMs <= TIMELINE_PART_MS).toBe(
-        true,
-      )
-    }
-    expect(timelinePartAt(hour, hour)).toEqual({ fromMs: hour - TIMELINE_PART_MS, toMs: hour })
-    expect(timelinePartAt(0, LONG_ROUND_MS + 1).toMs).toBe(TIMELINE_PART_MS)
   })
 })

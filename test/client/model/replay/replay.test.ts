@@ -1,23 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { createPlaybackClock } from '#client/model/replay/playback-clock.ts'
-import {
-  BAND_ROWS_MAX,
-  adjacentFact,
-  factIndexAt,
-  factsAround,
-  nextViolation,
-  factEndpoints,
-  buildReplayRound,
-  adjacentWitnessStep,
-} from '#client/model/replay/replay.ts'
+import { BAND_ROWS_MAX, adjacentFact, factIndexAt, factsAround, buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
+import { findReplayStart } from '#client/model/replay/replay-start.ts'
 import { assignBandRows } from '#client/model/timeline-layout.ts'
 import { describeDigest, replayWarnings } from '#client/model/replay/replay-text.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { replay } from '../../../recordings.ts'
@@ -72,55 +63,18 @@ describe('fact navigation', () => {
     expect(nodeFacts.every(n => facts[n]?.node === 'B')).toBe(true)
     expect([...nodeFacts].sort((a, b) => a - b)).toEqual(nodeFacts)
   })
-
-  test('steps through a witness, wrapping forwards and stopping backwards', () => {
-    expect(round.violations.length).toBeGreaterThan(0)
-    for (const violation of round.violations) {
-      const stops = [...violation.steps.map(({ fact }) => fact.n), violation.n]
-      const forward: (number | null)[] = []
-      const back: (number | null)[] = []
-      for (let position: number | null = violation.n, n = 0; n < stops.length; n++)
-        forward.push((position = adjacentWitnessStep(violation, position ?? -1, 1)))
-      expect(forward).toEqual(stops)
-      for (let position: number | null = violation.n, n = 0; n < stops.length; n++)
-        back.push((position = adjacentWitnessStep(violation, position ?? -1, -1)))
-      expect(back).toEqual([...stops.slice(0, -1).toReversed(), null])
-      expect(adjacentWitnessStep(violation, -1, 1)).toBe(stops[0])
-    }
-  })
-
-  test('goes to the selected violation, then to the other causes, then to the consequences, and wraps', () => {
-    const violations = [{ n: 10 }, { n: 20 }, { n: 30 }] as ReplayRound['violations'][number][]
-    const cause = { atMs: 0, blame: { kind: 'unknown' }, chain: null } as const
-    const causes = [
-      { ...cause, effect: 1, violations: [0, 1] },
-      { ...cause, effect: 2, violations: [2] },
-    ]
-    const next = (selected: number, cursor: number) => nextViolation({ violations, causes }, selected, cursor)
-    expect([next(1, -1), next(1, 20), next(2, 30), next(0, 10)]).toEqual([1, 2, 0, 1])
-    expect(nextViolation({ violations: [], causes: [] }, null, 5)).toBeNull()
-  })
 })
 
 describe('buildReplayRound', () => {
   test.each([false, true])('puts each violation under one cause, from stored facts: %s', fromCache => {
-    const { causes, violations, result } = runToCompletion(buildReplayRound({ ...round.replayed, fromCache }))
-    expect(violations.length).toBeGreaterThan(0)
-    expect(causes.flatMap(cause => cause.violations).toSorted((a, b) => a - b)).toEqual([...violations.keys()])
-    expect([result === null, causes[0]?.chain === null]).toEqual([fromCache, fromCache])
-    expect(causes[0]?.blame.kind).toBe(fromCache ? 'unknown' : 'wrong-move')
+    const { causes, result } = runToCompletion(buildReplayRound({ ...round.replayed, fromCache }))
+    expect(causes.flatMap(cause => cause.violations).toSorted((a, b) => a.n - b.n)).toEqual(round.replayed.violations)
+    expect(result === null).toBe(fromCache)
+    expect(causes[0]?.decision.kind).toBe(fromCache ? 'unknown' : 'wrong-move')
   })
 
-  test('gives every violation a description, a prevention rule and an ordered witness', () => {
-    expect(round.violations.length).toBeGreaterThan(0)
-    for (const violation of round.violations) {
-      expect(violation.sentence).toMatch(/^[A-E] .*\.$/)
-      expect(violation.prevention).not.toBe('')
-      expect(violation.steps.length).toBeGreaterThan(0)
-      const numbers = violation.steps.map(step => step.fact.n)
-      expect([...numbers].sort((a, b) => a - b)).toEqual(numbers)
-      expect(numbers.every(n => n < violation.n)).toBe(true)
-    }
+  test("lists a bot's decision as a mistake if it caused a violation", () => {
+    expect(round.mistakes.map(({ atMs }) => atMs)).toContain(round.causes[0]!.atMs)
   })
 
   test('fits overlapping faults into few rows that still cover every faulty moment', () => {
@@ -132,26 +86,21 @@ describe('buildReplayRound', () => {
       expect(covered).toEqual(moments.filter(ms => observer.faultsAt(ms).length > 0))
     }
   })
+})
 
-  test('finds both ends of a message from its send or its delivery', () => {
-    const firstFact = (kind: Fact['kind']): Fact =>
-      facts.find(fact => fact.kind === kind) ??
-      (() => {
-        throw new Error(`no fact ${kind}`)
-      })()
-    const sent = firstFact('sent')
-    const delivered = firstFact('delivered')
-    expect(sent.kind === 'sent' && factEndpoints(sent)).toEqual({
-      at: sent.node,
-      from: sent.node,
-      to: sent.kind === 'sent' ? sent.to : '',
-    })
-    expect(factEndpoints(delivered)).toEqual({
-      at: delivered.node,
-      from: delivered.kind === 'delivered' ? delivered.from : '',
-      to: delivered.node,
-    })
-    expect(factEndpoints(firstFact('timer'))).toMatchObject({ from: null, to: null })
+describe('findReplayStart', () => {
+  const { effect, decision, atMs } = round.causes[0]!
+  const node = 'node' in decision ? decision.node : ''
+  test.each([
+    [`#violation=${effect.n}`, { violation: effect.n }],
+    [`#cause=${effect.n}`, { violation: effect.n }],
+    [`#decision=${node}.${atMs}`, { violation: effect.n, ownNode: node, atMs }],
+    ['#t=999999999', { atMs: round.endMs }],
+    ['#above', { showsCluster: true }],
+    ['#violation=0&decision=Z.x', {}],
+  ])('reads %s', (fragment, expected) => {
+    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false }
+    expect(findReplayStart(round, fragment)).toEqual({ ...defaults, ...expected })
   })
 })
 

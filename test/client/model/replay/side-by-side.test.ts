@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { compareRounds } from '#client/model/what-if/round-comparison.ts'
-import { compareMetrics, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import {
+  compareMetrics,
+  comparisonError,
+  describeFirstDifference,
+  distinctClusterNames,
+} from '#client/model/replay/side-by-side.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -18,56 +23,23 @@ const election = missions['election']!
 const createRound = (recording: Recording, cluster: string): ReplayRound =>
   runToCompletion(buildReplayRound(replay({ ...recording, header: { ...recording.header, cluster } })))
 const heron = createRound(play(election, { seed: 7, level: 'L1', strategy: 'good' }).recording, 'Heron')
-const compareWith = (other: ReplayRound) => {
-  const result = compareRounds(heron, other)
-  if (!result.ok) throw new Error(result.error)
-  return result.comparison
-}
 
 describe('comparing two clusters', () => {
-  test('finds the first differing fact and decision under the same seed', () => {
+  test('finds the first differing decision under the same seed', () => {
     const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
-    const { firstDifference, decision, title, fork } = compareWith(other)
-    expect([title, fork]).toEqual(['Otter, with the same seed', null])
-    const ours = heron.replayed.facts
-    const theirs = other.replayed.facts
-    const first = firstDifference?.own ?? -1
-    // These rounds have no changes of seats or settings, so their facts can be compared index by index.
-    const comparisonKey = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
-    expect(first).toBe(ours.findIndex((fact, n) => comparisonKey(fact) !== comparisonKey(theirs[n])))
-    expect(firstDifference).toEqual({
-      own: first,
-      other: first,
-      atMs: Math.min(ours[first]!.atMs, theirs[first]!.atMs),
-    })
-    const acts = [heron, other].map(({ replayed }) =>
-      inputsOf(replayed.recording).filter(input => input.kind === 'act'),
-    )
+    const acts = [heron, other].map(({ replayed }) => inputsOf(replayed.recording).filter(({ kind }) => kind === 'act'))
     const mismatch = acts[0]!.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(acts[1]![n]))
-    expect(decision?.atMs).toBe(Math.min(acts[0]![mismatch]?.atMs ?? Infinity, acts[1]![mismatch]?.atMs ?? Infinity))
-    // The first difference results from a decision.
-    expect(decision?.atMs).toBeLessThanOrEqual(firstDifference!.atMs)
-    expect(decision?.node).toBe('A')
+    const atMs = Math.min(...acts.map(list => list[mismatch]!.atMs))
+    expect(describeFirstDifference(heron, other)).toContain(`A at ${formatClock(atMs)}`)
+    expect(describeFirstDifference(heron, heron)).toBeNull()
   })
 
-  test('finds no difference in the same round, notes another seed, and rejects another mission or size', () => {
-    expect(compareWith(createRound(heron.replayed.recording, 'Otter'))).toMatchObject({
-      firstDifference: null,
-      decision: null,
-    })
-    expect(
-      compareWith(createRound(play(election, { seed: 6, level: 'L1', strategy: 'good' }).recording, 'Otter')).title,
-    ).toBe('Otter, with another seed')
-    const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
-    expect(
-      compareRounds(heron, createRound(recordHeadlessRound(missions['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
-    ).toMatchObject({ ok: false, error: expect.stringMatching(/another mission/) })
-    expect(
-      compareRounds(heron, createRound(recordHeadlessRound(election, { ...plan, nodes: 3 }), 'Otter')),
-    ).toMatchObject({
-      ok: false,
-      error: expect.stringMatching(/3 nodes/),
-    })
+  test.each([
+    ['heartbeat', 5, 'another mission'],
+    ['election', 3, '3 nodes'],
+  ])('rejects a round of %s with %i nodes', (id, nodes, reason) => {
+    const plan = { seed: 5, nodes, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
+    expect(comparisonError(heron, createRound(recordHeadlessRound(missions[id]!, plan), 'Otter'))).toContain(reason)
   })
 
   test("matches each round's own report and result", () => {

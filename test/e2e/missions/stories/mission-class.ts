@@ -51,6 +51,6 @@ export async function beginMission(
 export async function endMission(instructor: Page, student: Page): Promise<Page> {
   await endRound(instructor)
   const replay = await openReplay(student)
-  await replay.locator('.replay-digest[data-digest]').waitFor()
+  await replay.locator('.replay-name[data-digest]').waitFor()
   return replay
 }

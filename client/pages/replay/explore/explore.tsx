@@ -1,0 +1,118 @@
+// The whole round around one cursor: as a sequence diagram, as the moving cluster, or on a student's screen. Beside it
+// are the events and what one node knew.
+
+import { useSignal } from '@preact/signals'
+import { useMemo, useState } from 'preact/hooks'
+import { describeFact } from '#shared/describe/facts.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { texts as all } from '#text/replay'
+import { SegmentedControl } from '../../../components/index.ts'
+import type { ReplayStart } from '../../../model/replay/replay-start.ts'
+import { factsAround } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import '../../play/style/index.css'
+import { FigureMenu } from '../figure-menu.tsx'
+import { Guard } from '../guard.tsx'
+import type { MomentsState } from '../use-moments.ts'
+import { ClusterStage } from './cluster-stage.tsx'
+import { PagedDiagram } from './diagram.tsx'
+import { NodeStatePanel } from './node-state.tsx'
+import { Playback } from './playback.tsx'
+import { StudentScreen } from './student-screen.tsx'
+import { usePageCursor } from './use-cursor.ts'
+import type { CursorViewProps } from './use-cursor.ts'
+import './explore.css'
+
+const texts = all.explore
+const EVENTS_BEFORE = 2
+const EVENTS_AFTER = 3
+
+function Events({ round: { replayed, mission }, cursor: { index, playing }, node }: CursorViewProps) {
+  const { facts } = replayed
+  const heading = node === null ? texts.events : texts.eventsAt({ node })
+  const current = facts[index]
+  return (
+    <section aria-label={heading}>
+      <h2>{heading}</h2>
+      <p class="sr-only" aria-live="polite">
+        {!playing && current && describeFact(current, mission)}
+      </p>
+      <ol class="event-list">
+        {factsAround(facts, index, EVENTS_BEFORE, EVENTS_AFTER, node)
+          .flatMap(n => facts[n] ?? [])
+          .map(fact => (
+            <li key={fact.n} class={fact.n > index ? 'quiet' : undefined} aria-current={fact.n === index}>
+              <time class="mono">{formatClock(fact.atMs)}</time> {describeFact(fact, mission)}
+            </li>
+          ))}
+      </ol>
+    </section>
+  )
+}
+
+interface ExploreViewProps {
+  round: ReplayRound
+  start: ReplayStart
+  startMs: SimMs
+  moments: MomentsState
+  /** The name of a saved figure. */
+  name: string
+}
+
+export function ExploreView({ round, start, startMs, moments, name }: ExploreViewProps) {
+  const { nodes, settings } = round.replayed.recording.header
+  const [view, setView] = useState(start.showsCluster ? 'cluster' : 'diagram')
+  const [node, setNode] = useState<NodeId | null>(null)
+  const showsText = useSignal(false)
+  const cursor = usePageCursor(round, node, startMs)
+  // The stage's replay cursor runs ahead of the panels' time, so sharing it would force constant rewinds.
+  const state = useMemo(() => createReplayCursor(round.replayed), [round]).at(cursor.nowMs)
+  const screenNode = node ?? start.ownNode ?? nodes[Math.max(0, settings.playedBy.indexOf('student'))] ?? ''
+  const views = [
+    { value: 'diagram', label: texts.diagram },
+    { value: 'cluster', label: texts.cluster },
+    ...(round.replayed.fromCache ? [] : [{ value: 'screen', label: all.eyes.head({ node: screenNode }) }]),
+  ]
+  const props = { round, cursor, node }
+  return (
+    <>
+      <div class="replay-toolbar">
+        <SegmentedControl label={texts.view} value={view} onChange={setView} options={views} />
+        <select
+          class="field explore-node"
+          aria-label={texts.node}
+          value={node ?? ''}
+          onChange={event => setNode(event.currentTarget.value || null)}
+        >
+          <option value="">{texts.allNodes}</option>
+          {nodes.map(id => (
+            <option value={id}>{texts.oneNode({ node: id })}</option>
+          ))}
+        </select>
+        {view === 'diagram' && <FigureMenu name={name} showsText={showsText} />}
+      </div>
+      <div class="explore">
+        <Guard key={view}>
+          {view === 'diagram' && <PagedDiagram {...props} ownNode={start.ownNode} showsText={showsText.value} />}
+          {view === 'cluster' && (
+            <ClusterStage {...props} badges={state.badges} onPick={id => setNode(id === node ? null : id)} />
+          )}
+          {view === 'screen' && (
+            <StudentScreen
+              {...props}
+              node={screenNode}
+              isStudent={state.students[nodes.indexOf(screenNode)] === true}
+            />
+          )}
+        </Guard>
+        <div class="explore-side" role="group" tabIndex={0} aria-label={texts.details}>
+          <Events {...props} />
+          <NodeStatePanel round={round} node={screenNode} state={state} nowMs={cursor.nowMs} />
+        </div>
+      </div>
+      <Playback round={round} cursor={cursor} moments={moments} />
+    </>
+  )
+}

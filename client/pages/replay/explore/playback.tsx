@@ -1,0 +1,117 @@
+import { useState } from 'preact/hooks'
+import { formatClock } from '#shared/i18n/format.ts'
+import { texts as all } from '#text/replay'
+import { Button, Icon } from '../../../components/index.ts'
+import type { IconName } from '../../../components/index.ts'
+import { PLAYBACK_SPEEDS } from '../../../model/replay/playback-clock.ts'
+import { crashPredictions } from '../../../model/replay/predictions.ts'
+import { useReplayKeys } from '../keys.ts'
+import { RoundTimeline } from '../timeline.tsx'
+import type { MomentsState } from '../use-moments.ts'
+import { MomentsDialog } from './moments-dialog.tsx'
+import type { CursorViewProps } from './use-cursor.ts'
+
+const texts = all.scrub
+
+const markersOf = ({ bookmarks, questions }: MomentsState) => [
+  ...bookmarks.map(({ atMs, text }) => ({
+    key: `bookmark ${atMs}`,
+    atMs,
+    label: (text === '' ? texts.mark : texts.markWithText)({ clock: formatClock(atMs), text }),
+    icon: 'flag' as const,
+  })),
+  ...questions.map(({ n, atMs, question }) => ({
+    key: `question ${n}`,
+    atMs,
+    label: texts.questionAsked({ clock: formatClock(atMs), question }),
+    icon: 'help' as const,
+  })),
+]
+
+function IconButton({
+  icon,
+  ...props
+}: {
+  icon: IconName
+  label: string
+  kind?: 'primary'
+  opensDialog?: true
+  onClick: () => void
+}) {
+  return (
+    <Button title={props.label} {...props}>
+      <Icon name={icon} />
+    </Button>
+  )
+}
+
+/** The timeline, and the buttons and keys that move the cursor. */
+export function Playback({ round, cursor, moments }: Omit<CursorViewProps, 'node'> & { moments: MomentsState }) {
+  const { player, playing, nowMs, seek } = cursor
+  const [showsMoments, setShowsMoments] = useState(false)
+  const speed = player.speed.value
+  const cycleSpeed = (): void =>
+    player.setSpeed(
+      PLAYBACK_SPEEDS[(PLAYBACK_SPEEDS.indexOf(speed) + 1) % PLAYBACK_SPEEDS.length] ?? 1,
+      performance.now(),
+    )
+  const incidents = [
+    ...round.mistakes.map(({ fact }) => fact),
+    ...round.replayed.violations.map(({ n }) => n),
+  ].toSorted((a, b) => a - b)
+  const nextIncident = (): void => cursor.goTo(incidents.find(n => n > cursor.index) ?? incidents[0] ?? cursor.index)
+  const toggleBookmark = (): void => moments.toggle(Math.round(nowMs))
+  useReplayKeys({
+    ' ': cursor.toggle,
+    ArrowLeft: () => cursor.step(-1),
+    ArrowRight: () => cursor.step(1),
+    Home: () => seek(0),
+    End: () => seek(round.endMs),
+    '<': () => cursor.changeSpeed(-1),
+    '>': () => cursor.changeSpeed(1),
+    '[': () => seek(moments.adjacentTime(nowMs, -1) ?? nowMs),
+    ']': () => seek(moments.adjacentTime(nowMs, 1) ?? nowMs),
+    b: nextIncident,
+    m: toggleBookmark,
+  })
+  return (
+    <div class="replay-footer">
+      <RoundTimeline round={round} cursorMs={nowMs} onSeek={seek} bookmarks={markersOf(moments)} />
+      <div class="playback">
+        <time class="mono">{formatClock(nowMs)}</time>
+        <IconButton icon="stepBack" label={texts.back} onClick={() => cursor.step(-1)} />
+        <IconButton
+          kind="primary"
+          icon={playing ? 'pause' : 'play'}
+          label={playing ? texts.pause : texts.play}
+          onClick={cursor.toggle}
+        />
+        <IconButton icon="step" label={texts.on} onClick={() => cursor.step(1)} />
+        <Button title={texts.speed} onClick={cycleSpeed}>
+          <span class="sr-only">{texts.nextSpeed} </span>
+          {speed}x
+        </Button>
+        <IconButton icon="flag" label={texts.moments} opensDialog onClick={() => setShowsMoments(true)} />
+        {incidents.length > 0 && (
+          <Button title={texts.incidentHint} onClick={nextIncident}>
+            {texts.incident}
+          </Button>
+        )}
+      </div>
+      {showsMoments && (
+        <MomentsDialog
+          bookmarks={moments.bookmarks}
+          questions={moments.questions}
+          getCrashPredictions={() => crashPredictions(round)}
+          nowMs={nowMs}
+          errorText={moments.errorText}
+          onToggle={toggleBookmark}
+          onNote={moments.setText}
+          onDelete={moments.remove}
+          onSeek={seek}
+          onClose={() => setShowsMoments(false)}
+        />
+      )}
+    </div>
+  )
+}

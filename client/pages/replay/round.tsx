@@ -1,0 +1,140 @@
+// The page of a replayed round. It opens on the story. What-if, Explore and the dialogs load when they are first chosen.
+
+import { useMemo, useState } from 'preact/hooks'
+import { formatSafety } from '#shared/describe/results.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { displayedRound } from '#shared/recording/format.ts'
+import { texts } from '#text/replay'
+import { currentFragment } from '../../boot/query-copy.ts'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Button, FilePicker, InvariantStatusIcon, SegmentedControl, TopBar } from '../../components/index.ts'
+import { Menu } from '../../components/menu.tsx'
+import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import { recordingStem } from '../../link/storage/document-name.ts'
+import { findReplayStart } from '../../model/replay/replay-start.ts'
+import { describeDigest, replayWarnings } from '../../model/replay/replay-text.ts'
+import type { ReplayRound } from '../../model/replay/replay.ts'
+import { Guard } from './guard.tsx'
+import { StoryView, useStory } from './story.tsx'
+import { useMoments } from './use-moments.ts'
+
+const TABS = ['story', 'whatIf', 'explore'] as const
+const DIALOGS = ['share', 'export', 'compare'] as const
+
+interface RoundPageProps {
+  round: ReplayRound
+  /** The recording's id on the server; null for a local file. */
+  id: string | null
+  /** The recording's text. `name` is its file name. */
+  text: string
+  name: string
+  onFile: (file: File) => void
+}
+
+/** Names the round and its result. The tooltip has the seed and the digest. */
+function RoundName({ round: { replayed, mission, result } }: { round: ReplayRound }) {
+  const { header } = replayed.recording
+  return (
+    <h1
+      class="replay-name"
+      title={`${texts.seed({ seed: header.seed })}, ${describeDigest(replayed)}`}
+      data-digest={replayed.digest}
+      data-digest-ok={replayed.digestOk}
+      data-facts={replayed.facts.length}
+    >
+      {texts.which({ cluster: header.cluster, round: displayedRound(header), mission: mission.title })}{' '}
+      {result !== null && <small>{formatSafety(result.safety, 'short')}</small>}
+      {header.whatIf !== undefined && (
+        <small>{texts.whatIfOf({ clock: formatClock(header.whatIf.fromMs), text: header.whatIf.description })}</small>
+      )}
+    </h1>
+  )
+}
+
+function Warnings({ round }: { round: ReplayRound }) {
+  const warnings = replayWarnings(round.replayed)
+  if (warnings.length === 0) return null
+  return (
+    <div class="replay-warnings" role="alert">
+      {warnings.map(warning => (
+        <p key={warning}>
+          <InvariantStatusIcon state="broken" sizePx={18} />
+          {warning}
+        </p>
+      ))}
+    </div>
+  )
+}
+
+export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPageProps) {
+  const start = useMemo(() => findReplayStart(round, currentFragment()), [round])
+  const state = useStory(round, start)
+  const moments = useMoments(round)
+  const [tab, setTab] = useState<(typeof TABS)[number]>('story')
+  const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
+  const info = useLoaded(() => (id === null ? undefined : fetchRecordingInfo(id)), [id])
+  const whatIf = useLoaded(() => (tab === 'whatIf' ? import('./what-if.tsx') : undefined), [tab])
+  const explore = useLoaded(() => (tab === 'explore' ? import('./explore/explore.tsx') : undefined), [tab])
+  const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs/index.ts')), [dialog])
+  const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
+  const stem = name.replace(/\.\w+$/, '')
+  const isAtLinkedTime = tab !== 'explore' && start.ownNode === null && start.atMs === state.exploreMs
+  const RoundDialog = dialog && dialogs?.ROUND_DIALOGS[dialog]
+  return (
+    <div class="replay">
+      <TopBar
+        left={<RoundName round={round} />}
+        right={
+          <>
+            <SegmentedControl
+              label={texts.title}
+              value={tab}
+              onChange={setTab}
+              options={TABS.map(value => ({
+                value,
+                label:
+                  value === 'explore' && isAtLinkedTime
+                    ? texts.tabs.exploreAt({ atMs: state.exploreMs })
+                    : texts.tabs[value],
+              }))}
+            />
+            <Menu label={texts.tools.menu}>
+              {DIALOGS.map(item => (
+                <Button kind="quiet" opensDialog onClick={() => setDialog(item)}>
+                  {texts.tools[item]}
+                </Button>
+              ))}
+              {id !== null && (
+                <a class="button button-quiet" href={pathTo(`/report/${id}`)} target="_blank" rel="noopener">
+                  {texts.tools.report}
+                </a>
+              )}
+              <FilePicker label={texts.open.other} kind="button button-quiet" onFile={onFile} />
+            </Menu>
+          </>
+        }
+      />
+      <Warnings round={round} />
+      <main>
+        <Guard key={tab}>
+          {tab === 'story' && <StoryView round={round} state={state} name={stem} onWhatIf={() => setTab('whatIf')} />}
+          {tab === 'whatIf' && whatIf && <whatIf.WhatIfView round={round} state={state} />}
+          {tab === 'explore' && explore && (
+            <explore.ExploreView round={round} start={start} startMs={state.exploreMs} moments={moments} name={stem} />
+          )}
+        </Guard>
+      </main>
+      {RoundDialog && (
+        <RoundDialog
+          round={round}
+          id={id}
+          info={info}
+          text={moments.embedIn(text)}
+          name={name}
+          onClose={() => setDialog(null)}
+        />
+      )}
+    </div>
+  )
+}
