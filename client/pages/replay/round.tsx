@@ -1,4 +1,4 @@
-// The page of a replayed round. It opens on the story. What-if, Explore and the dialogs load when they are first chosen.
+// The page of a replayed round. It opens on the story. What-if, Explore and the dialogs load on demand.
 
 import { useMemo, useState } from 'preact/hooks'
 import { formatSafety } from '#shared/describe/results.ts'
