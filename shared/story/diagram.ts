@@ -67,13 +67,16 @@ export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.faul
 /**
  * Returns all that is `essential`, and as much of `wanted` as fits. The messages of one kind in one exchange are taken
  * or left together, so that no broadcast seems to have skipped a node. A retransmission is left out if an earlier
- * attempt had the same content and fate.
+ * attempt had the same content and fate, unless it overtook that attempt.
  */
 export function fitToDiagram(essential: Involvement, wanted: Involvement): Involvement {
   const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
     JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
   const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
-  const distinct = [...attempts.values()].flatMap(group => group.slice(0, 1))
+  const endOf = ({ endings }: TracedMessage): number => endings[0]?.n ?? Infinity
+  const distinct = [...attempts.values()].flatMap(group =>
+    group.filter((message, index) => group.slice(0, index).every(earlier => endOf(message) < endOf(earlier))),
+  )
   const messages = new Set(essential.messages)
   for (const group of groupBy(distinct, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values())
     if (new Set([...messages, ...group]).size <= MESSAGES_MAX) for (const message of group) messages.add(message)

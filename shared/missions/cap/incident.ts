@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
-import { findReplyTo, transmissionsOf } from '../kit/incident.ts'
+import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
 import { isOrphan, ledgerOf } from './protocol.ts'
 import type { CapTypes, Post, ReplicaState } from './state.ts'
 
@@ -52,7 +52,7 @@ const statesBefore = (facts: readonly CapFact[], { node, n }: CapFact): ReplicaS
 export function findOrphan(incident: CapIncident): Post | undefined {
   const { facts } = incident
   const moment = momentOf(incident)
-  const reply = findReplyTo(facts, moment)?.reply
+  const reply = replyTo(facts, moment)?.reply
   if (reply?.kind !== 'thread') return undefined
   const posts = reply.heldCount === 0 ? reply.posts : statesBefore(facts, moment).flatMap(state => state.posts)
   return posts.findLast(post => isOrphan(posts, post))
@@ -70,7 +70,7 @@ export function updatesOf(incident: CapIncident): Update[] {
     return facts
       .filter(fact => fact.kind === 'requested')
       .filter(({ operation }) => operation.kind === 'post' && [orphan?.parent, orphan?.id].includes(operation.post.id))
-      .map(fact => findReplyTo(facts, fact))
+      .map(fact => replyTo(facts, fact))
       .filter(isUpdate)
   }
   const moment = momentOf(incident)
@@ -98,7 +98,7 @@ export function involvedFacts(incident: CapIncident, defaults: readonly CapFact[
     ),
   )
   const sent = defaults.filter(fact => fact.kind === 'sent')
-  const local = findReplyTo(facts, moment)?.local
+  const local = replyTo(facts, moment)?.local
   const queries = sent.filter(({ body }) =>
     local === undefined ? body.kind.endsWith('loan') : 'request' in body && body.request === local,
   )

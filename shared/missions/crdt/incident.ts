@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
-import { transmissionsOf } from '../kit/incident.ts'
+import { transmissionsOf } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
 import { GROCERIES } from './state.ts'

@@ -1,7 +1,7 @@
 // Selects the messages of an incident, for the missions whose nodes broadcast and retransmit.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { MissionTypes } from '../../sim/model/types.ts'
+import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
 
 type Sent = FactOf<'sent'>
@@ -32,4 +32,23 @@ export function replyTo<F extends Fact>(facts: readonly F[], about: Fact | undef
   return facts.find(
     (fact): fact is Extract<F, { kind: 'replied' }> => fact.kind === 'replied' && fact.request === request,
   )
+}
+
+/**
+ * Returns the first message on a link that `carries` an update and, if that is another one, the first to arrive. If
+ * none arrives within `facts`, it returns the first and the last.
+ */
+export function transmissionsOf<S extends MissionTypes>(
+  facts: readonly Fact<S>[],
+  [from, to]: readonly [NodeId | null, NodeId | null],
+  carries: (body: S['message']) => boolean,
+): FactOf<'sent', S>[] {
+  const attempts = facts.filter(
+    (fact): fact is FactOf<'sent', S> =>
+      fact.kind === 'sent' && fact.node === from && fact.to === to && carries(fact.body),
+  )
+  const byId = new Map(attempts.map(sent => [sent.message, sent]))
+  const arrival = facts.find(fact => fact.kind === 'delivered' && byId.has(fact.message))
+  const last = arrival?.kind === 'delivered' ? byId.get(arrival.message) : attempts.at(-1)
+  return attempts.filter((sent, index) => index === 0 || sent === last)
 }

@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
-import { findReplyTo, transmissionsOf } from '../kit/incident.ts'
+import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
 import { dependsOn } from './protocol.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
@@ -51,7 +51,7 @@ export function subjectOf(incident: ClockIncident): Subject {
       ids: [...new Set(witness.flatMap(fact => operationIdOf(fact) ?? []))],
     }
   if (violation !== null) return { topic: 'delivery', ids: named('lacks', 'operation') }
-  const reply = findReplyTo(facts, decision)?.reply
+  const reply = replyTo(facts, decision)?.reply
   if (reply?.kind === 'relation') return { topic: 'order', ids: [reply.first, reply.second] }
   const id = operationIdOf(decision)
   if (id === undefined) return { topic: 'vector', ids: [] }
@@ -67,10 +67,12 @@ export function involvedFacts(incident: ClockIncident, defaults: readonly ClockF
   const past = facts.slice(0, (violation ?? decision).n)
   const creations = ids.flatMap(id => findEvent(past, id) ?? [])
   const receivers = new Set([node, String(violation?.values['node'] ?? node), ...creations.map(fact => fact.node)])
+  const precedes = (first: Move, second: Move): boolean =>
+    findEvent(past.slice(0, second.n), operationIdOf(first) ?? '', second.node) !== undefined
   const messages = [...receivers].flatMap(to =>
     creations
-      // For a delivery, it does not matter when the dependency's origin got the later operation.
-      .filter(() => topic === 'order' || to !== creations[0]?.node)
+      // If the receiver's own operation happened before this one, it does not matter when this one reached it.
+      .filter(creation => to === node || !creations.some(own => own.node === to && precedes(own, creation)))
       .flatMap(creation =>
         transmissionsOf<LogicalClocksTypes>(
           past,

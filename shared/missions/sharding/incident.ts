@@ -52,7 +52,15 @@ export function involvedFacts(incident: ShardIncident): readonly ShardFact[] {
   const replies = witness.filter(fact => fact.kind === 'replied').slice(-2)
   if (shard === undefined) return [decision, ...replies]
   const past = facts.slice(0, (violation ?? decision).n)
-  const sequel = violation === null ? messagesOfMove(facts.slice(decision.n), shard).slice(0, 2) : []
+  // A safe round is followed until the recipient acknowledges the shard.
+  const later = violation === null ? messagesOfMove(facts.slice(decision.n), shard) : []
+  const sequel = later.slice(
+    0,
+    Math.max(
+      0,
+      later.findIndex(({ body }) => body.kind === 'move-ack'),
+    ) + 1,
+  )
   const next = past
     .filter(fact => fact.kind === 'delivered')
     .filter(

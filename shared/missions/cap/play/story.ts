@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/cap'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findReplyTo } from '../../kit/incident.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { findOrphan, topicOf, updatesOf } from '../incident.ts'
 import type { CapFact, CapIncident } from '../incident.ts'
 import {
@@ -19,12 +19,15 @@ import {
 import type { CapTypes, Post, Request, Self } from '../state.ts'
 import { formatAmount } from './cause.ts'
 
+/** How many messages of a request's queries a what-if shows. */
+const QUERY_MESSAGES_MAX = 20
+
 const THREAD_TONES = { neither: 'idle', post: 'active', reply: 'rival', both: 'strong' } as const
 
 function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTypes> {
   const topic = topicOf(incident)
   const orphan = findOrphan(incident)
-  const answer = findReplyTo(incident.facts, incident.decision)?.reply
+  const answer = replyTo(incident.facts, incident.decision)?.reply
   function partOf(posts: readonly Post[]): keyof typeof THREAD_TONES {
     const [hasPost, hasReply] = [orphan?.parent, orphan?.id].map(id => posts.some(post => post.id === id))
     if (hasPost) return hasReply ? 'both' : 'post'
@@ -106,22 +109,26 @@ function describeHarm({ facts, violation }: CapIncident, t: StoryText): Statemen
 
 function describeAlternative(
   { decision }: CapIncident,
-  sequel: readonly CapFact[],
+  fork: readonly CapFact[],
+  firstChanged: number,
   { would: t }: StoryText,
 ): Statement<CapTypes> | null {
-  const answer = findReplyTo(sequel, decision)
+  const sequel = fork.slice(firstChanged)
+  const answer = replyTo(sequel, decision)
   if (answer === undefined || decision.kind !== 'acted') return null
   const { reply, node, local } = answer
   const client = answer.client + 1
   if (reply.kind === 'thread') return reply.heldCount > 0 ? { text: t.hide({ client }), facts: [answer] } : null
-  if (decision.action.kind !== 'pay') return null
-  const isCovered = !sequel.some(fact => fact.kind === 'violated' && fact.invariant === 'no-overdraft')
-  const loans = sequel.slice(0, sequel.indexOf(answer)).filter(fact => {
+  const queries = fork.slice(0, answer.n).filter(fact => {
     if (fact.kind !== 'sent' || !('request' in fact.body) || fact.body.request !== local) return false
-    return fact.body.kind === 'loan' ? fact.to === node : fact.body.kind === 'request-loan' && fact.node === node
+    return ('ledgers' in fact.body ? fact.to : fact.node) === node
   })
-  if (reply.kind === 'paid' && loans.length === 0) return null
-  return { text: t.withdraw({ client, kind: reply.kind, isCovered }), facts: [...loans, answer] }
+  const answers = queries.filter(fact => fact.node !== node).slice(-QUERY_MESSAGES_MAX)
+  const facts = [...(queries.length > QUERY_MESSAGES_MAX ? answers : queries), answer]
+  if (reply.kind === 'balance') return { text: t.balance({ ...reply, client }), facts }
+  if (decision.action.kind !== 'pay' || (reply.kind === 'paid' && answers.length === 0)) return null
+  const isCovered = !sequel.some(fact => fact.kind === 'violated' && fact.invariant === 'no-overdraft')
+  return { text: t.withdraw({ client, kind: reply.kind, isCovered }), facts }
 }
 
 function safeguardOf(self: Self, fact: CapFact, { safeguards }: StoryText): Safeguard | null {
@@ -144,6 +151,6 @@ export const createStory = (t: StoryText): MissionStory<CapTypes> => ({
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
   describeHarm: incident => describeHarm(incident, t),
-  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork.slice(firstChanged), t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

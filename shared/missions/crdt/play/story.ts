@@ -2,7 +2,7 @@
 
 import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findReplyTo } from '../../kit/incident.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { subjectOf, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'
@@ -84,7 +84,7 @@ function describeAlternative(
       ? fact.reply.state.tags.length > 0
       : null
   const action = decision.kind === 'acted' ? decision.action : undefined
-  const read = findReplyTo(sequel, witness.at(-1))
+  const read = replyTo(sequel, witness.at(-1))
   const isFound = isListed(read)
   if (read !== undefined && isFound !== null && isFound !== isListed(witness.at(-1))) {
     const arrival = sequel.find(

@@ -3,7 +3,7 @@
 import type { StoryText } from '#text/missions/logical-clocks'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findReplyTo } from '../../kit/incident.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { findEvent, operationIdOf, subjectOf } from '../incident.ts'
 import type { ClockFact, ClockIncident } from '../incident.ts'
 import {
@@ -103,7 +103,7 @@ function describeContext(incident: ClockIncident, t: StoryText): Statement<Logic
   const isAfter = findEvent(facts.slice(0, newer.n), first, newer.node) !== undefined
   const describe = older.node === newer.node ? t.createdBoth : t.created
   const values = { first, second, origin: older.node, node: newer.node, isAfter }
-  return [{ text: describe(values), facts: [older, newer].map(fact => findReplyTo(facts, fact) ?? fact) }]
+  return [{ text: describe(values), facts: [older, newer].map(fact => replyTo(facts, fact) ?? fact) }]
 }
 
 function describeAlternative(
@@ -114,7 +114,7 @@ function describeAlternative(
   const { node, decision, violation } = incident
   const { topic, ids } = subjectOf(incident)
   if (topic === 'order') {
-    const answer = findReplyTo(fork, decision)
+    const answer = replyTo(fork, decision)
     return answer?.reply.kind === 'relation'
       ? { text: t.answer({ ...answer.reply, client: answer.client + 1 }), facts: [answer] }
       : null

@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/sharding'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findReplyTo } from '../../kit/incident.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
 import type { ShardFact, ShardIncident } from '../incident.ts'
@@ -58,7 +58,9 @@ function describeContext(incident: ShardIncident, t: StoryText): Statement<Shard
   if (move === undefined) return []
   const { shard } = move.body
   const values = { ...shard, node: move.node, peer: move.to }
-  const start = { text: t.moved(values), facts: messagesOfMove(facts, shard).slice(0, 1) }
+  const [first = move] = messagesOfMove(facts, shard)
+  // If the shard still awaited its fsync, the move is told at the decision, which it must precede.
+  const start = { text: t.moved(values), facts: first.n < incident.decision.n ? [first] : [] }
   if (violation?.invariant === 'no-lost-range' && node === move.to)
     return [start, { text: t.deleted(values), facts: witness }]
   const earlier = findContradicted(witness)
@@ -90,7 +92,7 @@ function describeAlternative(
     return { text, facts: [...messagesOfMove(meanwhile, shard), ...(install ? [install] : [])] }
   }
   const harmed = witness.findLast(fact => fact.kind === 'replied')
-  const same = findReplyTo(sequel, harmed)
+  const same = replyTo(sequel, harmed)
   if (harmed !== undefined && same?.reply.key === harmed.reply.key) {
     const [{ reply, node }, client] = [same, same.client + 1]
     if (violation?.invariant === 'no-old-owner' && reply.epoch > harmed.reply.epoch)

@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findReplyTo } from '../../kit/incident.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
 import { findNewWrite, intervalNow, versionsOf } from '../queries.ts'
@@ -81,7 +81,7 @@ function describeAlternative(
     const actual = repliesOf(incident).find(
       ({ reply }) => reply.kind === 'value' && reply.version.value === action.value,
     )
-    const read = findReplyTo(sequel, actual)
+    const read = replyTo(sequel, actual)
     if (read?.reply.key !== action.key) return null
     const values = { ...valuesOf(read), actual: action.value }
     if (values.value !== action.value) return { text: t.read(values), facts: [read] }
@@ -90,7 +90,7 @@ function describeAlternative(
   }
   const move = sequel.filter(isMove).find(other => other.request === request && other.action.kind === action.kind)
   if (move === undefined) return null
-  const facts = [findReplyTo(sequel, move) ?? move]
+  const facts = [replyTo(sequel, move) ?? move]
   if (move.action.kind === 'commit')
     return move.action.earliest > move.action.timestamp ? { text: t.commit(move.action), facts } : null
   if (move.action.kind !== 'assign') return null
@@ -119,7 +119,7 @@ export const createStory = (t: StoryText): MissionStory<TrueTimeTypes> => ({
   describeContext: incident =>
     repliesOf(incident)
       .slice(0, -1)
-      .filter(reply => reply !== findReplyTo(incident.facts, incident.decision))
+      .filter(reply => reply !== replyTo(incident.facts, incident.decision))
       .map(reply => ({ text: t.earlier(valuesOf(reply)), facts: [reply] })),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork.slice(firstChanged), t),
   safeguardOf: (_self, fact) => safeguardOf(fact, t),

@@ -64,7 +64,7 @@ test('explains an overdraft with the payment that exceeded a share, and the ledg
   const cause = watcher.causes()[0]!
   const [decision, , effect] = describeChain(cause, cap)
   expect(cause.decision).toMatchObject({ mistake: { code: 'overspending' } })
-  expect(effect.sentence).toMatch(/^[A-E] paid a client at 0:\d\d and overdrew the account/)
+  expect(effect.sentence).toMatch(/^An overdraft: after [A-E]’s payment, 105 had been paid out and only 100 paid in/)
   expect(cause.effect.because).toContain(decision.fact)
   expect(describeFact(facts[cause.effect.because.at(-1)!]!, cap)).toMatch(
     /on disk shows \d+ deposited and \d+ paid out/,

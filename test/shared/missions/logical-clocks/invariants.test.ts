@@ -50,7 +50,8 @@ describe('clock-condition', () => {
           secondMs: 4_000,
         },
         // The mission words the events' names.
-        sentence: "A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
+        sentence:
+          "A clock inversion: A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
       },
     ])
   })
@@ -95,7 +96,7 @@ describe('vector-exactness', () => {
         },
         // The mission words the events' names.
         sentence:
-          "A's creation of A1 happened before B's application of A1, but the vector [1, 0, 0] is not below [0, 1, 0].",
+          "Missed causality: A's creation of A1 happened before B's application of A1, but [1, 0, 0] is not below [0, 1, 0].",
       },
     ])
   })
