@@ -1,3 +1,6 @@
+import { overlaps } from '#client/model/sequence/geometry.ts'
+import { listLabels } from '#client/model/sequence/layout.ts'
+import type { SequenceLayout } from '#client/model/sequence/layout.ts'
 import type { MessageArrow, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 
 /** Returns a message that arrives after 0.3 s, unless `changes` say otherwise. */
@@ -66,4 +69,11 @@ export const STALE_READ: SequenceDiagram = {
     { id: 'mistake', kind: 'mistake', node: 'A', atMs: 50_000, label: 'replied without a quorum' },
     { id: 'violation', kind: 'violation', node: 'A', atMs: 50_000, label: 'stale read' },
   ],
+}
+
+/** Returns the pairs of labels that overlap. */
+export function findOverlaps(layout: SequenceLayout): string[] {
+  return listLabels(layout).flatMap(({ text, box }, index, all) =>
+    all.slice(0, index).flatMap(other => (overlaps(box, other.box) ? `${text} and ${other.text}` : [])),
+  )
 }

@@ -1,15 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { centerOf, overlaps } from '#client/model/sequence/geometry.ts'
+import { centerOf } from '#client/model/sequence/geometry.ts'
 import { findUnlabelled, layoutSequence, listLabels } from '#client/model/sequence/layout.ts'
-import type { SequenceLayout } from '#client/model/sequence/layout.ts'
 import { xAt } from '#client/model/sequence/time-axis.ts'
-import { STALE_READ, message } from './examples.ts'
-
-function findOverlaps(layout: SequenceLayout): string[] {
-  return listLabels(layout).flatMap(({ text, box }, index, all) =>
-    all.slice(0, index).flatMap(other => (overlaps(box, other.box) ? `${text} and ${other.text}` : [])),
-  )
-}
+import { STALE_READ, findOverlaps, message } from './examples.ts'
 
 describe('layoutSequence', () => {
   const layout = layoutSequence(STALE_READ)

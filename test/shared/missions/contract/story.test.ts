@@ -1,11 +1,13 @@
 // What the story of a round must be in every mission. The soak checks 50 rounds and 50 violations of each.
 
 import { beforeAll, describe, expect, test } from 'vitest'
+import { findUnlabelled, layoutSequence } from '#client/model/sequence/layout.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { buildStoryInSteps } from '#shared/story/story.ts'
 import type { RoundStory } from '#shared/story/story.ts'
 import { answerWhatIfInSteps } from '#shared/story/what-if.ts'
+import { findOverlaps } from '../../../client/model/sequence/examples.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { sampledMissions } from '../../../missions.ts'
 import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -21,6 +23,8 @@ const ROUNDS_PER_VIOLATION_MAX = 5
 /** Every so many stories are also told in Spanish, and have all their questions answered. */
 const THOROUGH_EVERY = sampleSize({ test: 2, soak: 7 })
 const MESSAGES_MAX = 25
+/** The figure's part of a screen of 1366 by 768 pixels. */
+const FIGURE = { width: 1366, height: 560 }
 /** A what-if has a premise as well, and Spanish is longer. */
 const WORDS_MAX = 38
 
@@ -91,6 +95,17 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
   test('at least 95% of the stories draw at most 25 messages', () => {
     const small = stories.filter(({ diagrams }) => diagrams.every(({ messages }) => messages.length <= MESSAGES_MAX))
     expect(small.length / stories.length).toBeGreaterThanOrEqual(0.95)
+  })
+
+  test('every message has a label, no labels overlap, and the figure fits the screen', () => {
+    function findErrors(diagram: SequenceDiagram): string[] {
+      const layout = layoutSequence(diagram, FIGURE)
+      const { width, height, scale } = layout
+      const fits = Math.round(width * scale) <= FIGURE.width && Math.round(height * scale) <= FIGURE.height
+      const unlabelled = findUnlabelled(layout).map(item => `no label for ${item}`)
+      return [...findOverlaps(layout), ...unlabelled, ...(fits ? [] : [`${width * scale} by ${height * scale}`])]
+    }
+    expect(errorsOf(({ diagrams }) => diagrams.flatMap(findErrors))).toEqual([])
   })
 
   test('the items of a diagram have distinct ids', () => {
