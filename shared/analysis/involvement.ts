@@ -87,6 +87,16 @@ const OWN_FACTOR = 2
 /** So does a fault that is not part of the background, as a little latency or loss throughout a round is. */
 const SEVERE_FACTOR = 3
 
+/** How soon after a pause a message of the paused node must be handled to count as held up by it. */
+const AFTER_PAUSE_MS = 12_000
+
+/** Returns whether a pause of its sender held up the message to which a decision responds. */
+function heldUpSender(trace: RoundTrace, { start, endMs }: TracedFault, decision: Fact): boolean {
+  const sent = trace.messageOf(decision)?.sent
+  if (sent === undefined || start.type !== 'pause' || !start.nodes.includes(sent.node)) return false
+  return endMs <= sent.atMs && decision.atMs <= endMs + AFTER_PAUSE_MS
+}
+
 /** Returns the faults that the witness cites. */
 function citedFaults(trace: RoundTrace, { facts, node, decision, violation, witness }: Incident): TracedFault[] {
   // A minimal witness omits the power failure that made a node forget what it had done in the first step.
@@ -112,6 +122,7 @@ export function exposuresOf(trace: RoundTrace, incident: Incident, messages: rea
   const weigh = ({ kind, message: { sent } }: Disturbance): number =>
     FAULT_WEIGHTS[kind] * (sent.node === node || sent.to === node ? OWN_FACTOR : 1)
   function weighNodes(fault: TracedFault): number {
+    if (heldUpSender(trace, fault, decision)) return FAULT_WEIGHTS.node
     if (!actsOnNodes(fault) || (fault.endMs < fromMs && !cited.includes(fault))) return 0
     const hit = fault.start.nodes.filter(id => nodes.has(id))
     if (hit.length === 0) return 0
@@ -131,18 +142,18 @@ export function exposuresOf(trace: RoundTrace, incident: Incident, messages: rea
 
 /**
  * Returns the fault that did most to expose a decision, preferring those that `Scoring.couldExpose` allows. It returns
- * null only if no fault disturbed a message of the incident, or any other message of its clients' requests.
+ * null only if no fault lost or delayed a message of the incident, or any other message of its clients' requests.
  */
 export function findExposure(mission: Mission, trace: RoundTrace, incident: Incident): Exposure | null {
   const { decision, violation, witness } = incident
   const { messages, requests } = involvementOf(mission, trace, incident)
   const move = decision.kind === 'acted' ? decision : undefined
   const couldExpose = ({ fault }: Exposure): boolean =>
-    fault === null || violation === null || (mission.scoring.couldExpose?.(fault.start, violation, move) ?? true)
+    fault === null || violation === null || (mission.scoring.couldExpose?.(fault.start, violation, move, trace.facts) ?? true)
   const preferred = exposuresOf(trace, incident, messages).find(couldExpose)
   if (preferred !== undefined) return preferred
   const proven = subjectsOf(trace, [decision, ...witness])
   const operations = [...requests, ...proven.requests].flatMap(({ start }) => trace.exchangeOf(start))
   const others = exposuresOf(trace, incident, [...new Set([...messages, ...proven.messages, ...operations])])
-  return others.find(({ disturbances }) => disturbances.length > 0) ?? null
+  return others.find(({ disturbances }) => disturbances.some(({ kind }) => kind !== 'duplicated')) ?? null
 }

@@ -7,7 +7,7 @@
 //   1. the first candidate that is in the witness or sent one of its messages, or else the first about a request in it;
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
-//   4. the latest late decision of the node that the violation names.
+//   4. the latest late decision of the node that the violation names, unless `couldDelayCause` rules it out.
 // Violations that one node caused with one kind of action have the same root cause. `involvement.ts` finds its fault.
 
 import type { Fact, FactOf } from '../sim/model/facts.ts'
@@ -143,11 +143,13 @@ export class RootCauseFinder {
       candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
       candidates.at(-1)
     if (wrongMove !== undefined) return wrongMove
-    const late = lateDecisions.findLast(({ node, atMs }) => node === violation.values['node'] && atMs <= violation.atMs)
-    const trigger = this.#facts[late?.fact ?? -1]
-    return late === undefined || late.mistake === null || trigger === undefined
-      ? { kind: 'unknown' }
-      : { kind: 'late', node: late.node, atMs: late.atMs, trigger, mistake: late.mistake }
+    for (const { node, atMs, fact, mistake } of lateDecisions.toReversed()) {
+      const trigger = this.#facts[fact]
+      if (node !== violation.values['node'] || atMs > violation.atMs || mistake === null || trigger === undefined) continue
+      if (this.#mission.scoring.couldDelayCause?.(trigger, violation, this.#facts, mistake) ?? true)
+        return { kind: 'late', node, atMs, trigger, mistake }
+    }
+    return { kind: 'unknown' }
   }
 
   #toCause(group: readonly Traced[]): RootCause[] {

@@ -90,7 +90,7 @@ export function draftHarm({ mission, trace }: TracedRun, incident: Incident, vio
     facts: incident.witness.filter(fact => fact.atMs === violation.atMs && isEnding(fact)),
   }
   const reply = facts.findLast(isEnding)
-  const where = [...incident.witness, ...facts].findLast(({ node }) => node !== null)
+  const where = [...incident.witness, ...facts].findLast(({ kind, node }) => node !== null && kind !== 'crashed')
   const node = reply?.node ?? where?.node ?? incident.node ?? trace.nodes[0] ?? ''
   const name = invariantName(mission, violation.invariant)
   return {
@@ -135,6 +135,9 @@ export function sceneOf({ mission, trace }: TracedRun, incident: Incident, draft
   }
 }
 
+/** A crash or a pause is told before what happened while it lasted. */
+const onsetOf = ({ atMs, fault }: Draft): SimMs => (fault && actsOnNodes(fault) ? fault.start.atMs : atMs)
+
 /** Puts steps in time order, except for the last, and lets them uncover one diagram. */
 export function* illustrateInSteps(
   run: TracedRun,
@@ -143,7 +146,7 @@ export function* illustrateInSteps(
   scene: Scene,
 ): Steps<StoryStep[]> {
   const diagram = yield* drawInSteps(run, scene)
-  const ordered = [...drafts.slice(0, -1).toSorted((a, b) => a.atMs - b.atMs), ...drafts.slice(-1)]
+  const ordered = [...drafts.slice(0, -1).toSorted((a, b) => onsetOf(a) - onsetOf(b)), ...drafts.slice(-1)]
   const received = diagram.messages.filter(
     ({ to, fate, endMs }) => to === node && fate === 'delivered' && endMs <= decision.atMs,
   )
@@ -163,6 +166,7 @@ export function* illustrateInSteps(
       ...later.flatMap(other => other.mark?.kind ?? []),
       ...[...later.flatMap(({ harmed }) => harmed ?? []), ...(isBeforeDecision ? undecided : [])].map(requestIdOf),
     ]
-    return { kind, heading, sentence, note, diagram, untilMs: later.length === 0 ? diagram.toMs : atMs, focus, covered }
+    const untilMs = later.length === 0 ? diagram.toMs : Math.min(atMs, ...later.slice(0, -1).map(other => other.atMs))
+    return { kind, heading, sentence, note, diagram, untilMs, focus, covered }
   })
 }

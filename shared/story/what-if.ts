@@ -237,6 +237,8 @@ function isRecurrence(
   fork: RoundTrace,
   firstChanged: number,
 ): boolean {
+  // Several nodes can each be late after the same event.
+  if (other.severity === 'liveness' && other.values['node'] !== violation?.values['node']) return false
   const requests = new Set(witness.map(fact => fork.requestOf(fact)).filter(request => request !== undefined))
   const isShared = (fact: Fact): boolean => {
     const request = fork.requestOf(fact)

@@ -16,6 +16,7 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -23,6 +24,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -123,9 +125,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: false },
     scoring: {
       invariants,
-      metrics,
-      // A node violates completeness or accuracy only by failing to act.
-      couldCause: (_move, { severity }) => severity !== 'liveness',
+      metrics, couldCause, couldDelayCause, involvedFacts,
       // Telling a client that an unfinished job is done violates the invariant without any fault.
       couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },
@@ -133,6 +133,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play, t.debrief.actual),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief.botLog),

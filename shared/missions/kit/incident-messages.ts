@@ -1,4 +1,4 @@
-// Selects the messages of an incident, for the missions whose nodes broadcast and retransmit.
+// Selects the messages and requests of an incident.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
@@ -24,7 +24,7 @@ export const firstPerLink = <T extends Sent>(messages: readonly T[]): T[] => las
 
 /** Returns the sending of the message to which the decision responds, if there is one. */
 export const findTrigger = <S extends MissionTypes>({ facts, decision }: Incident<S>): FactOf<'sent', S> | undefined =>
-  'message' in decision ? sentIn(facts).find(({ message }) => message === decision.message) : undefined
+  sendingOf(facts, decision)
 
 /** Returns the reply to the request that a fact is about. `facts` may be those of a fork. */
 export function replyTo<F extends Fact>(facts: readonly F[], about: Fact | undefined) {
@@ -51,4 +51,19 @@ export function transmissionsOf<S extends MissionTypes>(
   const arrival = facts.find(fact => fact.kind === 'delivered' && byId.has(fact.message))
   const last = arrival?.kind === 'delivered' ? byId.get(arrival.message) : attempts.at(-1)
   return attempts.filter((sent, index) => index === 0 || sent === last)
+}
+
+/** Returns the sending of every message before the fact `end`, or in the whole round if that is null. */
+export const sentBefore = <F extends Fact>(facts: readonly F[], end: Fact | null) => sentIn(facts.slice(0, end?.n))
+
+/** Returns the sending of the message that a fact is about or responds to. */
+export function sendingOf<S extends MissionTypes>(facts: readonly Fact<S>[], about: Fact | undefined): FactOf<'sent', S> | undefined {
+  const message = about !== undefined && 'message' in about ? about.message : null
+  return facts.find((fact): fact is FactOf<'sent', S> => fact.kind === 'sent' && fact.message === message)
+}
+
+/** Returns the arrival at a node of the client request that a fact is about or responds to. */
+export function arrivalOfRequest<S extends MissionTypes>(facts: readonly Fact<S>[], about: Fact | undefined): FactOf<'requested', S> | undefined {
+  const request = about !== undefined && 'request' in about ? about.request : null
+  return facts.find((fact): fact is FactOf<'requested', S> => fact.kind === 'requested' && fact.request === request)
 }

@@ -9,13 +9,15 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, invariants } from './invariants.ts'
+import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
+import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { faultPlan, stages } from './stages.ts'
@@ -40,8 +42,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     },
     scoring: {
       invariants,
-      metrics,
-      couldCause,
+      metrics, couldCause, couldDelayCause, involvedFacts,
       // Only a fault at a node, not one in the network, can explain a queue that is too long.
       couldExpose: ({ nodes }, { invariant }) => invariant !== 'short-line' || nodes.length > 0,
     },
@@ -53,6 +54,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
     },
     play: createPlay(t.play),
+    story: createStory(t),
   })
 
 export const latencyBudget = createMission(texts, kitTexts)

@@ -11,6 +11,7 @@ import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
+import { couldCause, couldExpose, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
@@ -18,6 +19,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
+import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -143,12 +145,13 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     },
     scoring: {
       invariants,
-      metrics,
+      metrics, couldCause, couldExpose, involvedFacts,
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
+    story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),

@@ -126,6 +126,14 @@ describe('the root cause of a violation', () => {
     expect(history.causes()).toMatchObject([{ decision: { kind: 'late', node: 'A' } }])
   })
 
+  test('is not a late decision that the mission rules out', () => {
+    const history = createHistory({ couldDelayCause: ({ n }) => n === 0 })
+    history.late('A')
+    history.late('A')
+    history.violate([history.event('C')], { values: { node: 'A' } })
+    expect(history.causes()).toMatchObject([{ decision: { kind: 'late', trigger: { n: 0 } } }])
+  })
+
   test('is nobody if an assumption was broken', () => {
     const history = createHistory()
     history.violate([history.wrong('A')], { values: { assumption: 'clock-drift' } })

@@ -85,8 +85,7 @@ function effectOf(cause: Cause, { client }: Move, bank: NodeId, t: Text): CauseS
   if (violation.invariant === 'no-lost-payment' && reply !== undefined) {
     const { node } = reply
     return {
-      title: t.unpaid.title({ till: node }),
-      sentence: t.unpaid.sentence({ client }),
+      title: t.unpaid({ till: node }),
       fact: reply,
       outcome: { ...outcome, node, sources: [node], value: t.paid },
       ...(mistake.code === 'falseDuplicate' && {
@@ -96,8 +95,7 @@ function effectOf(cause: Cause, { client }: Move, bank: NodeId, t: Text): CauseS
   }
   const isDouble = violation.invariant === 'no-double-charge'
   return {
-    title: isDouble ? t.chargedTwice.title({ bank }) : t.chargedAnyway.title,
-    sentence: (isDouble ? t.chargedTwice : t.chargedAnyway).sentence({ client }),
+    title: isDouble ? t.chargedTwice({ bank }) : t.chargedAnyway,
     fact: violation,
     outcome: { ...outcome, node: bank, sources: [bank], value: isDouble ? t.paidTwice : t.charged },
   }
@@ -133,8 +131,7 @@ function explainPurchase(cause: Cause, move: Move, t: PlayText): Pictures {
     ...(!isFaultRelevant &&
       charge !== undefined && {
         fault: {
-          title: t.cause.charge.title({ till: charge.node }),
-          sentence: t.cause.charge.sentence({ till: charge.node, key: charge.body.key }),
+          title: t.cause.charge({ till: charge.node }),
           fact: charge,
           notes: { [charge.node]: [t.cause.sends({ key: charge.body.key })] },
         },
@@ -169,7 +166,7 @@ function explainLongQueue(cause: Cause, capacity: number | null, t: Text): Pictu
       outcome: { ...outcome, node, sources: [node] },
       evidence: { nodes: [node] },
     },
-    effect: { ...t.queueAfterwards, fact: factAfter(cause, capacity === null ? decision : violation) },
+    effect: { title: t.queueAfterwards, fact: factAfter(cause, capacity === null ? decision : violation) },
   }
 }
 

@@ -1,16 +1,15 @@
 // The class's debrief of a violation in `heartbeat`: what every node believes about one peer, or where one job runs.
 
 import type { PlayText } from '#text/missions/heartbeat'
-import { formatText, linesOf } from '../../../i18n/message.ts'
-import type { TextMessage } from '../../../i18n/message.ts'
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CauseCell, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalNodeState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
-import { runningAt } from '../jobs.ts'
-import { judgeBelief, silenceMs, suspects, timeoutTimer } from '../protocol.ts'
+import { isHeartbeatArrival } from '../blame.ts'
+import { silenceMs, suspects, timeoutTimer } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { wholeSeconds } from './cards.ts'
@@ -38,11 +37,6 @@ function beliefsAbout(cause: Cause, peer: NodeId, t: Text): Pick<Explanation, 'o
   }
 }
 
-const formatScene = <Values>(text: NoInfer<Record<'title' | 'sentence', TextMessage<Values>>>, values: Values) => ({
-  title: formatText(text.title, values),
-  sentence: formatText(text.sentence, values),
-})
-
 const suspicionOf = (node: NodeId, peer: NodeId, t: Text) => ({
   node,
   sources: [node],
@@ -56,17 +50,14 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const sent = facts.find(fact => fact.kind === 'sent' && fact.message === heard?.message)
   if (sent === undefined || !violation.because.includes(decision.n)) return null
   const isCrash = (fact: Fact<HeartbeatTypes>): boolean => fact.kind === 'crashed' && [node, peer].includes(fact.node)
-  const isHeartbeat = (fact: Fact<HeartbeatTypes>): boolean =>
-    fact.kind === 'delivered' && fact.node === node && fact.from === peer && fact.body.kind === 'heartbeat'
-  const next = facts.slice(sent.n).find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeat(fact)))
+  const next = facts.slice(sent.n).find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeatArrival(fact, { node, peer })))
   const text = t.earlySuspicion
-  const values = { node, peer, jobCount: runningAt(culpritAt(cause), peer).length }
   return {
     symptom: text.symptom,
     invariant: text.invariant,
     legend: text.legend({ limitS: wholeSeconds(Number(violation.values['silenceMinMs'])) }),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...formatScene(text.fault, values), fact: sent, notes: { [peer]: linesOf(t.heartbeatTo({ node })) } },
+    fault: { title: text.fault({ peer }), fact: sent, notes: { [peer]: linesOf(t.heartbeatTo({ node })) } },
     decision: {
       fact: decision,
       outcome: suspicionOf(node, peer, t),
@@ -74,8 +65,8 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
     },
     effect:
       next?.kind === 'delivered'
-        ? { ...formatScene(text.refuted, values), fact: next, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } }
-        : { ...formatScene(text.effect, values), fact: factAfter(cause, decision) },
+        ? { title: text.refuted, fact: next, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } }
+        : { title: text.effect, fact: factAfter(cause, decision) },
   }
 }
 
@@ -94,10 +85,10 @@ function explainMissedCrash(cause: Cause, peer: NodeId, t: Text): Explanation | 
     invariant: text.invariant(values),
     legend: text.legend(values),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...formatScene(text.fault, values), fact: fault ?? factAfter(cause, crash) },
+    fault: { title: text.fault(values), fact: fault ?? factAfter(cause, crash) },
     decision: { fact: timeout, notes: { [node]: linesOf(t.timeoutExpires) } },
     effect: {
-      ...formatScene(text.effect, values),
+      title: text.effect,
       fact: violation,
       evidence: { nodes: [node], text: text.evidence(values), isCorrect: false },
     },
@@ -115,10 +106,10 @@ function explainLastingSuspicion(cause: Cause, peer: NodeId, t: Text): Explanati
     invariant: text.invariant(values),
     legend: text.legend(values),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...formatScene(text.fault, values), fact: suspicion, outcome: suspicionOf(node, peer, t) },
+    fault: { title: text.fault(values), fact: suspicion, outcome: suspicionOf(node, peer, t) },
     decision: { fact: heartbeat, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } },
     effect: {
-      ...formatScene(text.effect, values),
+      title: text.effect,
       fact: violation,
       evidence: { nodes: [node], text: text.evidence, isCorrect: false },
     },
@@ -155,15 +146,14 @@ function explainEarlyReply(cause: Cause, t: Text): Explanation | null {
     .slice(0, result?.n ?? 0)
     .findLast((fact): fact is FactOf<'acted', HeartbeatTypes> => fact.kind === 'acted' && fact.node === result?.node)
   const text = t.earlyReply
-  const values = { node, client: reply.client + 1 }
-  const outcome = { node, sources: [node], heading: t.client({ number: values.client }), value: t.done, isWrong: true }
+  const outcome = { node, sources: [node], heading: t.client({ number: reply.client + 1 }), value: t.done, isWrong: true }
   return {
     symptom: text.symptom,
     invariant: text.invariant,
     otherNode: otherNodeOf(culpritAt(cause), finish?.node),
     columns: [t.job({ job })],
     rowsOf: ({ nodes }) => nodes.map(state => ({ node: state.self.id, cells: [jobCellOf(state, job, t)] })),
-    fault: { ...formatScene(text.fault, values), fact: request },
+    fault: { title: text.fault, fact: request },
     decision: {
       fact: decision,
       outcome,
@@ -171,9 +161,9 @@ function explainEarlyReply(cause: Cause, t: Text): Explanation | null {
     },
     effect:
       finish === undefined
-        ? { ...formatScene(text.effect, values), fact: reply }
+        ? { title: text.effect, fact: reply }
         : {
-            ...formatScene(t.finishes, { worker: finish.node, seconds: wholeSeconds(finish.atMs - reply.atMs) }),
+            title: t.finishes({ worker: finish.node }),
             fact: finish,
             notes: { [finish.node]: [t.sendsResult] },
           },
@@ -186,9 +176,5 @@ export function explainCause(cause: Cause, { cause: t }: PlayText): Explanation 
   if (values['node'] !== cause.node) return null
   if (typeof peer !== 'string') return explainEarlyReply(cause, t)
   if (invariant === 'suspicion-earned') return explainEarlySuspicion(cause, peer, t)
-  const pictures =
-    invariant === 'strong-completeness' ? explainMissedCrash(cause, peer, t) : explainLastingSuspicion(cause, peer, t)
-  // A violation is blamed on the node's latest delay, which may have been about another peer.
-  const picturedMistake = judgeBelief(culpritAt(cause, cause.violation), peer)
-  return pictures && picturedMistake && { ...pictures, picturedMistake }
+  return     invariant === 'strong-completeness' ? explainMissedCrash(cause, peer, t) : explainLastingSuspicion(cause, peer, t)
 }

@@ -10,7 +10,6 @@ import { messageOfAction } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
 import {
-  judgeBelief,
   longestWaitMs,
   refutationsFrom,
   silenceLimitMs,
@@ -31,7 +30,7 @@ type Decision = ReviewedDecision<HeartbeatTypes, Mistake>
 type Text = PlayText['debrief']
 
 /** What a decision was and what followed, with the advice and the state to which following it leads. */
-interface Account extends Pick<DecisionPictures, 'decision' | 'consequence' | 'picturedMistake'> {
+interface Account extends Pick<DecisionPictures, 'decision' | 'consequence'> {
   advice: string
   advised: Self
   /** Replaces the sentence about the peer's silence. */
@@ -131,14 +130,12 @@ function accountOfWait(decision: Decision, peer: NodeId, cause: Cause, t: Text):
   const advice = adviceAbout(self, peer, t)
   if (situation !== null && peerOf(situation) === null)
     return { decision: t.skippedStep, consequence: t.stepWaited, advice: t.advice.routine, advised: self }
-  // A violation is blamed on the node's latest delay, which may have been about another peer.
-  const picturedMistake = violation === null ? mistake : judgeBelief(self, peer)
   if (suspects(self, peer)) {
-    const consequence = picturedMistake === null ? t.noNewHeartbeat({ peer }) : undefined
-    return { decision: t.keptSuspecting({ peer }), consequence, picturedMistake, ...advice }
+    const consequence = mistake === null ? t.noNewHeartbeat({ peer }) : undefined
+    return { decision: t.keptSuspecting({ peer }), consequence, ...advice }
   }
   const seconds = wholeSeconds(silenceMs(self, peer))
-  const waited = { decision: t.waited({ peer, seconds }), picturedMistake, ...advice }
+  const waited = { decision: t.waited({ peer, seconds }), ...advice }
   if (violation?.invariant === 'strong-completeness') return { ...waited, consequence: t.missedCrash({ peer }) }
   if (mistake !== null) return waited
   return { ...waited, consequence: cause === 'crashed' ? t.couldNotKnow({ peer }) : t.keptWork({ peer }) }
@@ -230,7 +227,6 @@ export function explainDecision(
   return {
     decision,
     consequence,
-    picturedMistake: account.picturedMistake,
     saw: { board: drawStill(self, options, t), caption: saw ?? describeKnowledge(self, peer, t.debrief) },
     truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause]({ peer }) },
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },

@@ -50,8 +50,7 @@ function pageOf(cause: Cause, request: Request, fanOut: FanOut | undefined, { ca
     columns: PAGE_PARTS.map(part => board.parts[part]),
     rowsOf: () => partRows(cause, fanOut, t),
     fault: {
-      title: t.request.title(request.operation),
-      sentence: t.request.sentence({ node: request.node, client: request.client + 1 }),
+      title: t.request(request.operation),
       fact: start,
       rows: partRows(cause, fanOutAt(cause, start, request), t),
     },
@@ -75,8 +74,7 @@ function explainIncompletePage(cause: Cause, request: Request, t: PlayText): Exp
       evidence: { nodes: [node] },
     },
     effect: {
-      title: effect.title,
-      sentence: effect.sentence({ client: request.client + 1 }),
+      title: effect,
       fact: reply,
       outcome: {
         node,
@@ -100,7 +98,7 @@ function explainTimeout(cause: Cause, request: Request, t: PlayText): Explanatio
   return {
     ...symptom,
     ...pageOf(cause, request, fanOutAt(cause, due, request), t),
-    // A timeout is blamed on the node's latest delay, which may concern another request.
+    // A timeout is blamed on the node's latest delay, which may have been an earlier step for this page.
     picturedMistake: unboundedWait(request.operation),
     decision: {
       fact: due,
@@ -108,8 +106,7 @@ function explainTimeout(cause: Cause, request: Request, t: PlayText): Explanatio
       evidence: { nodes: [node] },
     },
     effect: {
-      title: effect.title,
-      sentence: effect.sentence({ client, deadlineMs: CLIENT_DEADLINE_MS }),
+      title: effect,
       fact: expiry,
       rows: partRows(cause, fanOutAt(cause, expiry, request), t.cause),
       outcome: { node, sources: [], heading: t.cause.client({ number: client }), value: t.cause.noPage, isWrong: true },
@@ -138,8 +135,7 @@ function explainLongQueue(cause: Cause, t: Text): Explanation | null {
         return { node: id, cells: [state === 'crashed' ? EMPTY : cell] }
       }),
     fault: {
-      title: fault.title({ sender }),
-      sentence: fault.sentence({ sender, node }),
+      title: fault({ sender }),
       fact: get,
       notes: { [sender]: [t.getTo({ node })] },
     },
@@ -148,7 +144,7 @@ function explainLongQueue(cause: Cause, t: Text): Explanation | null {
       outcome: { node, sources: [node], heading: t.queues, value: t.oneMore },
       evidence: { nodes: [node] },
     },
-    effect: { title: effect.title, sentence: effect.sentence({ sender }), fact: factAfter(cause, decision) },
+    effect: { title: effect, fact: factAfter(cause, decision) },
   }
 }
 

@@ -25,7 +25,7 @@ const STATE_COLUMN = 1
 /** What differs between the mistakes. */
 interface Story {
   symptom: keyof CauseText['symptoms']
-  decision: Omit<Scene, 'fact' | 'sentence'> | undefined
+  decision: Omit<Scene, 'fact'> | undefined
   context: Explanation['fault'] | undefined
   effect: Scene | undefined
   /** The other node in the pictures. It must have followed the rules there. */
@@ -58,7 +58,6 @@ function replyScene(fact: LeaseFact | undefined, isWrong: boolean, t: CauseText)
   return {
     fact,
     title: t.answers({ node }),
-    sentence: (isWrong ? t.toldAgain : t.told)({ client: client + 1, count: reply.count }),
     outcome: { ...outcomeOf(node, t.client({ number: client + 1 }), t.count({ count: reply.count })), isWrong },
   }
 }
@@ -103,16 +102,14 @@ function staleWriteStory(
     ? {
         fact: write,
         title: t.writes({ node: from }),
-        sentence: t.wroteInTime({ node: from, token }),
         outcome: outcomeOf(from, t.writesWith, t.token({ token })),
         evidence: { nodes: [from], column: STATE_COLUMN, text: t.hadLease({ node: from }), isCorrect: true },
       }
     : raised && {
         fact: raised,
         title: t.seesToken({ node, token: fence }),
-        sentence: t.sawToken({ node, token: fence }),
       }
-  // If the pictures show several holders, the answer must say why, and the lock service is no fair alternative.
+  // If the pictures show several holders, the lock service is no fair alternative.
   const lock = lockServiceId(self.roles)
   const isOverlapping = [context?.fact ?? decision, decision].some(fact => hasOverlapAt(cause, fact))
   const bystander = isOverlapping ? self.peers.find(peer => peer !== lock && peer !== from) : lock
@@ -122,10 +119,10 @@ function staleWriteStory(
       title: t.acceptsWrite({ node }),
       outcome: outcomeOf(node, t.writeOf({ node: from }), t.token({ token })),
     },
-    context: context && isOverlapping ? { ...context, sentence: t.alsoOverlapped({ lock }) } : context,
+    context,
     effect: isLost
       ? lostUpdate
-      : { fact: violation, title: t.acknowledges({ node }), sentence: t.acknowledgedStale({ node: from }) },
+      : { fact: violation, title: t.acknowledges({ node }) },
     otherNode: isInTime ? from : (bystander ?? from),
   }
 }
@@ -140,7 +137,7 @@ function lateWriteStory(cause: Cause, self: Self, t: CauseText): Story | undefin
     .slice(decision.n)
     .find(fact => fact.kind === 'delivered' && fact.body.kind === 'write' && fact.body.token === token)
   const file = fileServerId(self.roles)
-  const start = accepted && { fact: accepted, title: t.receivesGrant({ node }), sentence: t.received({ node, token }) }
+  const start = accepted && { fact: accepted, title: t.receivesGrant({ node }) }
   return {
     symptom: 'lateWrite',
     decision: { title: t.writes({ node }), outcome: outcomeOf(node, t.writesWith, t.token({ token })) },
@@ -149,7 +146,6 @@ function lateWriteStory(cause: Cause, self: Self, t: CauseText): Story | undefin
     effect: {
       fact: arrival ?? violation,
       title: arrival === undefined ? t.writeLeaves : t.writeArrives({ node: file }),
-      sentence: t.onlyFenceProtects,
       ...(arrival && { notes: { [file]: linesOf(t.receivesToken({ token })) } }),
     },
     otherNode: file,
@@ -176,11 +172,10 @@ function wrongStartStory(cause: Cause, self: Self, action: ActionOf<'accept-gran
   return {
     symptom: 'lateWrite',
     decision: { title: t.receivesGrant({ node }), outcome: outcomeOf(node, t.countsFrom, t.starts[start]) },
-    context: acquire && { fact: acquire, title: t.asksForLock({ node }), sentence: t.leaseBegan({ node }) },
+    context: acquire && { fact: acquire, title: t.asksForLock({ node }) },
     effect: {
       fact: witness.at(-1) ?? violation,
       title: t.writes({ node }),
-      sentence: t.wroteLate({ node, lateByMs }),
       outcome: { ...outcomeOf(node, t.lateBy, t.lateness({ lateByMs })), isWrong: true },
     },
     otherNode: lockServiceId(self.roles),
@@ -202,13 +197,11 @@ function earlyGrantStory(cause: Cause, self: Self, { to, holder }: ActionOf<'gra
     context: earlier && {
       fact: earlier,
       title: t.grants({ node }),
-      sentence: t.granted({ node, to: holder, token: token - 1 }),
       outcome: outcomeOf(node, t.grantsTo({ node: holder }), t.token({ token: token - 1 })),
     },
     effect: {
       fact: isOverlapping ? firstRead : violation,
       title: isOverlapping ? t.usesLock({ node: to }) : t.grantInTransit,
-      sentence: t.overlapped({ holder, remainingMs }),
     },
     otherNode: to,
   } satisfies Story
@@ -227,7 +220,6 @@ function withoutLockStory(cause: Cause, t: CauseText): Story | undefined {
     context: request && {
       fact: request,
       title: t.requestArrives({ node }),
-      sentence: t.requested({ client: own.client + 1 }),
     },
     effect: replyScene(other, other.n > own.n, t),
     otherNode: isWithoutLock(cause, other) ? null : other.node,

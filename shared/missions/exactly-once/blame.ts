@@ -1,0 +1,72 @@
+// Narrows a violation to one purchase, with every key under which it was charged, or else to the bank's queue.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import type { invariants } from './invariants.ts'
+import { purchaseId } from './protocol.ts'
+import type { ExactlyOnceFactTypes } from './state.ts'
+
+export type PaymentFact = Fact<ExactlyOnceFactTypes>
+export type PaymentIncident = Incident<ExactlyOnceFactTypes>
+
+/** The invariant that each unsafe mistake can violate. One that is not listed can violate any. */
+const VIOLATED_BY: { readonly [code: string]: keyof typeof invariants } = {
+  newKey: 'no-double-charge',
+  missedDuplicate: 'no-double-charge',
+  assumedSuccess: 'no-lost-payment',
+  falseDuplicate: 'no-lost-payment',
+  assumedFailure: 'no-hidden-charge',
+  queueOverflow: 'short-line',
+  oversizedQueue: 'short-line',
+}
+
+/** Returns the purchase for which a till sent a key. The correct key is the purchase's own id. */
+function purchaseOfKey(facts: readonly PaymentFact[], key: string): string {
+  const sent = facts.find(fact => fact.kind === 'sent' && fact.body.key === key)
+  return sent?.kind === 'sent' && sent.body.kind === 'charge' ? sent.body.purchase : key
+}
+
+/** Returns whether a wrong move can lead to a violation. A move about one key affects only that key's purchase. */
+export function couldCause(
+  { action }: FactOf<'acted', ExactlyOnceFactTypes>,
+  { invariant, values }: FactOf<'violated'>,
+  facts: readonly PaymentFact[],
+  { code, severity }: Mistake,
+): boolean {
+  if (severity === 'wasteful' || (code in VIOLATED_BY && VIOLATED_BY[code] !== invariant)) return false
+  return !('key' in action) || purchaseOfKey(facts, action.key) === values['purchase']
+}
+
+/** Returns whether a fault can expose a move. A duplicate misleads only the bank. */
+export const couldExpose = ({ type }: FactOf<'fault-started'>, _violation: unknown, move?: FactOf<'acted'>): boolean =>
+  type !== 'duplicate' || move === undefined || move.request === null
+
+/** Returns the purchase that an incident is about, or null if it is about the queue. */
+export function purchaseOf({ facts, decision, violation }: PaymentIncident): string | null {
+  if (violation !== null) return 'purchase' in violation.values ? String(violation.values['purchase']) : null
+  if (decision.kind === 'acted' && 'key' in decision.action) return purchaseOfKey(facts, decision.action.key)
+  const request = arrivalOfRequest(facts, decision)
+  return request === undefined ? null : purchaseId(request.operation)
+}
+
+/** Returns the sending of a purchase's charges, under any key and from any till, and of the bank's responses. */
+export function messagesOf(facts: readonly PaymentFact[], purchase: string, end: Fact | null) {
+  const messages = sentBefore(facts, end)
+  const keys = new Set(messages.flatMap(({ body }) => (body.kind === 'charge' && body.purchase === purchase ? body.key : [])))
+  return messages.filter(({ body }) => keys.has(body.key))
+}
+
+/** Returns the requests and messages of the incident's purchase, or the charges in the queue. */
+export function involvedFacts(incident: PaymentIncident): PaymentFact[] {
+  const { facts, decision, violation, witness } = incident
+  const purchase = purchaseOf(incident)
+  if (purchase === null) return [decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? [])
+  const requests = facts
+    .slice(0, violation?.n)
+    .filter(fact => fact.kind === 'requested' && fact.operation.kind === 'pay' && purchaseId(fact.operation) === purchase)
+  const messages = messagesOf(facts, purchase, violation)
+  // A lost confirmation comes first, because only that hides a charge which took effect.
+  return [decision, ...messages.filter(({ body }) => body.kind === 'booked'), ...messages, ...requests]
+}

@@ -1,0 +1,143 @@
+// The story of a round of `heartbeat`: what one node believes about one peer, and where one client's job runs.
+
+import type { StoryText } from '#text/missions/heartbeat'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
+import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
+import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, subjectOf } from '../blame.ts'
+import type { HeartbeatFact, HeartbeatIncident, Subject } from '../blame.ts'
+import { runningAt } from '../jobs.ts'
+import { silenceLimitMs, silenceMs, suspects } from '../protocol.ts'
+import type { HeartbeatTypes, Self } from '../state.ts'
+import { wholeSeconds } from './cards.ts'
+
+type HeartbeatStatement = Statement<HeartbeatTypes>
+
+const assignmentFor = ({ memory }: Self, { request }: Subject) =>
+  memory.assignments.find(({ job }) => job === request?.operation.job)
+
+function stateOf(self: Self, subject: Subject, t: StoryText['states']): LaneState {
+  const { node, peer, request } = subject
+  const work = self.memory.work.find(({ job }) => job === request?.operation.job)
+  if (work !== undefined) return { label: t.runs(work), tone: 'active' }
+  if (self.id !== node) return { label: self.id === peer ? t.alive : '', tone: 'idle' }
+  if (peer === null) return { label: '', tone: 'idle' }
+  return suspects(self, peer)
+    ? { label: t.suspects({ peer }), tone: 'strong' }
+    : { label: t.trusts({ peer }), tone: 'idle' }
+}
+
+function describeKnowledge(self: Self, incident: HeartbeatIncident, t: StoryText['knowledge']): string {
+  const subject = subjectOf(incident)
+  const { node, peer, request } = subject
+  if (incident.mistake?.code === 'shortTimeout') return t.gaps({ node, ...self.timings })
+  if (peer === null) {
+    const assignment = assignmentFor(self, subject)
+    if (assignment === undefined) return t.unsent({ node, job: request?.operation.job ?? '' })
+    return t.job({ node, ...assignment })
+  }
+  if (suspects(self, peer)) return t.newHeartbeat({ node, peer })
+  return t.silence({ node, peer, seconds: wholeSeconds(silenceMs(self, peer)), limitMs: silenceLimitMs(self, peer) })
+}
+
+function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement[] {
+  const { facts, decision } = incident
+  const subject = subjectOf(incident)
+  const suspicion = findRefutedSuspicion(incident, subject)
+  if (suspicion !== undefined) return [{ text: t.suspected({ ...subject, peer: subject.peer ?? '' }), facts: [suspicion] }]
+  const { request } = subject
+  const sent = jobMessagesOf(facts, subject, decision).findLast(({ body }) => body.kind === 'job')
+  if (request === undefined || sent === undefined) return []
+  return [{ text: t.dispatched({ ...sent, ...request.operation, client: request.client + 1 }), facts: [request, sent] }]
+}
+
+/** Returns the peer's next heartbeat to arrive after fact `n`, unless either node crashes first. */
+function nextHeartbeat(facts: readonly HeartbeatFact[], n: number, subject: Subject): HeartbeatFact | undefined {
+  const isOutage = ({ kind, node }: HeartbeatFact): boolean =>
+    (kind === 'crashed' || kind === 'restarted') && (node === subject.node || node === subject.peer)
+  const next = facts.slice(n).find(fact => isOutage(fact) || isHeartbeatArrival(fact, subject))
+  return next?.kind === 'delivered' ? next : undefined
+}
+
+/** Says what a premature suspicion cost, if it was false. */
+function describeHarm(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement | null {
+  const { facts, violation } = incident
+  const subject = subjectOf(incident)
+  const { node, peer, request } = subject
+  if (violation?.invariant !== 'suspicion-earned' || peer === null) return null
+  const power = facts.slice(0, violation.n).findLast(fact => fact.node === peer && ['crashed', 'restarted'].includes(fact.kind))
+  if (power?.kind === 'crashed') return null
+  const restart = jobMessagesOf(facts, subject, null).find(fact => fact.node === node && fact.n > violation.n)
+  if (request !== undefined && restart?.atMs === violation.atMs)
+    return { text: t.restartedInVain({ node, peer, ...request.operation, worker: restart.to }), facts: [restart] }
+  const heartbeat = nextHeartbeat(facts, violation.n, subject)
+  if (heartbeat === undefined) return null
+  return { text: t.falseSuspicion({ peer, ms: heartbeat.atMs - violation.atMs }), facts: [heartbeat] }
+}
+
+function describeAlternative(
+  incident: HeartbeatIncident,
+  fork: readonly HeartbeatFact[],
+  firstChanged: number,
+  t: StoryText['alternatives'],
+): HeartbeatStatement | null {
+  const subject = subjectOf(incident)
+  const { node, peer, request } = subject
+  const sequel = fork.slice(firstChanged)
+  const invariant = incident.violation?.invariant
+  const reply = sequel.find(fact => fact.kind === 'replied' && fact.request === request?.request)
+  const messages = jobMessagesOf(fork, subject, reply ?? null)
+  const attempts = messages.filter(({ body }) => body.kind === 'job')
+  const worker = attempts.at(-1)?.to
+  if (request && reply && worker && messages.some(sent => sent.node === worker)) {
+    const values = { ...request.operation, client: request.client + 1, worker }
+    const facts = [...messages, reply]
+    if (peer === null) return { text: t.finished(values), facts }
+    if (invariant === 'strong-completeness' && worker !== peer) return { text: t.restarted(values), facts }
+    if (invariant === 'suspicion-earned' && attempts.length === 1) return { text: t.ranOnce(values), facts }
+  }
+  if (peer === null) return null
+  if (invariant === 'accuracy-returns') {
+    const job = sequel.find(fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer)
+    return job === undefined ? null : { text: t.usedAgain({ peer }), facts: [job] }
+  }
+  const suspicion = sequel.find(fact => isBeliefChange(fact, 'suspect', subject))
+  const heartbeat = nextHeartbeat(fork, firstChanged, subject)
+  if (heartbeat !== undefined && heartbeat.n < (suspicion?.n ?? Infinity))
+    return { text: t.heardInTime({ node, peer }), facts: [heartbeat] }
+  return suspicion === undefined ? null : { text: t.timedOut({ node, peer }), facts: [suspicion] }
+}
+
+function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', HeartbeatTypes>, t: StoryText['safeguards']): Safeguard | null {
+  if (fact.kind !== 'acted') return null
+  const { node, action } = fact
+  if (action.kind === 'reply') return { ...t.reply, sentence: t.reply.sentence({ node }), misconception: 'fire-and-forget', priority: 0 }
+  if (!('peer' in action)) return null
+  const { kind, peer }: { kind: string; peer: string } = action
+  if (kind === 'trust' && suspects(self, peer))
+    return { ...t.trust, sentence: t.trust.sentence({ node, peer }), misconception: 'no-forgiveness', priority: 1 }
+  if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
+  // A node that hears no other peer either has nowhere to restart a job.
+  const hearsOthers = self.peers.some(other => !suspects(self, other) && silenceMs(self, other) < self.timings.normalGapMs)
+  const assignment = runningAt(self, peer).at(-1)
+  if (assignment === undefined || !hearsOthers) return null
+  return { ...t.suspect, sentence: t.suspect.sentence({ node, peer, ...assignment }), misconception: 'trusting', priority: 2 }
+}
+
+export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
+  labels(incident) {
+    const subject = subjectOf(incident)
+    return {
+      state: self => stateOf(self, subject, t.states),
+      message: body => formatByKind(t.messages, body),
+      request: operation => t.request(operation),
+      reply: () => t.reply,
+    }
+  },
+  describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
+  describeContext: incident => describeContext(incident, t),
+  describeHarm: incident => describeHarm(incident, t),
+  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t.alternatives),
+  safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),
+})

@@ -1,0 +1,141 @@
+// Narrows a violation to the move, the fault and the one or two leases behind it. Fencing keeps the mistakes apart: an
+// early grant or a late write loses no update unless the file server accepts a stale token too.
+
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type { Incident } from '../../sim/model/view/story.ts'
+import { sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import type { LeaseFactTypes, Message } from './state.ts'
+
+export type LeaseFact = Fact<LeaseFactTypes>
+export type LeaseIncident = Incident<LeaseFactTypes>
+type Move = FactOf<'acted', LeaseFactTypes>
+type Sent<Kind extends Message['kind'] = Message['kind']> = FactOf<'sent', LeaseFactTypes> & {
+  body: Extract<Message, { kind: Kind }>
+}
+
+/** Returns the replies to increments among some facts. */
+export const incrementsIn = (facts: readonly (LeaseFact | undefined)[]) =>
+  facts.flatMap(fact => (fact?.kind === 'replied' && fact.reply.kind === 'incremented' ? { ...fact, reply: fact.reply } : []))
+
+/** Returns the sending of each message of one kind, with one token if that is given. */
+export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFact[], kind: Kind, token?: unknown) =>
+  facts.filter(
+    (fact): fact is Sent<Kind> =>
+      fact.kind === 'sent' && fact.body.kind === kind && (token === undefined || tokenOf(fact) === token),
+  )
+
+const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
+  sent !== undefined && 'token' in sent.body ? sent.body.token : 0
+
+function couldLoseUpdate({ node }: Move, { code, values }: Mistake, replies: ReturnType<typeof incrementsIn>): boolean {
+  const unwritten = replies.filter(({ reply }) => reply.token === null)
+  if (unwritten.length > 0)
+    return code === 'replyWithoutLock' && unwritten.some(fact => fact.node === node && fact.reply.count === values['count'])
+  if (code !== 'staleWrite') return code === 'fenceTolerance'
+  // The stale write either returned the count itself, or set the file back to below it.
+  return replies.some(
+    ({ reply: { token, count } }) =>
+      token === values['token'] || (Number(values['count']) < count && count <= Number(values['countBefore'])),
+  )
+}
+
+/** Returns whether a wrong move can lead to a violation. */
+export function couldCause(move: Move, { invariant, values, because }: FactOf<'violated'>, facts: readonly LeaseFact[], mistake: Mistake): boolean {
+  const { action } = move
+  switch (invariant) {
+    case 'no-lost-update':
+      return couldLoseUpdate(move, mistake, incrementsIn(because.map(n => facts[n])))
+    case 'one-holder':
+      return action.kind === 'grant' || action.kind === 'grant-next'
+    case 'lease-kept':
+      return because.includes(move.n)
+    default:
+      if (action.kind !== 'accept-write') return action.kind === 'set-fence-tolerance'
+      return [values['token'], values['outerGrant'], values['innerGrant']].includes(action.token)
+  }
+}
+
+/**
+ * Returns whether a fault can expose a move. A reply without the lock needs none, and a duplicate matters only if the
+ * file server had already handled the original.
+ */
+export function couldExpose({ type }: FactOf<'fault-started'>, _violation: unknown, move?: Move, facts: readonly LeaseFact[] = []): boolean {
+  if (type !== 'duplicate') return move?.action.kind !== 'reply-without-lock'
+  if (move?.action.kind !== 'accept-write') return false
+  return facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
+}
+
+/** What an incident is about. A token of 0 stands for none. */
+export interface Subject {
+  /** A stale token at the file server, a grant after another, one worker's lease, or replies to clients. */
+  kind: 'fence' | 'grant' | 'lease' | 'reply'
+  token: number
+  /** The token that superseded `token`. */
+  newerToken: number
+  /** For `fence`, the stale read or write. */
+  access?: FactOf<'sent', LeaseFactTypes>
+}
+
+/** Returns the move that an incident is about: its decision or, after a setting or a bot's move, its own symptom. */
+function moveOf({ facts, decision, violation, witness }: LeaseIncident): Move | undefined {
+  if (decision.kind === 'acted' && decision.action.kind !== 'set-fence-tolerance') return decision
+  if (violation === null || incrementsIn(witness).some(({ reply }) => reply.token === null)) return undefined
+  return facts
+    .slice(0, violation.n)
+    .filter(fact => fact.kind === 'acted')
+    .findLast(({ action }) => action.kind === 'accept-write' && action.token < action.fence)
+}
+
+/** Returns the leases that an incident is about. */
+export function subjectOf(incident: LeaseIncident): Subject {
+  const { facts, violation, witness } = incident
+  if (violation?.invariant === 'lease-kept') return { kind: 'lease', token: Number(violation.values['token']), newerToken: 0 }
+  const [first, second] = messagesOf(witness, 'granted')
+  if (second !== undefined) return { kind: 'grant', token: tokenOf(first), newerToken: tokenOf(second) }
+  const move = moveOf(incident)
+  if (move === undefined || move.action.kind === 'reply-without-lock') return { kind: 'reply', token: 0, newerToken: 0 }
+  const highest = sentBefore(facts, move).reduce((max, sent) => (sent.node === move.node ? Math.max(max, tokenOf(sent)) : max), 0)
+  if (move.action.kind === 'grant-next') return { kind: 'grant', token: highest, newerToken: highest + 1 }
+  const access = sendingOf(facts, move)
+  if (access === undefined) return { kind: 'lease', token: highest, newerToken: 0 }
+  return { kind: 'fence', token: tokenOf(access), newerToken: 'fence' in move.action ? move.action.fence : highest, access }
+}
+
+/** Returns the grant of a token, preceded by the attempt at the request from which its lease counts. */
+export function acquisitionOf(facts: readonly LeaseFact[], token: number): LeaseFact[] {
+  const [grant] = messagesOf(facts, 'granted', token)
+  if (grant === undefined) return []
+  const requests = messagesOf(facts, 'acquire').filter(({ node, body }) => node === grant.to && body.sentAtMs === grant.body.sentAtMs)
+  return [...requests, grant]
+}
+
+/** Returns the first message of each of some kinds that carries a token. */
+export const firstMessagesOf = (facts: readonly LeaseFact[], token: number, ...kinds: Message['kind'][]): LeaseFact[] =>
+  kinds.flatMap(kind => messagesOf(facts, kind, token).slice(0, 1))
+
+/** Returns the messages of the subject's leases, without retries, and the replies that returned the same count. */
+export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
+  const { decision, violation, witness } = incident
+  const facts = incident.facts.slice(0, violation?.n)
+  const past = violation === null ? facts.slice(0, decision.n) : facts
+  const { kind, token, newerToken, access } = subjectOf(incident)
+  if (kind === 'grant') return [...acquisitionOf(facts, token), ...firstMessagesOf(past, token, 'release'), ...acquisitionOf(facts, newerToken)]
+  if (kind === 'lease') return [...acquisitionOf(facts, token), ...firstMessagesOf(facts, token, 'release')]
+  const replies = incrementsIn(witness)
+  const writeOf = (step: 'write' | 'write-ack') =>
+    replies.flatMap(({ reply }) => messagesOf(facts, step, reply.token).find(({ body }) => body.count >= reply.count) ?? [])
+  if (access === undefined) return [decision, ...replies, ...writeOf('write-ack')]
+  const newerWrite = replies.length > 0 ? [] : firstMessagesOf(past, newerToken, 'write', 'write-ack')
+  return [
+    access,
+    ...replies,
+    ...firstMessagesOf(facts.slice(decision.n), token, violation === null ? 'stale-token' : 'write-ack'),
+    ...firstMessagesOf(past, token, 'granted'),
+    ...firstMessagesOf(past, newerToken, 'granted', 'read', 'read-reply'),
+    ...newerWrite,
+    ...writeOf('write'),
+    ...writeOf('write-ack'),
+    ...replies.flatMap(({ reply }) => firstMessagesOf(facts, reply.token ?? 0, 'granted', 'read-reply')),
+  ]
+}

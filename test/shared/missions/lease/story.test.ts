@@ -1,0 +1,30 @@
+import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
+import { sampleRound } from '../../story/samples.ts'
+import { sentencesOf } from '../../story/sentences.ts'
+
+const mission = missions['lease']!
+
+describe('the story', () => {
+test('names the pause that made a rejected write late', () => {
+const recording = sampleRound(mission, 1, 'safe')
+const sentences = sentencesOf(mission, recording)
+expect(sentences['fault']).toBe('Node A was paused for 28 s without noticing.')
+expect(sentences['rule']).toBe('Node D rejected the write of 110, because token 5 is below 6.')
+})
+
+test('names no fault for an early grant among duplicated reads', () => {
+const recording = sampleRound(mission, 1, 'violation')
+const sentences = sentencesOf(mission, recording, 'one-holder')
+expect(sentences['fault']).toBeUndefined()
+expect(sentences['what-if']).toBe('Had B waited, C would have got the lock only after A had released it.')
+})
+
+test('does not blame a duplicate for a write that was stale the first time', () => {
+const recording = sampleRound(mission, 1, 'violation')
+const sentences = sentencesOf(mission, recording, 'fencing-monotonic')
+expect(sentences['fault']).toBeUndefined()
+expect(sentences['what-if']).toBe('Had D rejected the write, A would have got “stale token 5”, and the file would have kept the count 106.')
+})
+
+})
