@@ -97,6 +97,12 @@ function heldUpSender(trace: RoundTrace, { start, endMs }: TracedFault, decision
   return endMs <= sent.atMs && decision.atMs <= endMs + AFTER_PAUSE_MS
 }
 
+/** Returns whether a disturbance had begun before `end`. Holding a duplicate has no effect until that arrives. */
+function hadEffectBy({ fact, message: { endings } }: Disturbance, end: Fact): boolean {
+  if (fact.kind !== 'held' || fact.copy === 0) return fact.n < end.n
+  return endings.some(({ copy, n }) => copy === fact.copy && n < end.n)
+}
+
 /** Returns the faults that the witness cites. */
 function citedFaults(trace: RoundTrace, { facts, node, decision, violation, witness }: Incident): TracedFault[] {
   // A minimal witness omits the power failure that made a node forget what it had done in the first step.
@@ -118,7 +124,7 @@ export function exposuresOf(trace: RoundTrace, incident: Incident, messages: rea
   const nodes = new Set([node, ...witness.map(fact => fact.node)])
   const fromMs = Math.min(trace.requestOf(decision)?.start.atMs ?? decision.atMs, witness[0]?.atMs ?? Infinity)
   const cited = citedFaults(trace, incident)
-  const all = messages.flatMap(({ disturbances }) => disturbances.filter(({ fact }) => fact.n < end.n))
+  const all = messages.flatMap(({ disturbances }) => disturbances.filter(other => hadEffectBy(other, end)))
   const weigh = ({ kind, message: { sent } }: Disturbance): number =>
     FAULT_WEIGHTS[kind] * (sent.node === node || sent.to === node ? OWN_FACTOR : 1)
   function weighNodes(fault: TracedFault): number {
@@ -149,7 +155,9 @@ export function findExposure(mission: Mission, trace: RoundTrace, incident: Inci
   const { messages, requests } = involvementOf(mission, trace, incident)
   const move = decision.kind === 'acted' ? decision : undefined
   const couldExpose = ({ fault }: Exposure): boolean =>
-    fault === null || violation === null || (mission.scoring.couldExpose?.(fault.start, violation, move, trace.facts) ?? true)
+    fault === null ||
+    violation === null ||
+    (mission.scoring.couldExpose?.(fault.start, violation, move, trace.facts) ?? true)
   const preferred = exposuresOf(trace, incident, messages).find(couldExpose)
   if (preferred !== undefined) return preferred
   const proven = subjectsOf(trace, [decision, ...witness])

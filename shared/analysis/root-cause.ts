@@ -145,7 +145,8 @@ export class RootCauseFinder {
     if (wrongMove !== undefined) return wrongMove
     for (const { node, atMs, fact, mistake } of lateDecisions.toReversed()) {
       const trigger = this.#facts[fact]
-      if (node !== violation.values['node'] || atMs > violation.atMs || mistake === null || trigger === undefined) continue
+      if (node !== violation.values['node'] || atMs > violation.atMs || mistake === null || trigger === undefined)
+        continue
       if (this.#mission.scoring.couldDelayCause?.(trigger, violation, this.#facts, mistake) ?? true)
         return { kind: 'late', node, atMs, trigger, mistake }
     }

@@ -39,7 +39,7 @@ export interface TracedRun {
 /** About as many as stay readable at 1366 by 768 pixels. */
 const MESSAGES_MAX = 21
 const REQUESTS_MAX = 4
-/** With more nodes, those that take no part are left out. */
+/** With more nodes, those that take no part are left out. So is one whose lane would be blank. */
 const LANES_MAX = 5
 /** The time that is shown before the first event and after the last. */
 const MARGIN_MS = 500
@@ -116,9 +116,11 @@ const hasSpan = (fault: TracedFault | null | undefined): fault is TracedFault =>
 function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
   const { sent } = message
   const disturbances = message.disturbances.filter(({ fact }) => fact.atMs <= toMs)
-  const delay = disturbances.findLast(({ kind }) => kind === 'delayed')
   const endings = message.endings.filter(({ atMs }) => atMs <= toMs)
   return (endings.length > 0 ? endings : [undefined]).map((ending, index) => {
+    const delay = disturbances.findLast(
+      ({ kind, fact }) => kind === 'delayed' && (!('copy' in fact) || fact.copy === (ending?.copy ?? 0)),
+    )
     const fault = (disturbances.find(({ fact }) => fact === ending) ?? delay)?.fault
     return {
       id: index === 0 ? messageIdOf(message) : `${messageIdOf(message)} copy ${index}`,
@@ -159,9 +161,10 @@ function kindOfFault(fault: TracedFault, ids: readonly NodeId[]): FaultSpan['kin
   return ids.some(node => nodeEffectOf(fault.start, node, { ids, phase: 0 }) !== null) ? 'node' : 'clock'
 }
 
-/** Returns the scene's fault, those that disturbed its messages, and those that stopped or slowed a node. */
+/** Returns the scene's fault, those that lost or delayed its messages, and those that stopped or slowed a node. */
 function toSpans({ faults, nodes: ids }: RoundTrace, scene: Scene, { fromMs, toMs }: Interval): FaultSpan[] {
-  const disturbers = new Set(scene.messages.flatMap(({ disturbances }) => disturbances.map(({ fault }) => fault)))
+  const disturbances = scene.messages.flatMap(message => message.disturbances)
+  const disturbers = new Set(disturbances.filter(({ kind }) => kind !== 'duplicated').map(({ fault }) => fault))
   return faults
     .filter(fault => hasSpan(fault) && fault.start.atMs <= toMs && fault.endMs >= fromMs)
     .filter(fault => fault === scene.fault || disturbers.has(fault) || kindOfFault(fault, ids) === 'node')
@@ -177,14 +180,16 @@ function toSpans({ faults, nodes: ids }: RoundTrace, scene: Scene, { fromMs, toM
 }
 
 /** Returns the nodes to draw. The side of a partition that has the first of them comes first. */
-function orderLanes(ids: readonly NodeId[], scene: Scene, spans: readonly FaultSpan[]): NodeId[] {
+function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultSpan[]): NodeId[] {
   const { messages, requests, marks, fault } = scene
   const active = new Set([
     ...messages.flatMap(({ sent }) => [sent.node, sent.to]),
     ...[...requests, ...marks].map(({ node }) => node),
     ...(fault !== null && actsOnNodes(fault) ? fault.start.nodes : []),
   ])
-  const nodes = ids.length <= LANES_MAX || active.size < 2 ? ids : ids.filter(node => active.has(node))
+  const isShown = ({ node, states }: Lane): boolean =>
+    active.size < 2 || active.has(node) || (lanes.length <= LANES_MAX && states.some(({ label }) => label !== ''))
+  const nodes = lanes.filter(isShown).map(({ node }) => node)
   if (scene.nodes !== undefined) return [...new Set([...scene.nodes, ...active])]
   const partitions = spans.filter(({ kind }) => kind === 'partition')
   const partition = partitions.find(({ id }) => fault !== null && id === faultIdOf(fault)) ?? partitions.at(-1)
@@ -231,7 +236,7 @@ export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagra
 export function drawScene(run: TracedRun, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
   const interval = intervalOf(scene, recordingEndMs(run.recording))
   const spans = toSpans(run.trace, scene, interval)
-  const nodes = orderLanes(run.trace.nodes, scene, spans)
+  const nodes = orderLanes(lanes, scene, spans)
   return {
     ...interval,
     lanes: nodes.flatMap(node => lanes.filter(lane => lane.node === node)),

@@ -11,6 +11,9 @@ import type { ExactlyOnceFactTypes } from './state.ts'
 export type PaymentFact = Fact<ExactlyOnceFactTypes>
 export type PaymentIncident = Incident<ExactlyOnceFactTypes>
 
+/** How long a purchase is followed after a decision in a safe round: long enough for the response to a retry. */
+const SEQUEL_MS = 15_000
+
 /** The invariant that each unsafe mistake can violate. One that is not listed can violate any. */
 const VIOLATED_BY: { readonly [code: string]: keyof typeof invariants } = {
   newKey: 'no-double-charge',
@@ -54,7 +57,9 @@ export function purchaseOf({ facts, decision, violation }: PaymentIncident): str
 /** Returns the sending of a purchase's charges, under any key and from any till, and of the bank's responses. */
 export function messagesOf(facts: readonly PaymentFact[], purchase: string, end: Fact | null) {
   const messages = sentBefore(facts, end)
-  const keys = new Set(messages.flatMap(({ body }) => (body.kind === 'charge' && body.purchase === purchase ? body.key : [])))
+  const keys = new Set(
+    messages.flatMap(({ body }) => (body.kind === 'charge' && body.purchase === purchase ? body.key : [])),
+  )
   return messages.filter(({ body }) => keys.has(body.key))
 }
 
@@ -63,10 +68,13 @@ export function involvedFacts(incident: PaymentIncident): PaymentFact[] {
   const { facts, decision, violation, witness } = incident
   const purchase = purchaseOf(incident)
   if (purchase === null) return [decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? [])
+  const end = violation ?? facts.find(({ atMs }) => atMs > decision.atMs + SEQUEL_MS) ?? null
   const requests = facts
-    .slice(0, violation?.n)
-    .filter(fact => fact.kind === 'requested' && fact.operation.kind === 'pay' && purchaseId(fact.operation) === purchase)
-  const messages = messagesOf(facts, purchase, violation)
+    .slice(0, end?.n)
+    .filter(
+      fact => fact.kind === 'requested' && fact.operation.kind === 'pay' && purchaseId(fact.operation) === purchase,
+    )
+  const messages = messagesOf(facts, purchase, end)
   // A lost confirmation comes first, because only that hides a charge which took effect.
   return [decision, ...messages.filter(({ body }) => body.kind === 'booked'), ...messages, ...requests]
 }

@@ -103,7 +103,7 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, couldCause, couldExpose, involvedFacts, },
+    scoring: { invariants, metrics, couldCause, couldExpose, involvedFacts },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),

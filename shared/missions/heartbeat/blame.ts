@@ -27,7 +27,11 @@ export const isHeartbeatArrival = (fact: HeartbeatFact, { node, peer }: { node?:
 
 /** Returns whether a fact is the node's suspicion of the peer, or the retraction of one. */
 export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', { node, peer }: Subject): boolean =>
-  fact.kind === 'acted' && fact.node === node && fact.action.kind === kind && 'peer' in fact.action && fact.action.peer === peer
+  fact.kind === 'acted' &&
+  fact.node === node &&
+  fact.action.kind === kind &&
+  'peer' in fact.action &&
+  fact.action.peer === peer
 
 /** Returns whether a wrong move can lead to a violation. Only a failure to act violates completeness or accuracy. */
 export function couldCause(
@@ -83,7 +87,10 @@ export const jobMessagesOf = (facts: readonly HeartbeatFact[], { request }: Subj
   sentBefore(facts, end).filter(({ body }) => body.kind !== 'heartbeat' && body.job === request?.operation.job)
 
 /** Returns the suspicion that a new heartbeat refuted, if the incident is about retracting one. */
-export function findRefutedSuspicion({ facts, decision, violation, witness }: HeartbeatIncident, subject: Subject): HeartbeatFact | undefined {
+export function findRefutedSuspicion(
+  { facts, decision, violation, witness }: HeartbeatIncident,
+  subject: Subject,
+): HeartbeatFact | undefined {
   if (violation?.invariant === 'accuracy-returns') return witness[0]
   if (!isBeliefChange(decision, 'trust', subject)) return undefined
   return facts.slice(0, decision.n).findLast(fact => isBeliefChange(fact, 'suspect', subject))

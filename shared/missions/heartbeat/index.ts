@@ -125,7 +125,10 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: false },
     scoring: {
       invariants,
-      metrics, couldCause, couldDelayCause, involvedFacts,
+      metrics,
+      couldCause,
+      couldDelayCause,
+      involvedFacts,
       // Telling a client that an unfinished job is done violates the invariant without any fault.
       couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },

@@ -57,13 +57,19 @@ export function transmissionsOf<S extends MissionTypes>(
 export const sentBefore = <F extends Fact>(facts: readonly F[], end: Fact | null) => sentIn(facts.slice(0, end?.n))
 
 /** Returns the sending of the message that a fact is about or responds to. */
-export function sendingOf<S extends MissionTypes>(facts: readonly Fact<S>[], about: Fact | undefined): FactOf<'sent', S> | undefined {
+export function sendingOf<S extends MissionTypes>(
+  facts: readonly Fact<S>[],
+  about: Fact | undefined,
+): FactOf<'sent', S> | undefined {
   const message = about !== undefined && 'message' in about ? about.message : null
   return facts.find((fact): fact is FactOf<'sent', S> => fact.kind === 'sent' && fact.message === message)
 }
 
 /** Returns the arrival at a node of the client request that a fact is about or responds to. */
-export function arrivalOfRequest<S extends MissionTypes>(facts: readonly Fact<S>[], about: Fact | undefined): FactOf<'requested', S> | undefined {
+export function arrivalOfRequest<S extends MissionTypes>(
+  facts: readonly Fact<S>[],
+  about: Fact | undefined,
+): FactOf<'requested', S> | undefined {
   const request = about !== undefined && 'request' in about ? about.request : null
   return facts.find((fact): fact is FactOf<'requested', S> => fact.kind === 'requested' && fact.request === request)
 }

@@ -12,12 +12,20 @@ export type PageIncident = Incident<LatencyBudgetTypes>
 export type Page = FactOf<'requested', LatencyBudgetTypes>
 
 /** Returns whether a wrong move can lead to a violation. A needless GET or a poor setting only makes pages slower. */
-export const couldCause = ({ action, n }: FactOf<'acted', LatencyBudgetTypes>, { invariant, because }: FactOf<'violated'>): boolean =>
+export const couldCause = (
+  { action, n }: FactOf<'acted', LatencyBudgetTypes>,
+  { invariant, because }: FactOf<'violated'>,
+): boolean =>
   (action.kind === 'reply-complete' && invariant === 'whole-means-whole') ||
   (action.kind === 'enqueue' && invariant === 'short-line' && n === Math.max(...because))
 
 /** Returns whether a node was late with the very page whose client timed out. */
-export function couldDelayCause(trigger: PageFact, { invariant, because, values }: FactOf<'violated'>, _facts: unknown, mistake: Mistake): boolean {
+export function couldDelayCause(
+  trigger: PageFact,
+  { invariant, because, values }: FactOf<'violated'>,
+  _facts: unknown,
+  mistake: Mistake,
+): boolean {
   if (invariant !== 'bounded-wait' || trigger.n < Math.min(...because)) return false
   if (trigger.kind === 'requested') return because.includes(trigger.n)
   return trigger.kind === 'acted' && (mistake.values['page'] ?? values['page']) === values['page']
@@ -34,7 +42,8 @@ export const endingOf = (facts: readonly PageFact[], { request }: Page): PageFac
 /** Returns the sending of a page's GETs and of the responses to them, while its client waited. */
 export const messagesOf = (facts: readonly PageFact[], page: Page) =>
   sentBefore(facts, endingOf(facts, page) ?? null).filter(
-    ({ n, node, to, body }) => n > page.n && body.request === page.local && (body.kind === 'get' ? node : to) === page.node,
+    ({ n, node, to, body }) =>
+      n > page.n && body.request === page.local && (body.kind === 'get' ? node : to) === page.node,
   )
 
 /** Returns the parts of a page that had not arrived before the fact `end`. */

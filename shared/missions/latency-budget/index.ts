@@ -42,7 +42,10 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     },
     scoring: {
       invariants,
-      metrics, couldCause, couldDelayCause, involvedFacts,
+      metrics,
+      couldCause,
+      couldDelayCause,
+      involvedFacts,
       // Only a fault at a node, not one in the network, can explain a queue that is too long.
       couldExpose: ({ nodes }, { invariant }) => invariant !== 'short-line' || nodes.length > 0,
     },

@@ -16,7 +16,9 @@ type Sent<Kind extends Message['kind'] = Message['kind']> = FactOf<'sent', Lease
 
 /** Returns the replies to increments among some facts. */
 export const incrementsIn = (facts: readonly (LeaseFact | undefined)[]) =>
-  facts.flatMap(fact => (fact?.kind === 'replied' && fact.reply.kind === 'incremented' ? { ...fact, reply: fact.reply } : []))
+  facts.flatMap(fact =>
+    fact?.kind === 'replied' && fact.reply.kind === 'incremented' ? { ...fact, reply: fact.reply } : [],
+  )
 
 /** Returns the sending of each message of one kind, with one token if that is given. */
 export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFact[], kind: Kind, token?: unknown) =>
@@ -31,7 +33,9 @@ const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
 function couldLoseUpdate({ node }: Move, { code, values }: Mistake, replies: ReturnType<typeof incrementsIn>): boolean {
   const unwritten = replies.filter(({ reply }) => reply.token === null)
   if (unwritten.length > 0)
-    return code === 'replyWithoutLock' && unwritten.some(fact => fact.node === node && fact.reply.count === values['count'])
+    return (
+      code === 'replyWithoutLock' && unwritten.some(fact => fact.node === node && fact.reply.count === values['count'])
+    )
   if (code !== 'staleWrite') return code === 'fenceTolerance'
   // The stale write either returned the count itself, or set the file back to below it.
   return replies.some(
@@ -41,7 +45,12 @@ function couldLoseUpdate({ node }: Move, { code, values }: Mistake, replies: Ret
 }
 
 /** Returns whether a wrong move can lead to a violation. */
-export function couldCause(move: Move, { invariant, values, because }: FactOf<'violated'>, facts: readonly LeaseFact[], mistake: Mistake): boolean {
+export function couldCause(
+  move: Move,
+  { invariant, values, because }: FactOf<'violated'>,
+  facts: readonly LeaseFact[],
+  mistake: Mistake,
+): boolean {
   const { action } = move
   switch (invariant) {
     case 'no-lost-update':
@@ -60,7 +69,12 @@ export function couldCause(move: Move, { invariant, values, because }: FactOf<'v
  * Returns whether a fault can expose a move. A reply without the lock needs none, and a duplicate matters only if the
  * file server had already handled the original.
  */
-export function couldExpose({ type }: FactOf<'fault-started'>, _violation: unknown, move?: Move, facts: readonly LeaseFact[] = []): boolean {
+export function couldExpose(
+  { type }: FactOf<'fault-started'>,
+  _violation: unknown,
+  move?: Move,
+  facts: readonly LeaseFact[] = [],
+): boolean {
   if (type !== 'duplicate') return move?.action.kind !== 'reply-without-lock'
   if (move?.action.kind !== 'accept-write') return false
   return facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
@@ -90,23 +104,34 @@ function moveOf({ facts, decision, violation, witness }: LeaseIncident): Move | 
 /** Returns the leases that an incident is about. */
 export function subjectOf(incident: LeaseIncident): Subject {
   const { facts, violation, witness } = incident
-  if (violation?.invariant === 'lease-kept') return { kind: 'lease', token: Number(violation.values['token']), newerToken: 0 }
+  if (violation?.invariant === 'lease-kept')
+    return { kind: 'lease', token: Number(violation.values['token']), newerToken: 0 }
   const [first, second] = messagesOf(witness, 'granted')
   if (second !== undefined) return { kind: 'grant', token: tokenOf(first), newerToken: tokenOf(second) }
   const move = moveOf(incident)
   if (move === undefined || move.action.kind === 'reply-without-lock') return { kind: 'reply', token: 0, newerToken: 0 }
-  const highest = sentBefore(facts, move).reduce((max, sent) => (sent.node === move.node ? Math.max(max, tokenOf(sent)) : max), 0)
+  const highest = sentBefore(facts, move).reduce(
+    (max, sent) => (sent.node === move.node ? Math.max(max, tokenOf(sent)) : max),
+    0,
+  )
   if (move.action.kind === 'grant-next') return { kind: 'grant', token: highest, newerToken: highest + 1 }
   const access = sendingOf(facts, move)
   if (access === undefined) return { kind: 'lease', token: highest, newerToken: 0 }
-  return { kind: 'fence', token: tokenOf(access), newerToken: 'fence' in move.action ? move.action.fence : highest, access }
+  return {
+    kind: 'fence',
+    token: tokenOf(access),
+    newerToken: 'fence' in move.action ? move.action.fence : highest,
+    access,
+  }
 }
 
 /** Returns the grant of a token, preceded by the attempt at the request from which its lease counts. */
 export function acquisitionOf(facts: readonly LeaseFact[], token: number): LeaseFact[] {
   const [grant] = messagesOf(facts, 'granted', token)
   if (grant === undefined) return []
-  const requests = messagesOf(facts, 'acquire').filter(({ node, body }) => node === grant.to && body.sentAtMs === grant.body.sentAtMs)
+  const requests = messagesOf(facts, 'acquire').filter(
+    ({ node, body }) => node === grant.to && body.sentAtMs === grant.body.sentAtMs,
+  )
   return [...requests, grant]
 }
 
@@ -120,11 +145,18 @@ export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
   const facts = incident.facts.slice(0, violation?.n)
   const past = violation === null ? facts.slice(0, decision.n) : facts
   const { kind, token, newerToken, access } = subjectOf(incident)
-  if (kind === 'grant') return [...acquisitionOf(facts, token), ...firstMessagesOf(past, token, 'release'), ...acquisitionOf(facts, newerToken)]
+  if (kind === 'grant')
+    return [
+      ...acquisitionOf(facts, token),
+      ...firstMessagesOf(past, token, 'release'),
+      ...acquisitionOf(facts, newerToken),
+    ]
   if (kind === 'lease') return [...acquisitionOf(facts, token), ...firstMessagesOf(facts, token, 'release')]
   const replies = incrementsIn(witness)
   const writeOf = (step: 'write' | 'write-ack') =>
-    replies.flatMap(({ reply }) => messagesOf(facts, step, reply.token).find(({ body }) => body.count >= reply.count) ?? [])
+    replies.flatMap(
+      ({ reply }) => messagesOf(facts, step, reply.token).find(({ body }) => body.count >= reply.count) ?? [],
+    )
   if (access === undefined) return [decision, ...replies, ...writeOf('write-ack')]
   const newerWrite = replies.length > 0 ? [] : firstMessagesOf(past, newerToken, 'write', 'write-ack')
   return [
@@ -136,6 +168,6 @@ export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
     ...newerWrite,
     ...writeOf('write'),
     ...writeOf('write-ack'),
-    ...replies.flatMap(({ reply }) => firstMessagesOf(facts, reply.token ?? 0, 'granted', 'read-reply')),
+    ...replies.flatMap(({ reply }) => firstMessagesOf(facts, reply.token ?? 0, 'granted', 'read', 'read-reply')),
   ]
 }

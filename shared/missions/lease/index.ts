@@ -145,7 +145,10 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     },
     scoring: {
       invariants,
-      metrics, couldCause, couldExpose, involvedFacts,
+      metrics,
+      couldCause,
+      couldExpose,
+      involvedFacts,
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

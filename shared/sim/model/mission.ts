@@ -344,12 +344,22 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    * Returns whether a late decision of the node that a violation names can lead to it. `trigger` is its Wait, or the
    * event that it left unanswered. Default: every one can.
    */
-  couldDelayCause?(trigger: Fact<S>, violation: FactOf<'violated'>, facts: readonly Fact<S>[], mistake: Mistake): boolean
+  couldDelayCause?(
+    trigger: Fact<S>,
+    violation: FactOf<'violated'>,
+    facts: readonly Fact<S>[],
+    mistake: Mistake,
+  ): boolean
   /**
    * Returns whether a fault can help to explain this violation. A fault that cannot is named only if it disturbed the
    * messages involved and no other had a part. `move` is the decision, if it was an action. Default: every fault can.
    */
-  couldExpose?(fault: FactOf<'fault-started'>, violation: FactOf<'violated'>, move?: FactOf<'acted', S>, facts?: readonly Fact<S>[]): boolean
+  couldExpose?(
+    fault: FactOf<'fault-started'>,
+    violation: FactOf<'violated'>,
+    move?: FactOf<'acted', S>,
+    facts?: readonly Fact<S>[],
+  ): boolean
   /**
    * Returns the facts whose messages and requests an incident involves, the most important first. Its cause names a
    * fault that disturbed them, and its story draws them. `involvementOf` documents the `defaults`. The server calls it

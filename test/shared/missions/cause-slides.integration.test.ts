@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { texts as kitTexts } from '#text/missions/kit'
-import { texts as leaseTexts } from '#text/missions/lease'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { answerCorrectly } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
@@ -65,21 +64,6 @@ describe('quorum-store', () => {
     )
     expect(others).not.toEqual([])
     expect(others.filter(({ effect }) => (effect.outcome?.sources.length ?? 0) < MAJORITY)).toEqual([])
-  })
-})
-
-describe('lease', () => {
-  test('names the lock service too if a stale write follows leases that overlapped', () => {
-    const causes = causesOf('lease', 3, turn => {
-      const choices = turn.situation.options.flatMap(({ choice }) =>
-        choice !== 'wait' && 'kind' in choice ? [choice] : [],
-      )
-      return choices.find(({ kind }) => ['grant', 'grant-next', 'accept-write'].includes(kind)) ?? answerCorrectly(turn)
-    }).filter(({ decision }) => decision.kind === 'acted' && decision.action.kind === 'accept-write')
-    const sentences = explain('lease', causes.slice(0, 3)).map(
-      ({ fault }) => fault && 'sentence' in fault && fault.sentence,
-    )
-    expect(sentences).toContainEqual(expect.stringContaining(leaseTexts.play.cause.alsoOverlapped({ lock: 'B' })))
   })
 })
 

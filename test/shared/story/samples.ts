@@ -29,7 +29,10 @@ export const sampleRound = (mission: Mission, seed: number, kind: StoryKind): Re
   playDecisionCards(mission, {
     seed,
     stage: Math.floor(seed / 2) % 2 === 0 ? 'guided' : 'unguided',
-    strategy: kind === 'safe' ? answerCorrectly : (CARELESS_STUDENTS[mission.id] ?? answerCarelessly)(CARELESS_PERCENTS[seed % CARELESS_PERCENTS.length]!),
+    strategy:
+      kind === 'safe'
+        ? answerCorrectly
+        : (CARELESS_STUDENTS[mission.id] ?? answerCarelessly)(CARELESS_PERCENTS[seed % CARELESS_PERCENTS.length]!),
   })
 
 /** Returns a recording's results, and the story that a page opens with. */

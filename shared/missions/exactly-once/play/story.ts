@@ -28,13 +28,17 @@ function stateOf(self: Self, purchase: string | null, t: StoryText['states']): L
   if (!isBank(self)) {
     const attempts = attemptsFor(self, purchase)
     if (attempts === undefined) return { label: '', tone: 'idle' }
-    return attempts.confirmedKey === null ? { label: t.unconfirmed, tone: 'idle' } : { label: t.confirmed, tone: 'active' }
+    return attempts.confirmedKey === null
+      ? { label: t.unconfirmed, tone: 'idle' }
+      : { label: t.confirmed, tone: 'active' }
   }
   const waiting = waitingCount(self)
   if (purchase === null) return { label: t.waiting({ waiting }), tone: waiting > QUEUE_CAPACITY ? 'rival' : 'active' }
   const count = chargesFor(self.disk.ledger, purchase).length
   if (count > 0) return { label: t.charged({ count }), tone: count === 1 ? 'strong' : 'rival' }
-  return chargesFor(self.memory.queue, purchase).length > 0 ? { label: t.queued, tone: 'active' } : { label: t.notCharged, tone: 'idle' }
+  return chargesFor(self.memory.queue, purchase).length > 0
+    ? { label: t.queued, tone: 'active' }
+    : { label: t.notCharged, tone: 'idle' }
 }
 
 function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['knowledge']): string {
@@ -49,17 +53,28 @@ function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['
   return attempts.isRejected ? t.busy({ node }) : t.silence({ node, ms: clockMs - attempts.firstSentAtMs })
 }
 
-/** Says when the money first moved, unless that is the harm itself. */
+/** Says when the money first moved, unless that is the harm itself, and how often a duplicate had reached the bank. */
 function describeContext(incident: PaymentIncident, t: StoryText): PaymentStatement[] {
   const { facts, decision, violation } = incident
   const purchase = purchaseOf(incident)
   const [first] = ledgersWith(facts, purchase)
   const [entry] = chargesFor(first?.disk.ledger ?? [], purchase)
   if (first === undefined || entry === undefined || first.atMs >= (violation ?? decision).atMs) return []
-  return [{ text: t.charged({ bank: first.node, ...entry }), facts: [first] }]
+  const charged = { text: t.charged({ bank: first.node, ...entry }), facts: [first] }
+  const key = decision.kind === 'acted' && 'key' in decision.action ? decision.action.key : entry.key
+  const arrivals = facts
+    .slice(0, decision.n)
+    .filter(fact => fact.kind === 'delivered' && fact.body.kind === 'charge' && fact.body.key === key)
+  if (arrivals.length < 2) return [charged]
+  return [charged, { text: t.repeated({ key, count: arrivals.length }), facts: arrivals }]
 }
 
-function describeAlternative(incident: PaymentIncident, fork: readonly PaymentFact[], firstChanged: number, t: StoryText['alternatives']): PaymentStatement | null {
+function describeAlternative(
+  incident: PaymentIncident,
+  fork: readonly PaymentFact[],
+  firstChanged: number,
+  t: StoryText['alternatives'],
+): PaymentStatement | null {
   const purchase = purchaseOf(incident)
   if (purchase === null) {
     const key = sendingOf(incident.facts, incident.witness.at(-1))?.body.key
@@ -77,11 +92,20 @@ function describeAlternative(incident: PaymentIncident, fork: readonly PaymentFa
     : { text: t.chargedOnce({ purchase }), facts: [...messages, first] }
 }
 
-function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', ExactlyOnceFactTypes>, t: StoryText['safeguards']): Safeguard | null {
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', ExactlyOnceFactTypes>,
+  t: StoryText['safeguards'],
+): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
   if (action.kind === 'ack-duplicate')
-    return { ...t.duplicate, sentence: t.duplicate.sentence({ node, key: action.key }), misconception: 'new-key', priority: 2 }
+    return {
+      ...t.duplicate,
+      sentence: t.duplicate.sentence({ node, key: action.key }),
+      misconception: 'new-key',
+      priority: 2,
+    }
   if (action.kind === 'reply-paid')
     return { ...t.paid, sentence: t.paid.sentence({ node }), misconception: 'silence-means-yes', priority: 0 }
   const key = action.kind === 'retry' ? self.memory.attempts[action.request]?.keys.at(-1) : undefined
@@ -101,6 +125,7 @@ export const createStory = (t: StoryText): MissionStory<ExactlyOnceFactTypes> =>
   },
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t),
-  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t.alternatives),
+  describeAlternative: (incident, fork, firstChanged) =>
+    describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),
 })

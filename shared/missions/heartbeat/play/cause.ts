@@ -50,7 +50,9 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const sent = facts.find(fact => fact.kind === 'sent' && fact.message === heard?.message)
   if (sent === undefined || !violation.because.includes(decision.n)) return null
   const isCrash = (fact: Fact<HeartbeatTypes>): boolean => fact.kind === 'crashed' && [node, peer].includes(fact.node)
-  const next = facts.slice(sent.n).find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeatArrival(fact, { node, peer })))
+  const next = facts
+    .slice(sent.n)
+    .find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeatArrival(fact, { node, peer })))
   const text = t.earlySuspicion
   return {
     symptom: text.symptom,
@@ -146,7 +148,13 @@ function explainEarlyReply(cause: Cause, t: Text): Explanation | null {
     .slice(0, result?.n ?? 0)
     .findLast((fact): fact is FactOf<'acted', HeartbeatTypes> => fact.kind === 'acted' && fact.node === result?.node)
   const text = t.earlyReply
-  const outcome = { node, sources: [node], heading: t.client({ number: reply.client + 1 }), value: t.done, isWrong: true }
+  const outcome = {
+    node,
+    sources: [node],
+    heading: t.client({ number: reply.client + 1 }),
+    value: t.done,
+    isWrong: true,
+  }
   return {
     symptom: text.symptom,
     invariant: text.invariant,
@@ -176,5 +184,7 @@ export function explainCause(cause: Cause, { cause: t }: PlayText): Explanation 
   if (values['node'] !== cause.node) return null
   if (typeof peer !== 'string') return explainEarlyReply(cause, t)
   if (invariant === 'suspicion-earned') return explainEarlySuspicion(cause, peer, t)
-  return     invariant === 'strong-completeness' ? explainMissedCrash(cause, peer, t) : explainLastingSuspicion(cause, peer, t)
+  return invariant === 'strong-completeness'
+    ? explainMissedCrash(cause, peer, t)
+    : explainLastingSuspicion(cause, peer, t)
 }

@@ -45,7 +45,8 @@ function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatSt
   const { facts, decision } = incident
   const subject = subjectOf(incident)
   const suspicion = findRefutedSuspicion(incident, subject)
-  if (suspicion !== undefined) return [{ text: t.suspected({ ...subject, peer: subject.peer ?? '' }), facts: [suspicion] }]
+  if (suspicion !== undefined)
+    return [{ text: t.suspected({ ...subject, peer: subject.peer ?? '' }), facts: [suspicion] }]
   const { request } = subject
   const sent = jobMessagesOf(facts, subject, decision).findLast(({ body }) => body.kind === 'job')
   if (request === undefined || sent === undefined) return []
@@ -66,7 +67,9 @@ function describeHarm(incident: HeartbeatIncident, t: StoryText): HeartbeatState
   const subject = subjectOf(incident)
   const { node, peer, request } = subject
   if (violation?.invariant !== 'suspicion-earned' || peer === null) return null
-  const power = facts.slice(0, violation.n).findLast(fact => fact.node === peer && ['crashed', 'restarted'].includes(fact.kind))
+  const power = facts
+    .slice(0, violation.n)
+    .findLast(fact => fact.node === peer && ['crashed', 'restarted'].includes(fact.kind))
   if (power?.kind === 'crashed') return null
   const restart = jobMessagesOf(facts, subject, null).find(fact => fact.node === node && fact.n > violation.n)
   if (request !== undefined && restart?.atMs === violation.atMs)
@@ -95,11 +98,16 @@ function describeAlternative(
     const facts = [...messages, reply]
     if (peer === null) return { text: t.finished(values), facts }
     if (invariant === 'strong-completeness' && worker !== peer) return { text: t.restarted(values), facts }
-    if (invariant === 'suspicion-earned' && attempts.length === 1) return { text: t.ranOnce(values), facts }
+    if (invariant === 'suspicion-earned' && attempts.length === 1) {
+      const heartbeats = fork.slice(firstChanged, reply.n).filter(fact => isHeartbeatArrival(fact, subject))
+      return { text: t.ranOnce(values), facts: [...heartbeats, ...facts] }
+    }
   }
   if (peer === null) return null
   if (invariant === 'accuracy-returns') {
-    const job = sequel.find(fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer)
+    const job = sequel.find(
+      fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer,
+    )
     return job === undefined ? null : { text: t.usedAgain({ peer }), facts: [job] }
   }
   const suspicion = sequel.find(fact => isBeliefChange(fact, 'suspect', subject))
@@ -109,20 +117,31 @@ function describeAlternative(
   return suspicion === undefined ? null : { text: t.timedOut({ node, peer }), facts: [suspicion] }
 }
 
-function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', HeartbeatTypes>, t: StoryText['safeguards']): Safeguard | null {
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', HeartbeatTypes>,
+  t: StoryText['safeguards'],
+): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
-  if (action.kind === 'reply') return { ...t.reply, sentence: t.reply.sentence({ node }), misconception: 'fire-and-forget', priority: 0 }
+  if (action.kind === 'reply')
+    return { ...t.reply, sentence: t.reply.sentence({ node }), misconception: 'fire-and-forget', priority: 0 }
   if (!('peer' in action)) return null
   const { kind, peer }: { kind: string; peer: string } = action
   if (kind === 'trust' && suspects(self, peer))
     return { ...t.trust, sentence: t.trust.sentence({ node, peer }), misconception: 'no-forgiveness', priority: 1 }
   if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
-  // A node that hears no other peer either has nowhere to restart a job.
-  const hearsOthers = self.peers.some(other => !suspects(self, other) && silenceMs(self, other) < self.timings.normalGapMs)
+  // A restart helps only if it goes to a peer that is not silent too.
+  const others = self.peers.filter(other => other !== peer && !suspects(self, other))
+  const hearsOthers = others.length > 0 && others.every(other => silenceMs(self, other) < self.timings.normalGapMs)
   const assignment = runningAt(self, peer).at(-1)
   if (assignment === undefined || !hearsOthers) return null
-  return { ...t.suspect, sentence: t.suspect.sentence({ node, peer, ...assignment }), misconception: 'trusting', priority: 2 }
+  return {
+    ...t.suspect,
+    sentence: t.suspect.sentence({ node, peer, ...assignment }),
+    misconception: 'trusting',
+    priority: 2,
+  }
 }
 
 export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
@@ -138,6 +157,7 @@ export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t),
   describeHarm: incident => describeHarm(incident, t),
-  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t.alternatives),
+  describeAlternative: (incident, fork, firstChanged) =>
+    describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),
 })

@@ -7,7 +7,16 @@ import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view
 import { sendingOf, sentIn } from '../../kit/incident-messages.ts'
 import { endingOf, messagesOf, pageOf, partsMissingAt } from '../blame.ts'
 import type { Page, PageFact, PageIncident } from '../blame.ts'
-import { dueHedges, findRequest, isQueueFull, isStalled, missingParts, queueLimit, receivedCount, requestAgeMs } from '../protocol.ts'
+import {
+  dueHedges,
+  findRequest,
+  isQueueFull,
+  isStalled,
+  missingParts,
+  queueLimit,
+  receivedCount,
+  requestAgeMs,
+} from '../protocol.ts'
 import { CLIENT_DEADLINE_MS, PAGE_PARTS } from '../state.ts'
 import type { LatencyBudgetTypes, PagePart, Self } from '../state.ts'
 
@@ -56,7 +65,9 @@ function describeContext(incident: PageIncident, { story: t, view }: Text): Page
   const missing = partsMissingAt(facts, page, decision)
   const messages = messagesOf(facts, page).filter(({ n, body }) => n < decision.n && missing.includes(body.part))
   for (const { message, to, body } of messages) {
-    const queuing = past.find(fact => fact.kind === 'acted' && fact.action.kind === 'enqueue' && fact.message === message)
+    const queuing = past.find(
+      fact => fact.kind === 'acted' && fact.action.kind === 'enqueue' && fact.message === message,
+    )
     const isAnswered = messages.some(other => other.node === to && other.body.part === body.part)
     if (queuing !== undefined && !isAnswered)
       return [{ text: t.queued({ replica: to, part: view.theParts[body.part] }), facts: [queuing] }]
@@ -72,17 +83,28 @@ function describeHarm({ witness }: PageIncident, t: Text): PageStatement | null 
 }
 
 /** Says how the sender of the GET that overfilled a queue fares in a fork. */
-function describeShedding({ facts, witness }: PageIncident, sequel: readonly PageFact[], t: StoryText['alternatives']): PageStatement | null {
+function describeShedding(
+  { facts, witness }: PageIncident,
+  sequel: readonly PageFact[],
+  t: StoryText['alternatives'],
+): PageStatement | null {
   const get = sendingOf(facts, witness.at(-1))
   if (get === undefined) return null
   const messages = sentIn(sequel).filter(({ body }) => body.request === get.body.request && body.part === get.body.part)
   const busy = messages.find(({ body, node, to }) => body.kind === 'busy' && node === get.to && to === get.node)
   if (busy === undefined) return null
-  const next = messages.find(({ n, body, node, to }) => n > busy.n && body.kind === 'get' && node === get.node && to !== get.to)
+  const next = messages.find(
+    ({ n, body, node, to }) => n > busy.n && body.kind === 'get' && node === get.node && to !== get.to,
+  )
   return { text: t.shed({ sender: get.node, replica: next?.to ?? null }), facts: next ? [busy, next] : [busy] }
 }
 
-function describeAlternative(incident: PageIncident, fork: readonly PageFact[], firstChanged: number, text: Text): PageStatement | null {
+function describeAlternative(
+  incident: PageIncident,
+  fork: readonly PageFact[],
+  firstChanged: number,
+  text: Text,
+): PageStatement | null {
   const t = text.story.alternatives
   const page = pageOf(incident)
   if (page === undefined) return describeShedding(incident, fork.slice(firstChanged), t)
@@ -110,7 +132,12 @@ function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', LatencyBudget
   if (hedge === undefined) return null
   const sentence = t.hedge.sentence({ node, replica: hedge.to, part: text.view.theParts[hedge.part] })
   // One straggler is the case for which hedging is meant.
-  return { ...t.hedge, sentence, misconception: 'nearly-whole', priority: missingParts(self, request).length === 1 ? 2 : 0 }
+  return {
+    ...t.hedge,
+    sentence,
+    misconception: 'nearly-whole',
+    priority: missingParts(self, request).length === 1 ? 2 : 0,
+  }
 }
 
 export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({

@@ -120,9 +120,7 @@ function staleWriteStory(
       outcome: outcomeOf(node, t.writeOf({ node: from }), t.token({ token })),
     },
     context,
-    effect: isLost
-      ? lostUpdate
-      : { fact: violation, title: t.acknowledges({ node }) },
+    effect: isLost ? lostUpdate : { fact: violation, title: t.acknowledges({ node }) },
     otherNode: isInTime ? from : (bystander ?? from),
   }
 }

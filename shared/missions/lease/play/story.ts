@@ -24,7 +24,9 @@ function stateOf(self: Self, subject: Subject, t: StoryText['states']): LaneStat
     return { label: blockingGrant(self) === null ? t.free : t.driftMargin, tone: 'idle' }
   }
   if (memory.lease === null) return { label: t.noLease, tone: 'idle' }
-  return leaseRemainingMs(self) > 0 ? { label: t.lease(memory.lease), tone: 'strong' } : { label: t.expired, tone: 'rival' }
+  return leaseRemainingMs(self) > 0
+    ? { label: t.lease(memory.lease), tone: 'strong' }
+    : { label: t.expired, tone: 'rival' }
 }
 
 function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['knowledge']): string {
@@ -40,7 +42,8 @@ function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['kn
     const values = { node, holder: disk.grant.node, ...timeLeft(grantExpiresAtMs(disk.grant) - clockMs) }
     return disk.grant.releasedAtMs === null ? t.unreleased(values) : t.released(values)
   }
-  if (message?.body.kind === 'granted') return t.grant({ node, ...message.body, ms: message.atMs - message.body.sentAtMs })
+  if (message?.body.kind === 'granted')
+    return t.grant({ node, ...message.body, ms: message.atMs - message.body.sentAtMs })
   if (memory.lease === null) return t.noLease({ node, count: memory.lastSeenCount })
   return t.lease({ node, token: memory.lease.token, ...timeLeft(leaseRemainingMs(self)) })
 }
@@ -49,7 +52,9 @@ function describeContext(incident: LeaseIncident, t: StoryText['context']): Leas
   const { facts, decision, witness, mistake } = incident
   const { kind, token, newerToken, access } = subjectOf(incident)
   const grantOf = (granted: number, text: typeof t.granted): LeaseStatement[] =>
-    messagesOf(facts, 'granted', granted).slice(0, 1).map(sent => ({ text: text({ ...sent, ...sent.body }), facts: [sent] }))
+    messagesOf(facts, 'granted', granted)
+      .slice(0, 1)
+      .map(sent => ({ text: text({ ...sent, ...sent.body }), facts: [sent] }))
   if (kind === 'reply') {
     const [first] = incrementsIn(witness)
     if (first === undefined || first.atMs === decision.atMs) return []
@@ -57,7 +62,11 @@ function describeContext(incident: LeaseIncident, t: StoryText['context']): Leas
   }
   if (access?.body.kind !== 'write') return grantOf(token, t.granted)
   const { count } = access.body
-  const passedOn = grantOf(newerToken, t.passedOn)
+  const [newer] = messagesOf(facts, 'granted', newerToken)
+  const isOverlap = facts.some(
+    fact => fact.kind === 'violated' && fact.invariant === 'one-holder' && Math.max(...fact.because) === newer?.n,
+  )
+  const passedOn = grantOf(newerToken, isOverlap ? t.overlapped : t.passedOn)
   const [ack] = messagesOf(facts.slice(decision.n), 'write-ack', token)
   if (mistake?.values['lowersCount'] === true && ack !== undefined && incrementsIn(witness).length > 0)
     return [...passedOn, { text: t.rolledBack({ count, before: Number(mistake.values['countBefore']) }), facts: [ack] }]
@@ -73,13 +82,20 @@ function describeHarm({ facts, violation }: LeaseIncident, t: StoryText): LeaseS
   return write === undefined ? null : { text: t.lateWrite({ node: write.node, ...write.body }), facts: [write] }
 }
 
-function describeAlternative(incident: LeaseIncident, fork: readonly LeaseFact[], firstChanged: number, t: StoryText['alternatives']): LeaseStatement | null {
+function describeAlternative(
+  incident: LeaseIncident,
+  fork: readonly LeaseFact[],
+  firstChanged: number,
+  t: StoryText['alternatives'],
+): LeaseStatement | null {
   const { kind, token } = subjectOf(incident)
   const sequel = fork.slice(firstChanged)
   switch (kind) {
     case 'fence': {
       const [rejection] = messagesOf(sequel, 'stale-token', token)
-      const stored = fork.slice(0, rejection?.n).findLast(fact => fact.kind === 'stored' && fact.node === rejection?.node)
+      const stored = fork
+        .slice(0, rejection?.n)
+        .findLast(fact => fact.kind === 'stored' && fact.node === rejection?.node)
       if (rejection === undefined || stored?.kind !== 'stored') return null
       return { text: t.rejected({ worker: rejection.to, token, count: stored.disk.count }), facts: [rejection] }
     }
@@ -89,7 +105,10 @@ function describeAlternative(incident: LeaseIncident, fork: readonly LeaseFact[]
       if (first === undefined) return null
       if (next === undefined) return { text: t.onlyHolder({ holder: first.to }), facts: [] }
       const release = firstMessagesOf(fork.slice(0, next.n), token, 'release')
-      return { text: t.grantedLater({ to: next.to, holder: first.to, wasReleased: release.length > 0 }), facts: [...release, next] }
+      return {
+        text: t.grantedLater({ to: next.to, holder: first.to, wasReleased: release.length > 0 }),
+        facts: [...release, next],
+      }
     }
     case 'lease': {
       const [release] = messagesOf(sequel, 'release', token)
@@ -100,21 +119,33 @@ function describeAlternative(incident: LeaseIncident, fork: readonly LeaseFact[]
       const same = incrementsIn(sequel).find(({ request }) => request === own?.request)
       if (own === undefined) return null
       const client = own.client + 1
-      if (same === undefined || same.reply.token === null) return same ? null : { text: t.waited({ client, ...own.reply }), facts: [] }
+      if (same === undefined || same.reply.token === null)
+        return same ? null : { text: t.waited({ client, ...own.reply }), facts: [] }
       const accesses = firstMessagesOf(fork, same.reply.token, 'read', 'read-reply', 'write', 'write-ack')
-      return { text: t.written({ client, ...same.reply }), facts: [...acquisitionOf(fork, same.reply.token), ...accesses, same] }
+      return {
+        text: t.written({ client, ...same.reply }),
+        facts: [...acquisitionOf(fork, same.reply.token), ...accesses, same],
+      }
     }
   }
 }
 
-function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', LeaseFactTypes>, t: StoryText['safeguards']): Safeguard | null {
+function safeguardOf(
+  self: Self,
+  fact: FactOf<'acted' | 'expired', LeaseFactTypes>,
+  t: StoryText['safeguards'],
+): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
   const { grant, fence } = self.disk
   const body = messageOfAction(self, action)?.body
   if (action.kind === 'reject' && body?.kind === 'write' && body.token < fence)
     return { ...t.fence, sentence: t.fence.sentence({ node, ...body, fence }), misconception: 'no-fence', priority: 3 }
-  if ((action.kind === 'acquire' || action.kind === 'release') && isInPhase(self, 'working', 'finished') && leaseRemainingMs(self) <= 0)
+  if (
+    (action.kind === 'acquire' || action.kind === 'release') &&
+    isInPhase(self, 'working', 'finished') &&
+    leaseRemainingMs(self) <= 0
+  )
     return { ...t.expiry, sentence: t.expiry.sentence({ node }), misconception: 'check-then-act', priority: 2 }
   if (action.kind !== 'grant-next' || grant === null || grant.node === action.to || !isLockFree(self)) return null
   const wasReleased = grant.releasedAtMs !== null
@@ -135,6 +166,7 @@ export const createStory = (t: StoryText): MissionStory<LeaseFactTypes> => ({
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t.context),
   describeHarm: incident => describeHarm(incident, t),
-  describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t.alternatives),
+  describeAlternative: (incident, fork, firstChanged) =>
+    describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),
 })

@@ -6,17 +6,20 @@ import { sentencesOf } from '../../story/sentences.ts'
 const mission = missions['exactly-once']!
 
 describe('the story', () => {
-test('names the lost confirmation behind a hidden charge', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'no-hidden-charge')
-expect(sentences['fault']).toBe('A partition dropped “charged c4-4” on its way from B to D.')
-expect(sentences['context']).toBe('Node B, the bank, charged client 4 $8 and recorded the idempotency key c4-4 in its ledger.')
-})
+  test('names the lost confirmation behind a hidden charge', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'no-hidden-charge')
+    expect(sentences['fault']).toBe('A partition dropped “charged c4-4” on its way from B to D.')
+    expect(sentences['context']).toBe(
+      'Node B, the bank, charged client 4 $8 and recorded the idempotency key c4-4 in its ledger.',
+    )
+  })
 
-test('shows that the same key is charged only once', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'no-double-charge')
-expect(sentences['what-if']).toBe('Had D kept to the key c5-3, purchase c5-3 would have been charged exactly once, before client 5 was told “paid”.')
-})
-
+  test('shows that the same key is charged only once', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'no-double-charge')
+    expect(sentences['what-if']).toBe(
+      'Had D kept to the key c5-3, purchase c5-3 would have been charged exactly once, before client 5 was told “paid”.',
+    )
+  })
 })

@@ -6,17 +6,18 @@ import { sentencesOf } from '../../story/sentences.ts'
 const mission = missions['latency-budget']!
 
 describe('the story', () => {
-test('says where the missing part of a page was', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'whole-means-whole')
-expect(sentences['context']).toBe('A page needs three parts, and the GET for the text had to wait in the queue of node D.')
-expect(sentences['what-if']).toBe('Had E kept fetching, client 5 would have got all 3 parts, 21 s after asking.')
-})
+  test('says where the missing part of a page was', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'whole-means-whole')
+    expect(sentences['context']).toBe(
+      'A page needs three parts, and the GET for the text had to wait in the queue of node D.',
+    )
+    expect(sentences['what-if']).toBe('Had E kept fetching, client 5 would have got all 3 parts, 21 s after asking.')
+  })
 
-test('shows the failover that load shedding allows', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'short-line')
-expect(sentences['what-if']).toBe('Had A shed the load, C would have got BUSY and asked the other replica, B.')
-})
-
+  test('shows the failover that load shedding allows', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'short-line')
+    expect(sentences['what-if']).toBe('Had A shed the load, C would have got BUSY and asked the other replica, B.')
+  })
 })

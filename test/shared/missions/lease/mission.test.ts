@@ -311,7 +311,7 @@ describe('clock faults', () => {
     expect(cluster.chain()).toEqual([
       factTexts.chain.assumption({ name: texts.assumptions['bounded-drift'] }),
       expect.stringContaining(`At ${node}, the clock jumps`),
-      expect.stringContaining(`assume bounded clock drift, but ${reason}`),
+      expect.stringContaining(`because ${reason}`),
     ])
   })
 

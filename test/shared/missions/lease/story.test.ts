@@ -6,25 +6,31 @@ import { sentencesOf } from '../../story/sentences.ts'
 const mission = missions['lease']!
 
 describe('the story', () => {
-test('names the pause that made a rejected write late', () => {
-const recording = sampleRound(mission, 1, 'safe')
-const sentences = sentencesOf(mission, recording)
-expect(sentences['fault']).toBe('Node A was paused for 28 s without noticing.')
-expect(sentences['rule']).toBe('Node D rejected the write of 110, because token 5 is below 6.')
-})
+  test('names the pause that made a rejected write late', () => {
+    const recording = sampleRound(mission, 1, 'safe')
+    const sentences = sentencesOf(mission, recording)
+    expect(sentences['fault']).toBe('Node A was paused for 28 s without noticing.')
+    expect(sentences['rule']).toBe('Node D rejected the write of 110, because token 5 is below 6.')
+  })
 
-test('names no fault for an early grant among duplicated reads', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'one-holder')
-expect(sentences['fault']).toBeUndefined()
-expect(sentences['what-if']).toBe('Had B waited, C would have got the lock only after A had released it.')
-})
+  test('names no fault for an early grant among duplicated reads', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'one-holder')
+    expect(sentences['fault']).toBeUndefined()
+    expect(sentences['what-if']).toBe('Had B waited, C would have got the lock only after A had released it.')
+  })
 
-test('does not blame a duplicate for a write that was stale the first time', () => {
-const recording = sampleRound(mission, 1, 'violation')
-const sentences = sentencesOf(mission, recording, 'fencing-monotonic')
-expect(sentences['fault']).toBeUndefined()
-expect(sentences['what-if']).toBe('Had D rejected the write, A would have got “stale token 5”, and the file would have kept the count 106.')
-})
+  test('names the lock service too if a stale write follows leases that overlapped', () => {
+    const sentences = sentencesOf(mission, sampleRound(mission, 4, 'violation'), 'no-lost-update')
+    expect(sentences['context']).toContain('Node A granted token 2 to node D while an earlier lease was still valid')
+  })
 
+  test('does not blame a duplicate for a write that was stale the first time', () => {
+    const recording = sampleRound(mission, 1, 'violation')
+    const sentences = sentencesOf(mission, recording, 'fencing-monotonic')
+    expect(sentences['fault']).toBeUndefined()
+    expect(sentences['what-if']).toBe(
+      'Had D rejected the write, A would have got “stale token 5”, and the file would have kept the count 106.',
+    )
+  })
 })
