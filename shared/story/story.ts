@@ -124,7 +124,8 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
       ...moment,
       kind: 'decision',
       heading: t.headings.decision,
-      note: exposure === null ? t.fault.notNeeded : null,
+      // A traitor is a fault too.
+      note: exposure === null && mission.setup.secretRoles === undefined ? t.fault.notNeeded : null,
       mark: { kind: 'mistake', node, label: t.labels.mistake },
     },
     ...(isFaultEarlier ? [] : faults),

@@ -15,6 +15,7 @@ import { forkToRecording, runForkIncrementally } from '../fork/run.ts'
 import { inputsOf, recordingEndMs } from '../recording/format.ts'
 import { createWorld } from '../sim/create-world.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
+import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { SequenceDiagram } from '../sim/model/view/sequence.ts'
 import type { Incident, Statement, StoryStep } from '../sim/model/view/story.ts'
@@ -91,13 +92,22 @@ export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatI
   const input = inputsOf(reality.recording).findLastIndex(
     other => other.kind === 'fault' && other.id === start.fault && other.atMs <= start.atMs,
   )
+  // Moves that were right under a broken assumption would be mistakes without it, so bots take over. Only the node
+  // that sent the first message repeats its moves, because a bot might begin another story.
+  const {
+    incident: { violation },
+    scene,
+    trace,
+  } = reality
+  const isExcused = violation !== null && brokenAssumptionOf(violation) !== undefined
+  const seats = trace.nodes.flatMap((node, seat) => (isExcused && node !== scene.messages[0]?.sent.node ? seat : []))
   const values = { type: start.type, title: faultTitle(start.type).toLowerCase() }
   return {
     text: t.whatIf.noFault.question(values),
     premise: t.whatIf.noFault.premise(values),
     plan: {
       atMs: start.type === 'adversary' ? reality.diagram.fromMs : start.atMs,
-      changes: [{ kind: 'drop-fault', input }],
+      changes: [{ kind: 'drop-fault', input }, ...playAs(seats, null)],
     },
     untilMs: horizonOf(reality),
     corrected: null,

@@ -1,6 +1,7 @@
 // Finds the wrong moves that can lead to a violation, and the orders and relays that explain a decision.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
 import { historyOf, sentIn } from '../kit/incident-messages.ts'
 import type { ByzantineFactTypes } from './state.ts'
@@ -27,14 +28,19 @@ export function findBattle(incident: BattleIncident) {
   return { battle: start?.period ?? 1, traitors: Object.keys(start?.roles ?? {}), facts: history.slice(start?.n) }
 }
 
-/** Narrows an incident to its battle's orders and lies, and the relays to the generals whose decisions it is about. */
-export function involvedFacts(incident: BattleIncident): BattleFact[] {
-  const { decision, witness } = incident
-  const { traitors, facts } = findBattle(incident)
+/** Returns the generals whose decisions an incident is about. */
+export function decidersOf({ decision, witness }: BattleIncident): NodeId[] {
   const isRelay = decision.kind === 'acted' && decision.action.kind === 'relay'
-  const deciders = (isRelay ? witness : [decision, ...witness]).map(({ node }) => node)
-  const messages = sentIn(facts).filter(
-    ({ node, to, body }) => body.kind === 'order' || traitors.includes(node) || deciders.includes(to),
-  )
-  return [decision, ...witness, ...messages]
+  return (isRelay ? witness : [decision, ...witness]).flatMap(({ node }) => node ?? [])
+}
+
+/** Returns the orders of an incident's battle, and the relays to the generals whose decisions it is about. */
+export function messagesOf(incident: BattleIncident) {
+  const deciders = decidersOf(incident)
+  return sentIn(findBattle(incident).facts).filter(({ to, body }) => body.kind === 'order' || deciders.includes(to))
+}
+
+/** Narrows an incident to the decision, the witness and `messagesOf`. */
+export function involvedFacts(incident: BattleIncident): BattleFact[] {
+  return [incident.decision, ...incident.witness, ...messagesOf(incident)]
 }

@@ -86,16 +86,25 @@ function groundsOf(incident: ElectionIncident): ElectionFact[] {
   return [...lastRenewal(incident, earlier, term), ...heartbeats.slice(0, 1), ...heartbeats.slice(-1)]
 }
 
+/** Returns the arrival of the newest request that is still waiting at the node, if the decision names none. */
+function waitingRequest({ facts, node, decision }: ElectionIncident): ElectionFact[] {
+  if (decision.kind !== 'acted') return []
+  const latest = new Map<string, ElectionFact>()
+  for (const fact of facts.slice(0, decision.n)) if ('client' in fact) latest.set(fact.request, fact)
+  return [...latest.values()].filter(fact => fact.kind === 'requested' && fact.node === node).slice(-1)
+}
+
 /** Narrows an incident to the decision with its grounds and its response, the witness, and the votes of rival leaders. */
 export function involvedFacts(incident: ElectionIncident, defaults: readonly ElectionFact[]): ElectionFact[] {
-  const { node, decision, witness } = incident
+  const { node, decision, violation, witness } = incident
+  const isAboutWaiting = violation === null && !isAboutVotes(incident)
   const response = defaults.filter(fact => fact.kind === 'sent' && fact.node === node && fact.n > decision.n)
   // A leader's first heartbeat only proves that it led, which its lane shows.
   const proof = witness.filter(fact => fact.kind !== 'sent' || fact.body.kind !== 'heartbeat' || fact.n > decision.n)
   return [
     decision,
     ...proof,
-    ...response,
+    ...(isAboutWaiting ? waitingRequest(incident) : response),
     ...groundsOf(incident),
     ...rivalElections(incident).flatMap(({ facts }) => facts),
   ]

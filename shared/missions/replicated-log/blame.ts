@@ -145,6 +145,10 @@ function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
   const trigger = findTrigger(incident)
   const carriers = carriersOf(history, subject).filter(({ to }) => to === node || to === trigger?.node)
   const replication = replicationOf(history.slice(0, witness.find(isCommit)?.n), subject)
+  if (trigger?.body.kind === 'append-entries' && incident.violation === null) {
+    const repairs = carriersOf(incident.facts.slice(history.length), subject).filter(({ to }) => to === node)
+    return [...firstPerLink(carriers), ...repairs.slice(0, 1)]
+  }
   if (trigger !== undefined) return [...firstPerLink(carriers), ...(witness.some(isCommit) ? replication : [])]
   const command = subject.entry?.command
   const arrivals = history.filter(

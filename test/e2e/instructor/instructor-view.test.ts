@@ -104,7 +104,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'start-election' }))))
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'become-leader' }))))
     await showSection(page, 'invariants')
-    const violation = page.locator('.consequences > div', { hasText: /both led term \d/ })
+    const violation = page.locator('.consequences > div', { hasText: /both acted as the leader of term \d/ })
     await page.locator('.cause', { has: violation }).locator('summary').press('Enter')
     const open = violation.getByRole('button', { name: /^Show the witness/ })
     await open.focus()

@@ -165,7 +165,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await first.act({ kind: 'become-leader' })
     await page.locator('.first-cause').waitFor()
     expect(await page.locator('.first-cause').first().textContent()).toMatch(
-      /[A-E] led term 1 with 1 of 5 votes: only its own\. A majority is 3\./,
+      /[A-E] led term 1 with 1 of 5 votes \(only its own\), but a majority is 3\./,
     )
     await invariantRow(page, 'quorum-to-lead', 'broken').waitFor()
     await page.getByRole('button', { name: /^Heron.*\d violation/ }).waitFor()

@@ -57,7 +57,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
 
   test('sees the violation when a student leads without a majority, and opens it in the replay', async () => {
     const { page, students } = await startRound()
-    const sentence = 'A led term 1 with 1 of 3 votes: only its own. A majority is 2.'
+    const sentence = 'A led term 1 with 1 of 3 votes (only its own), but a majority is 2.'
     await page.locator('.safety-verdict', { hasText: 'Not exercised' }).waitFor()
     await expectOk(students[0]!.act({ kind: 'start-election' }))
     await expectOk(students[0]!.act({ kind: 'become-leader' }))

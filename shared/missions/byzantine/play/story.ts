@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { findBattle } from '../blame.ts'
+import { decidersOf, findBattle, messagesOf } from '../blame.ts'
 import type { BattleFact, BattleIncident } from '../blame.ts'
 import {
   battleOf,
@@ -24,18 +24,23 @@ import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
 type Text = StoryText & Pick<ViewText, 'orders'>
 type BattleStatement = Statement<ByzantineFactTypes>
 
-function stateOf(self: Self, { states: t }: Text): LaneState {
+/** Labels a lane. It has a tally only if the diagram `showsVotes` of this general. */
+function stateOf(self: Self, showsVotes: boolean, { states: t }: Text): LaneState {
   const { decision } = movesOf(self)
   const commands = isCommander(self)
   if (isTraitor(self)) return { label: t.traitor({ commands }), tone: 'rival' }
-  if (decision !== null) return { label: t[decision], tone: decision === 'attack' ? 'strong' : 'active' }
-  return { label: commands ? t.commander : t.tally(tallyOf(self)), tone: 'idle' }
+  const tally = { ...tallyOf(self), showsVotes: showsVotes && !commands }
+  if (decision !== null) return { label: t[decision](tally), tone: decision === 'attack' ? 'strong' : 'active' }
+  return { label: commands ? t.commander : t.lieutenant(tally), tone: 'idle' }
 }
 
 function createLabels(incident: BattleIncident, t: Text): SequenceLabels<ByzantineFactTypes> {
   const { battle } = findBattle(incident)
   return {
-    state: self => (battleOf(self) === battle ? stateOf(self, t) : { label: '', tone: 'idle' }),
+    state: self =>
+      battleOf(self) === battle
+        ? stateOf(self, decidersOf(incident).includes(self.id), t)
+        : { label: '', tone: 'idle' },
     message: body => t.message({ ...body, order: t.orders[body.order] }),
     request: t.request,
     reply: ({ order }) => t.orders[order ?? 'none'],
@@ -54,12 +59,12 @@ function describeKnowledge(self: Self, { decision }: BattleIncident, { knowledge
   return t.votes({ ...values, retreats, missing, isSigned: usesSignatures(self) })
 }
 
-/** Says what each traitor sent, and what a loyal commander ordered. */
+/** Says what each traitor sent to those who matter, and what a loyal commander ordered. */
 function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
   const { traitors, facts } = findBattle(incident)
   const moves = facts.filter(fact => fact.kind === 'acted')
   function messagesFrom(node: NodeId): BattleFact[] {
-    const all = sentIn(facts).filter(fact => fact.node === node)
+    const all = messagesOf(incident).filter(fact => fact.node === node)
     const sent = all.filter(({ atMs }) => atMs === all[0]?.atMs)
     const arrivals = facts.filter(
       fact => fact.kind === 'delivered' && sent.some(({ message }) => message === fact.message),
@@ -69,7 +74,10 @@ function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
   function describeTraitor(node: NodeId): BattleStatement {
     const move = moves.find(fact => fact.node === node && fact.action.kind === 'betray')
     if (move?.action.kind !== 'betray') return { text: t.traitor({ node }), facts: [] }
-    const recipients = Object.entries(move.action.lies)
+    const all = Object.entries(move.action.lies)
+    const commands = messagesOf(incident).some(sent => sent.node === node && sent.body.kind === 'order')
+    const recipients = all.filter(([id]) => commands || decidersOf(incident).includes(id))
+    if (recipients.length === 0) return { text: t.traitor({ node }), facts: [] }
     const lies = [...ORDERS, undefined].flatMap(order => {
       const to = recipients.flatMap(([id, lie]) => (ORDERS.find(other => other === lie) === order ? id : []))
       return to.length === 0 ? [] : t.lie({ order: order === undefined ? null : t.orders[order], to })

@@ -5,7 +5,7 @@ import type { RaftText } from '#text/missions/kit'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findTrigger, replyTo } from '../../kit/incident-messages.ts'
+import { replyTo, findTrigger } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
 import { isAboutVotes, rivalElections } from '../blame.ts'
@@ -52,6 +52,14 @@ function describeKnowledge(self: Self, incident: ElectionIncident, t: Text): str
   return dependsOnVote ? describeVoter(self, from, body.term, t.raft) : describeRole(self, t)
 }
 
+/** A node that serves as a follower has not even its own vote, which the invariant's sentence would count. */
+function describeHarm({ violation, mistake, witness }: ElectionIncident, t: Text): Statement<ElectionTypes> | null {
+  const last = witness.at(-1)
+  if (violation?.invariant !== 'quorum-to-lead' || mistake?.code !== 'notLeader' || last?.kind !== 'replied')
+    return null
+  return { text: t.unelected({ node: last.node, term: last.reply.term }), facts: [last] }
+}
+
 /** Says who leads the term in a fork, who serves the harmed client, or that the old leader steps down. */
 function describeAlternative(
   incident: ElectionIncident,
@@ -84,10 +92,11 @@ function safeguardOf(
     const { sentence, ...text } = safeguards[id]
     return { ...text, sentence: sentence({ node: self.id }), misconception, priority }
   }
-  if (fact.kind === 'expired') {
+  // Waiting is no action, so a heartbeat stands for the moment at which a leader lets a client wait.
+  if (fact.kind === 'expired' || fact.action.kind === 'heartbeat' || fact.action.kind === 'step-down') {
     const ms = expiredForMs(self)
     // The longer ago the lease expired, the likelier it is that the diagram shows another leader.
-    return ms === null ? null : safeguard('lease', 'overconfident', 3 + ms)
+    return ms === null || self.requests.length === 0 ? null : safeguard('lease', 'overconfident', 3 + ms)
   }
   const { action } = fact
   if (action.kind === 'become-leader') return safeguard('majority', 'eager', 0)
@@ -101,6 +110,7 @@ export const createStory = (t: Text): MissionStory<ElectionTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => rivalElections(incident).map(election => describeElection(election, t.raft)),
+  describeHarm: incident => describeHarm(incident, t),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

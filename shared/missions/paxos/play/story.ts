@@ -4,7 +4,7 @@
 import type { PlayText, StoryText } from '#text/missions/paxos'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findTrigger, historyOf, replyTo } from '../../kit/incident-messages.ts'
+import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
 import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf } from '../blame.ts'
 import type { PaxosFact, PaxosIncident } from '../blame.ts'
 import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
@@ -16,18 +16,19 @@ type PaxosStatement = Statement<PaxosFactTypes>
 
 function createLabels(incident: PaxosIncident, t: Text): SequenceLabels<PaxosFactTypes> {
   const flight = flightOf(incident)
-  const [first] = incident.facts.flatMap(fact =>
-    fact.kind === 'stored' ? (acceptorState(fact.disk, flight).accepted ?? []) : [],
-  )
+  const history = historyOf(incident)
+  const proposals = messagesOf(history, flight).flatMap(({ body }) => (body.kind === 'accept' ? body : []))
+  const first = listChoices(history, flight)[0] ?? proposals[0]
+  // Promises change often, and a proposer's are visible as messages.
+  const showsPromises = findTrigger(incident) !== undefined
   return {
     state({ disk }) {
-      const { promisedBallot: ballot, accepted } = acceptorState(disk, flight)
+      const { promisedBallot, accepted } = acceptorState(disk, flight)
+      const ballot = showsPromises ? promisedBallot : ballotOf(accepted)
       if (accepted === null) return { label: t.states.empty({ ballot }), tone: 'idle' }
-      const label = t.states[accepted.ballot === ballot ? 'accepted' : 'promised']({
-        ballot,
-        value: t.gates[accepted.value],
-      })
-      return { label, tone: accepted.value === first?.value ? 'active' : 'rival' }
+      const label = accepted.ballot === ballot ? t.states.accepted : t.states.promised
+      const tone = accepted.value === first?.value ? 'active' : 'rival'
+      return { label: label({ ballot, value: t.gates[accepted.value] }), tone }
     },
     message: body => formatByKind(t.messages, argumentsOf(body, t.gates)),
     request: ({ requestedValue }) => t.request({ value: t.gates[requestedValue] }),
@@ -56,7 +57,7 @@ const describeContext = (incident: PaxosIncident, t: Text): PaxosStatement[] =>
     .filter(({ write }) => write.n !== incident.witness.at(-1)?.n)
     .map(choice => ({ text: t.chosen({ ...choice, value: t.gates[choice.value] }), facts: [choice.write] }))
 
-/** Marks the node's own early reply as the wrong one, although the other client may have been answered later. */
+/** Marks the node's own reply as the wrong one, although the other client may have been answered later. */
 function describeHarm({ witness, decision }: PaxosIncident, t: Text): PaxosStatement | null {
   const own = replyTo(witness, decision)
   const other = witness.filter(fact => fact.kind === 'replied').find(reply => reply !== own)
