@@ -50,12 +50,13 @@ describe('election', () => {
     `)
   })
 
-  test('a candidate that leads too early would have waited for its votes', () => {
-    expect(sentencesOf(election, 'eager', { seed: 2, durationMs: 40_000, nodes: 7 })).toMatchInlineSnapshot(`
+  test('a split vote would have left the term without a leader', () => {
+    expect(sentencesOf(election, 'eager', { durationMs: 40_000, nodes: 7 })).toMatchInlineSnapshot(`
       [
-        "Node C had voted for itself in term 1, and E was asking for its vote in the same term.",
-        "Node C denied its vote, because a node votes only once in each term.",
-        "Any two majorities share a node, so with one vote each, at most one candidate wins the term.",
+        "Node F was a candidate in term 1, with 2 of 7 votes: those of B and F.",
+        "Node F became the leader with 2 of the 4 votes that it needed.",
+        "An unelected leader: F led term 1 with 2 of 7 votes (F and B), but a majority is 4.",
+        "Had F waited for a majority, term 1 would have had no leader for now: unavailable, but safe.",
       ]
     `)
   })
