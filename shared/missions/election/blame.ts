@@ -94,7 +94,7 @@ function waitingRequest({ facts, node, decision }: ElectionIncident): ElectionFa
   return [...latest.values()].filter(fact => fact.kind === 'requested' && fact.node === node).slice(-1)
 }
 
-/** Narrows an incident to the decision with its grounds and its response, the witness, and the votes of rival leaders. */
+/** Narrows an incident to the decision with its grounds and its response, the witness, and rivals' votes. */
 export function involvedFacts(incident: ElectionIncident, defaults: readonly ElectionFact[]): ElectionFact[] {
   const { node, decision, violation, witness } = incident
   const isAboutWaiting = violation === null && !isAboutVotes(incident)

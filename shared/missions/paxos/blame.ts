@@ -76,7 +76,7 @@ const messagesOfPhase = (
     return body.ballot === ballot && (kind === request || kind === (request === 'prepare' ? 'promise' : 'accepted'))
   })
 
-/** Returns the messages on which a decision rests: a phase of the node's ballot, or its part in two competing ballots. */
+/** Returns the messages on which a decision rests: a phase of the node's ballot, or its part in competing ballots. */
 function groundsOf({ node, decision, mistake }: PaxosIncident, move: Decision, messages: readonly Sent[]): Sent[] {
   const own = messages.filter(sent => sent.n < decision.n && (sent.node === node || sent.to === node))
   if ('promisedBallot' in move) {

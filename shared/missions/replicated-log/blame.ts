@@ -120,7 +120,7 @@ export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent
   })
 }
 
-/** Returns the elections of other nodes that one must know of: those of a disputed term, or one that replaced the node. */
+/** Returns the elections of other nodes that matter: those of a disputed term, or one that replaced the node. */
 export function rivalElections(incident: LogIncident) {
   const { node, decision, violation } = incident
   const elections = listElections(historyOf(incident))
@@ -158,7 +158,7 @@ function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
   return [...replication, ...arrivals]
 }
 
-/** Narrows an incident to the decision and its response, the replication of its entry, and the votes of rival leaders. */
+/** Narrows an incident to the decision and its response, the replication of its entry, and rivals' votes. */
 export function involvedFacts(incident: LogIncident, defaults: readonly LogFact[]): readonly LogFact[] {
   const { node, decision, violation, witness } = incident
   const subject = subjectOf(incident)

@@ -127,7 +127,7 @@ function describeCommitInFork(fork: readonly LogFact[], subject: Subject, t: Tex
   }
 }
 
-/** Says that a follower gets the right entry in the changed part of a fork, or at least that it rejects the wrong one. */
+/** Says that a follower gets the right entry in the changed part of a fork, or rejects the wrong one. */
 function describeFollowerInFork(
   changed: readonly LogFact[],
   node: string,
