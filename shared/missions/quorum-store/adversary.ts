@@ -114,7 +114,10 @@ function stalestNode(context: Context, key: Key, isPreferred: (node: NodeId) => 
 }
 
 /** In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. */
-function sizesOfKey({ stage, timings, nodes, client, sharedRng }: Context): QuorumSizes {
+function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Context, key: Key): QuorumSizes {
+  // A fork can change the seed, and a new draw need not overlap with the key's earlier quorums.
+  if (stage === 'unguided' && previous?.operation.key === key)
+    return { readQuorum: previous.operation.readQuorum, writeQuorum: previous.operation.writeQuorum }
   const sizes = quorumSizes(timings)
   const shift = ((client + sharedRng.between('quorum shift', '', 0, 2)) % 3) - 1
   const shifted = { readQuorum: sizes.readQuorum + shift, writeQuorum: sizes.writeQuorum - shift }
@@ -126,7 +129,7 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng }: Context): Quor
 function writer(context: Context): NextStep {
   const { client, n, nowMs, previous, nodes, timings } = context
   const key = keyInEpoch(currentEpoch(timings), client)
-  const operation = { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context) } as const
+  const operation = { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) } as const
   if (previous === null) return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation }
   const isAcrossPartition = (node: NodeId): boolean =>
     node !== previous.node && !context.reachableFrom(previous.node).includes(node)
