@@ -128,7 +128,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
 }
 
 /** Paints text centred on a point. The vertical offset centres capital letters. */
-export function paintText(
+function paintText(
   context: CanvasRenderingContext2D,
   text: string,
   x: number,

@@ -1,7 +1,7 @@
 // A worker that counts the safe futures of a round's forks. It sends one response for each sample, in order.
 
-import { countSafeFutures } from '#shared/fork/futures.ts'
-import type { FutureSample } from '#shared/fork/futures.ts'
+import { countSafeFutures } from '#shared/story/safe-futures.ts'
+import type { FutureSample } from '#shared/story/safe-futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'

@@ -2,10 +2,9 @@
 // whether an outcome was luck. With another seed every node's history diverges, so correct bots take over the students'
 // seats at the fork time. The students' later decisions are retained as in any fork, unless the plan delegates them.
 
-import { isUnsafe } from '../analysis/root-cause.ts'
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { Seed, SimMs } from '../sim/model/types.ts'
+import type { Seed } from '../sim/model/types.ts'
 import type { ForkPlan } from './change.ts'
 import { prepareOrigin, runFork } from './run.ts'
 import type { ForkOrigin } from './run.ts'
@@ -24,22 +23,4 @@ export function createFutureRunner(origin: ForkOrigin, plan: ForkPlan): (n: numb
     runFork(prepared, plan, { sink, forkSeed: futureSeed(origin.header.seed, n), skipDigest: true })
     return violations
   }
-}
-
-/** The futures of one fork, each followed until `untilMs`. */
-export interface FutureSample {
-  plan: ForkPlan
-  untilMs: SimMs
-  count: number
-  /** An invariant whose violations count even if they are excused, or concern only liveness. */
-  invariant: string | null
-}
-
-/** Returns how many futures have no violation of safety between the fork and `untilMs`. */
-export function countSafeFutures(origin: ForkOrigin, { plan, untilMs, count, invariant }: FutureSample): number {
-  const inputs = origin.inputs.filter(({ atMs }) => atMs <= untilMs)
-  const runFuture = createFutureRunner({ ...origin, inputs, endMs: untilMs }, plan)
-  return Array.from({ length: count }, (_, index) => runFuture(index + 1)).filter(
-    violations => !violations.some(violation => isUnsafe(violation) || violation.invariant === invariant),
-  ).length
 }

@@ -129,7 +129,7 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
 }
 
 /** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
-export const validateMisconception = (
+const validateMisconception = (
   { protocol: { misconceptions }, id }: Pick<Mission, 'id' | 'protocol'>,
   misconception: string,
 ): string | null =>

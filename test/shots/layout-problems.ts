@@ -39,6 +39,8 @@ const OVERLAYS = [
   '.more-faults',
   '.instructor-say',
   '.demo-busy',
+  // A sequence diagram scrolls under the names of its lanes.
+  '.seq-gutter',
 ]
 /** What opens a menu, a drawer, a section of the instructor's drawer or a dialog. */
 const OPENERS = [

@@ -25,7 +25,7 @@ export interface DiagramPage {
 /** The room on a page, in messages. */
 export const PAGE_SIZE = 20
 /** The room that the start or the end of a request takes. */
-const REQUEST_SIZE = 3
+const REQUEST_SIZE = 2
 const NO_STATE: LaneState = { label: '', tone: 'idle' }
 
 const kindOf = ({ kind }: { kind: string }): string => kind.replaceAll('-', ' ')

@@ -19,7 +19,8 @@ export interface ReplayStart {
  *
  * - `violation=FACT` or `cause=FACT` names a violation.
  * - `decision=NODE.MS` names the reader's node, and selects the violation that it caused nearest to that time.
- * - `t=MS` or `what-if=MS` names a time, and `above` the view of the cluster.
+ * - `t=MS` or `what-if=MS` names a time, and selects the violation of a decision at exactly that time.
+ * - `above` names the view of the cluster.
  */
 export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment: string): ReplayStart {
   const params = new URLSearchParams(fragment.slice(1))
@@ -29,7 +30,11 @@ export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment:
   const atMs = toNumber(params.get('t') ?? params.get('what-if') ?? decisionTime)
   const fact = toNumber(params.get('violation') ?? params.get('cause'))
   const [nearest] = (evaluation?.occurrences() ?? [])
-    .filter(({ decision, effect }) => 'node' in decision && decision.node === ownNode && effect.severity !== 'liveness')
+    .filter(({ decision, effect, atMs: decisionMs }) =>
+      ownNode === null
+        ? decisionMs === atMs
+        : 'node' in decision && decision.node === ownNode && effect.severity !== 'liveness',
+    )
     .toSorted((a, b) => Math.abs(a.atMs - (atMs ?? 0)) - Math.abs(b.atMs - (atMs ?? 0)))
   return {
     violation: (replayed.violations.find(({ n }) => n === fact) ?? nearest?.effect)?.n ?? null,

@@ -4,7 +4,7 @@
 // no student is to blame for. So a future repeats only the students' mistakes, and correct bots make their other moves.
 
 import type { ForkChange } from '#shared/fork/change.ts'
-import type { FutureSample } from '#shared/fork/futures.ts'
+import type { FutureSample } from '#shared/story/safe-futures.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { RoundStory } from '#shared/story/story.ts'
 import type { ReplayRound } from '../replay/replay.ts'

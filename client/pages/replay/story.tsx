@@ -8,6 +8,7 @@ import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
+import type { Blame } from '#shared/sim/model/results.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Steps } from '#shared/story/diagram.ts'
 import { buildStoryInSteps } from '#shared/story/story.ts'
@@ -69,7 +70,8 @@ export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
       ? (round.replayed.violations.find(({ n }) => n === chosen) ?? round.causes[0]?.effect)
       : story.cause?.effect
   const step = story?.steps[index ?? 0]
-  const atMs = (step?.kind === 'what-if' ? story?.cause?.atMs : step?.untilMs) ?? violation?.atMs ?? 0
+  const stepMs = step?.kind === 'what-if' ? story?.cause?.atMs : step?.untilMs
+  const atMs = Math.min(stepMs ?? violation?.atMs ?? 0, violation?.atMs ?? Infinity)
   return {
     story,
     isPending: result === null,
@@ -113,6 +115,8 @@ function CauseMenu({ round: { causes, mission }, state }: { round: ReplayRound; 
   const current = causes.findIndex(({ violations }) => violations.some(({ n }) => n === state.violation?.n))
   const isSafe = causes.every(({ effect }) => effect.severity === 'liveness')
   if (causes.length + Number(isSafe) < 2) return null
+  const headlineOf = (blame: Blame): string | undefined =>
+    'node' in blame ? mission.view.describeMistake(blame.node, blame.mistake).headline : undefined
   return (
     <Menu label={isSafe ? texts.story.others : texts.story.cause({ n: current + 1, count: causes.length })}>
       {isSafe && (
@@ -123,7 +127,7 @@ function CauseMenu({ round: { causes, mission }, state }: { round: ReplayRound; 
       {causes.map(({ atMs, decision, effect }, index) => (
         <Button kind="quiet" pressed={index === current} onClick={() => state.choose(effect.n)}>
           <time class="mono">{formatClock(atMs, 'm:ss')}</time> {invariantName(mission, effect.invariant)}
-          {decision.kind !== 'unknown' && `: ${describeBlame(decision)}`}
+          {decision.kind !== 'unknown' && `: ${headlineOf(decision) ?? describeBlame(decision)}`}
         </Button>
       ))}
     </Menu>

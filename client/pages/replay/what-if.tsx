@@ -70,6 +70,8 @@ function Futures({
   counts: readonly number[]
 }) {
   const [changed, unchanged] = counts
+  // Unless some unchanged future repeats the violation, safe futures say nothing about the change.
+  const isMeaningful = story.cause === null || unchanged !== FUTURE_COUNT
   const share = (safe: number | undefined, format: typeof texts.changed) => (
     <p>
       <meter max={FUTURE_COUNT} value={safe ?? 0} aria-hidden="true" />
@@ -78,12 +80,12 @@ function Futures({
   )
   return (
     <div class="what-if-futures" role="status" aria-busy={unchanged === undefined}>
-      {share(unchanged, texts.unchanged)}
-      {share(changed, texts.changed)}
+      {isMeaningful && share(unchanged, texts.unchanged)}
+      {isMeaningful && share(unchanged === undefined ? undefined : changed, texts.changed)}
       <small>
         {texts.futures({ fromMs: question.plan.atMs, untilMs: question.untilMs })}{' '}
-        {story.cause !== null && unchanged === FUTURE_COUNT && texts.notReproduced}{' '}
-        {question.corrected !== null && (changed ?? FUTURE_COUNT) < FUTURE_COUNT && texts.otherCauses}
+        {!isMeaningful && texts.notReproduced}{' '}
+        {isMeaningful && question.corrected !== null && (changed ?? FUTURE_COUNT) < FUTURE_COUNT && texts.otherCauses}
       </small>
     </div>
   )

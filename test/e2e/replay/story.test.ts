@@ -39,9 +39,9 @@ describe.skipIf(isMissing('chromium'))("a replay's story", () => {
     for (const { text, premise } of story.questions) {
       await page.getByRole('radio', { name: text, checked: true }).waitFor()
       await page.getByRole('region', { name: 'What would have happened' }).getByText(premise).waitFor()
-      await page.getByText(/^With the change: safe in \d+ of 50 futures$/).waitFor()
       await page.keyboard.press(' ')
     }
+    await page.getByText(/^With the change: safe in \d+ of 50 futures$/).waitFor()
   })
 
   test('goes forward on Space after a click on Back', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { countSafeFutures, createFutureRunner, futureSeed } from '#shared/fork/futures.ts'
+import { countSafeFutures } from '#shared/story/safe-futures.ts'
+import { createFutureRunner, futureSeed } from '#shared/fork/futures.ts'
 import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'

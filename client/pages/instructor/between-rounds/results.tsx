@@ -137,8 +137,7 @@ function replayPath(session: InstructorSession, played: PlayedRound, selected: n
   }
   const origin = played.cause === 'pending' ? null : played.cause?.origin
   const originCluster = clusters.find(({ name }) => name === origin?.recording.header.cluster)
-  if (origin && originCluster)
-    return pathOf(originCluster.cluster, `#decision=${origin.node}.${Math.max(0, origin.atMs - 1)}`)
+  if (origin && originCluster) return pathOf(originCluster.cluster, `#t=${origin.atMs}`)
   const highlight = pickReplay(
     clusters.map(candidate => {
       const leaderless = candidate.leaderless(candidate.clock.at(performance.now()))

@@ -12,7 +12,7 @@ import { texts } from '#text/play'
 type FormValues = { readonly [name: string]: number | number[] }
 
 /** Input for a logical timestamp: one box for the Lamport clock and one for each entry of the vector clock. */
-export function TimestampInput({
+function TimestampInput({
   label,
   peers,
   value,

@@ -96,6 +96,7 @@ describe('findReplayStart', () => {
     [`#cause=${effect.n}`, { violation: effect.n }],
     [`#decision=${node}.${atMs}`, { violation: effect.n, ownNode: node, atMs }],
     ['#t=999999999', { atMs: round.endMs }],
+    [`#t=${atMs}`, { violation: effect.n, atMs }],
     ['#above', { showsCluster: true }],
     ['#violation=0&decision=Z.x', {}],
   ])('reads %s', (fragment, expected) => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { futureSamplesOf } from '#client/model/what-if/future-samples.ts'
-import { countSafeFutures } from '#shared/fork/futures.ts'
+import { countSafeFutures } from '#shared/story/safe-futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -25,6 +25,12 @@ describe('the futures of a question', () => {
     })
     const origin = forkOriginOf(mission, replay(recording), 0)
     expect(firstSamplesOf(recording).map(sample => countSafeFutures(origin, { ...sample, count: 5 }))).toEqual([5, 0])
+  })
+
+  test('stay safe after a faultless round in which each key has its own quorum sizes', () => {
+    const recording = sampleRound(mission, 3, 'safe')
+    const [, unchanged] = firstSamplesOf(recording)
+    expect(countSafeFutures(forkOriginOf(mission, replay(recording), 0), { ...unchanged, count: 6 })).toBe(6)
   })
 
   test('leave every sound move to a bot', () => {
