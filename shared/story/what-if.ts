@@ -247,6 +247,10 @@ function isRecurrence(
   fork: RoundTrace,
   firstChanged: number,
 ): boolean {
+  // A key can hold a fact's number, which a fork shifts.
+  const isIdentical =
+    other.atMs === violation?.atMs && JSON.stringify(other.values) === JSON.stringify(violation.values)
+  if (isIdentical) return true
   // Several nodes can each be late after the same event.
   if (other.severity === 'liveness' && other.values['node'] !== violation?.values['node']) return false
   const requests = new Set(witness.map(fact => fork.requestOf(fact)).filter(request => request !== undefined))

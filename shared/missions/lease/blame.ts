@@ -30,17 +30,24 @@ export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFa
 const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
   sent !== undefined && 'token' in sent.body ? sent.body.token : 0
 
-function couldLoseUpdate({ node }: Move, { code, values }: Mistake, replies: ReturnType<typeof incrementsIn>): boolean {
+function couldLoseUpdate(
+  { node, n }: Move,
+  { code, values }: Mistake,
+  replies: ReturnType<typeof incrementsIn>,
+  facts: readonly LeaseFact[],
+): boolean {
   const unwritten = replies.filter(({ reply }) => reply.token === null)
   if (unwritten.length > 0)
     return (
       code === 'replyWithoutLock' && unwritten.some(fact => fact.node === node && fact.reply.count === values['count'])
     )
   if (code !== 'staleWrite') return code === 'fenceTolerance'
-  // The stale write either returned the count itself, or set the file back to below it.
+  // The stale write either belongs to the older lease, or set the file back before the newer one began to write.
+  const tokens = replies.map(({ reply }) => reply.token ?? 0)
+  if (values['token'] === Math.min(...tokens)) return true
+  if (messagesOf(facts.slice(0, n), 'write', Math.max(...tokens)).length > 0) return false
   return replies.some(
-    ({ reply: { token, count } }) =>
-      token === values['token'] || (Number(values['count']) < count && count <= Number(values['countBefore'])),
+    ({ reply: { count } }) => Number(values['count']) < count && count <= Number(values['countBefore']),
   )
 }
 
@@ -54,7 +61,7 @@ export function couldCause(
   const { action } = move
   switch (invariant) {
     case 'no-lost-update':
-      return couldLoseUpdate(move, mistake, incrementsIn(because.map(n => facts[n])))
+      return couldLoseUpdate(move, mistake, incrementsIn(because.map(n => facts[n])), facts)
     case 'one-holder':
       return action.kind === 'grant' || action.kind === 'grant-next'
     case 'lease-kept':

@@ -111,7 +111,9 @@ function describeAlternative(
     return job === undefined ? null : { text: t.usedAgain({ peer }), facts: [job] }
   }
   const suspicion = sequel.find(fact => isBeliefChange(fact, 'suspect', subject))
-  const heartbeat = nextHeartbeat(fork, firstChanged, subject)
+  // A timeout may have been set long before the silence that it cut short.
+  const silenceEndMs = invariant === 'suspicion-earned' ? (incident.violation?.atMs ?? 0) : 0
+  const heartbeat = nextHeartbeat(fork, sequel.find(({ atMs }) => atMs >= silenceEndMs)?.n ?? fork.length, subject)
   if (heartbeat !== undefined && heartbeat.n < (suspicion?.n ?? Infinity))
     return { text: t.heardInTime({ node, peer }), facts: [heartbeat] }
   return suspicion === undefined ? null : { text: t.timedOut({ node, peer }), facts: [suspicion] }
