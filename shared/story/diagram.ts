@@ -141,6 +141,8 @@ function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabe
 export const labelEnding = (end: NonNullable<TracedRequest['end']>, labels: SequenceLabels): string =>
   end.kind === 'replied' ? labels.reply(end.reply) : t.labels[end.kind]
 
+const firstNodeOf = ({ start }: TracedRequest): NodeId => (start.kind === 'asked' ? start.to : start.node)
+
 function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): RequestBar {
   const { start, node } = request
   const end = request.end !== null && request.end.atMs <= toMs ? request.end : null
@@ -148,6 +150,7 @@ function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): 
     id: requestIdOf(request),
     client: start.client + 1,
     node,
+    ...(firstNodeOf(request) !== node && { firstNode: firstNodeOf(request) }),
     fromMs: start.atMs,
     toMs: end?.atMs ?? toMs,
     label: labels.request(start.operation),
@@ -184,6 +187,7 @@ function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultS
   const { messages, requests, marks, fault } = scene
   const active = new Set([
     ...messages.flatMap(({ sent }) => [sent.node, sent.to]),
+    ...requests.map(firstNodeOf),
     ...[...requests, ...marks].map(({ node }) => node),
     ...(fault !== null && actsOnNodes(fault) ? fault.start.nodes : []),
   ])

@@ -26,7 +26,13 @@ import type { Steps, TracedRun } from './diagram.ts'
 import { findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftHarm, draftKnowledge, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
-import { answerWhatIfInSteps, correctionQuestions, misconceptionQuestion, noFaultQuestion } from './what-if.ts'
+import {
+  answerWhatIfInSteps,
+  correctionQuestions,
+  misconceptionQuestion,
+  noFaultQuestion,
+  tryWhatIfInSteps,
+} from './what-if.ts'
 import type { Reality, WhatIfQuestion } from './what-if.ts'
 
 export interface RoundStory {
@@ -131,6 +137,9 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
     ...(isFaultEarlier ? [] : faults),
     harm,
   ])
+  const [withoutFault] = questions
+  const isIncidental = withoutFault && (yield* tryWhatIfInSteps(reality, withoutFault)).violation !== undefined
+  for (const step of steps) if (isIncidental && step.kind === 'fault') step.note = t.fault.incidental
   // Another student's later mistake can violate the same invariant. The sentence then says that it is corrected too.
   const [alone, together] = correctionQuestions(reality, node, correction)
   const first = yield* answerWhatIfInSteps(reality, alone)

@@ -264,8 +264,11 @@ function isRecurrence(
   return other.invariant === violation?.invariant && (other.key === violation.key || facts.some(isShared))
 }
 
-/** Runs the fork of a question, and returns what happened in it. */
-export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion): Steps<WhatIfAnswer> {
+/** Runs the fork of a question. `violation` is the story's own if it recurs there or, for a safe round, any. */
+export function* tryWhatIfInSteps(
+  reality: Reality,
+  question: WhatIfQuestion,
+): Steps<{ fork: TracedRun; firstChanged: number; violation: FactOf<'violated'> | undefined }> {
   const fork = yield* forkInSteps(reality, question)
   const { facts } = fork.trace
   const isChanged = (fact: Fact): boolean => {
@@ -278,6 +281,12 @@ export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion)
     .slice(Math.min(firstChanged, original?.n ?? Infinity))
     .filter(fact => fact.kind === 'violated')
     .find(fact => (original === null ? isUnsafe(fact) : isRecurrence(reality.incident, fact, fork.trace, firstChanged)))
+  return { fork, firstChanged, violation }
+}
+
+/** Runs the fork of a question, and returns what happened in it. */
+export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion): Steps<WhatIfAnswer> {
+  const { fork, firstChanged, violation } = yield* tryWhatIfInSteps(reality, question)
   const { sentence, note, scene, ...outcome } =
     violation === undefined
       ? safeOutcome(reality, question, fork.trace, firstChanged)

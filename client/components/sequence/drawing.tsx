@@ -127,8 +127,8 @@ function FaultArea({ fault, box, hatch }: { fault: PlacedFault['fault']; box: Bo
   return <path class="seq-line" d={pathOf(corners)} />
 }
 
-function RequestLines({ box, laneY, isAnswered }: PlacedRequest & { isAnswered: boolean }) {
-  const down = `M${box.left} ${box.bottom}V${laneY}m-4-7 4 7 4-7`
+function RequestLines({ box, firstLaneY, laneY, isAnswered }: PlacedRequest & { isAnswered: boolean }) {
+  const down = `M${box.left} ${box.bottom}V${firstLaneY}m-4-7 4 7 4-7`
   const up = `M${box.right} ${laneY}V${box.bottom}m-4 7 4-7 4 7`
   return (
     <>

@@ -46,7 +46,8 @@ export interface PlacedLane {
 export interface PlacedRequest {
   request: RequestBar
   box: Bounds
-  /** The upper edge of its node's lane. */
+  /** The upper edges of the lanes of the node that was asked first, and of the one that answered. */
+  firstLaneY: number
   laneY: number
 }
 
@@ -222,6 +223,7 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   const requests = diagram.requests.map(request => ({
     request,
     box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
+    firstLaneY: rows.laneOf(request.firstNode ?? request.node).top,
     laneY: rows.laneOf(request.node).top,
   }))
   const space: LabelSpace = {
@@ -235,7 +237,7 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
     lines: arrows.map(({ line }) => line),
     arrowEnds: [
       ...arrows.map(({ line }) => boxAround(line[1], 18)),
-      ...requests.map(({ box, laneY }) => boxAround([box.left, laneY], 4, 12)),
+      ...requests.map(({ box, firstLaneY }) => boxAround([box.left, firstLaneY], 4, 12)),
     ],
   }
   const lanes = diagram.lanes.map(lane => ({

@@ -50,7 +50,11 @@ export function describeDiagram(view: DiagramView): DiagramSentence[] {
     ...faults
       .filter(({ toMs }) => toMs < diagram.toMs)
       .map(fault => ({ id: fault.id, atMs: fault.toMs, text: texts.faultEnds(fault) })),
-    ...requests.map(request => ({ id: request.id, atMs: request.fromMs, text: texts.request(request) })),
+    ...requests.map(({ firstNode, ...request }) => ({
+      id: request.id,
+      atMs: request.fromMs,
+      text: firstNode === undefined ? texts.request(request) : texts.redirectedRequest({ ...request, firstNode }),
+    })),
     ...lanes.flatMap(lane =>
       spansOf(diagram, lane)
         .filter(({ label }) => label !== '')

@@ -236,14 +236,20 @@ export class SeatDecisions {
     if (isWait(note)) this.#stateOf(situation).waitedRevision = situation.revision
   }
 
-  /** Returns the most favourable verdict of the grace period: a sound one, and then one with a card. */
-  #judgeWithGrace({ action, atMs }: FactOf<'acted'>, self: Self): Verdict {
+  /**
+   * Returns the most favourable verdict of the grace period: a sound one, and then one with a card. An unsafe move that
+   * this excuses can still explain a violation.
+   */
+  #judgeWithGrace(fact: FactOf<'acted'>, self: Self): Verdict {
+    const { action, atMs } = fact
     const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, this.#node.level, state, action)
     const latest = judgeIn(self)
     if (latest.mistake === null) return latest
     const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
     const verdicts = earlier.map(judgeIn)
     const sound = verdicts.findLast(({ mistake }) => mistake === null)
+    if (sound !== undefined && latest.mistake.severity === 'unsafe')
+      this.excusedMistakes.push(this.#toDecision('move', fact, latest, action))
     return (
       sound ?? { ...latest, situation: verdicts.findLast(({ situation }) => situation !== null)?.situation ?? null }
     )

@@ -101,9 +101,8 @@ export interface ViewDefinition<S extends MissionTypes> extends Omit<
 /** The parts of a mission. `Mission` documents the members. */
 interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends Pick<
   Mission<S>,
-  'id' | 'version' | 'workload' | 'faults' | 'debrief'
+  'id' | 'version' | 'workload' | 'faults' | 'story' | 'debrief'
 > {
-  story?: Mission<S>['story']
   lesson: LessonPlan
   stages: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
@@ -131,16 +130,6 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
-    story: parts.story ?? {
-      labels: () => ({
-        state: () => ({ label: '', tone: 'idle' }),
-        message: m => m.kind,
-        request: o => o.kind,
-        reply: r => r.kind,
-      }),
-      describeKnowledge: () => '',
-      safeguardOf: () => null,
-    },
     stages: { ...parts.stages, challenge: { ...parts.stages.challenge, ...text.challenge } },
     title: text.title,
     lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },

@@ -148,6 +148,12 @@ describe('the fault of a cause', () => {
     expect(sentence).toBe(`The instructor ${verb} a message from node C to node A.`)
   })
 
+  test('is called inessential only if the violation recurs without it', () => {
+    const faultNoteOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')?.note
+    expect(faultNoteOf([PARTITION])).toContain('It ended at 0:21')
+    expect(faultNoteOf([PARTITION, fault('latency', SLOW)])).toContain('not essential')
+  })
+
   test('fails the contract if it is denied, or if it touched nothing', () => {
     const story = play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)])
     const named = [null, ...story.reality.trace.faults.map(({ start }) => start)]

@@ -53,7 +53,6 @@ export interface CauseScene<S extends MissionTypes = MissionTypes> {
   fact: Fact<S>
   /** What happens, without a verdict, such as "Node B answers a write". */
   title: string
-  sentence?: string
   /** Replaces `CauseExplanation.rowsOf` for this moment. */
   rows?: readonly CauseRow[]
   /**

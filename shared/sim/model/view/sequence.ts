@@ -30,6 +30,8 @@ export interface RequestBar {
   client: number
   /** The node that answered, or else the last that was asked. */
   node: NodeId
+  /** The node that was asked first, if it redirected the client to another. */
+  firstNode?: NodeId
   fromMs: SimMs
   toMs: SimMs
   label: string
