@@ -119,11 +119,10 @@ function LaneName({ lane, box, isOwn }: PlacedLane & { isOwn: boolean }) {
 function FaultArea({ fault, box, hatch }: { fault: PlacedFault['fault']; box: Bounds; hatch: string }) {
   if (fault.kind === 'node') return <rect class="seq-outage" {...rectOf(box)} fill={hatch} />
   if (fault.kind !== 'partition') return <rect class="seq-degraded" {...rectOf(box)} />
-  const count = Math.ceil((box.right - box.left) / ZIGZAG_STEP)
-  const corners = Array.from({ length: count + 1 }, (_, n): Point => [
-    box.left + ((box.right - box.left) * n) / count,
-    n % 2 === 0 ? box.top : box.bottom,
-  ])
+  // All zigzags share a grid, so that two partitions in one gap make one line.
+  const corners: Point[] = []
+  for (let n = Math.round(box.left / ZIGZAG_STEP); n <= Math.round(box.right / ZIGZAG_STEP); n++)
+    corners.push([n * ZIGZAG_STEP, n % 2 === 0 ? box.top : box.bottom])
   return <path class="seq-line" d={pathOf(corners)} />
 }
 

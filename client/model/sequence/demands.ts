@@ -3,7 +3,7 @@
 
 import { groupBy } from '#shared/consistency/group-by.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { Lane, LaneState, MessageArrow, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import type { Lane, LaneState, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { MARK_RADIUS, messageWidths, paddedWidth, requestWidths } from './geometry.ts'
 import type { Rows } from './rows.ts'
 import type { Demand } from './time-axis.ts'
@@ -16,8 +16,8 @@ const PITCH = 20
 /** Returns an instant after all that is drawn for the millisecond `atMs`. */
 export const endOfInstant = (atMs: SimMs): SimMs => atMs + 0.9
 
-/** Returns the instant at which the bar of a request or a fault ends. */
-export const barEndOf = ({ fromMs, toMs }: { fromMs: SimMs; toMs: SimMs }): SimMs => Math.max(toMs, fromMs + 0.5)
+/** Returns the instant at which a request's bar begins, which is before all that happens with its reply. */
+export const requestStartOf = ({ fromMs, toMs }: RequestBar): SimMs => Math.min(fromMs, toMs - 0.05)
 
 /** Returns the instant at which an arrow ends. Each lost message has its own, so that the crosses are apart. */
 export function arrowEndOf({ messages }: SequenceDiagram, message: MessageArrow): SimMs {
@@ -81,16 +81,16 @@ export function listDemands(
       { fromMs: diagram.fromMs, toMs: endMs, width: 0 },
       ...requests.map(request => {
         const { client, label, reply } = requestWidths(request)
-        return { fromMs: request.fromMs, toMs: barEndOf(request), width: client + label + reply + 1 }
+        return { fromMs: requestStartOf(request), toMs: request.toMs, width: client + label + reply + 1 }
       }),
       ...messages.map(message => arrow(message, crowded.has(message.id) ? 0.8 : 0)),
       ...crosses,
-      ...faults.map(fault => ({ fromMs: fault.fromMs, toMs: barEndOf(fault), width: FAULT_WIDTH_MIN })),
+      ...faults.map(fault => ({ fromMs: fault.fromMs, toMs: endOfInstant(fault.toMs), width: FAULT_WIDTH_MIN })),
       ...marks.map(({ atMs }) => ({ fromMs: atMs, toMs: endMs, width: 3 * MARK_RADIUS })),
       ...states.filter(({ isRequired }) => isRequired),
     ],
     optional: [
-      ...keepApart(requests.flatMap(request => [request.fromMs, barEndOf(request)])),
+      ...keepApart(requests.flatMap(request => [requestStartOf(request), request.toMs])),
       ...states,
       ...arrivals,
       ...messages.map(message => arrow(message, 0.4)),

@@ -86,7 +86,7 @@ export function placeInBar({ taken, lines }: LabelSpace, width: number, bar: Bou
   for (let left = bar.left + PADDING; left + width < bar.right; left += PADDING / 2) {
     if (first !== null && left > first.left + BAR_SHIFT_MAX) break
     const box = boxAround([left + width / 2, centerOf(bar)[1]], width, LABEL_HEIGHT - PADDING)
-    if (taken.some(other => overlaps(box, other))) continue
+    if (taken.some(other => overlaps(grow(box, PADDING / 2), other))) continue
     if (!lines.some(line => crosses(line, box))) return box
     first ??= box
   }

@@ -3,7 +3,7 @@
 
 import { groupBy } from '#shared/consistency/group-by.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import type {
   FaultSpan,
@@ -14,7 +14,7 @@ import type {
   RequestBar,
   SequenceDiagram,
 } from '#shared/sim/model/view/sequence.ts'
-import { arrowEndOf, barEndOf, endOfInstant, listDemands, spansOf } from './demands.ts'
+import { arrowEndOf, endOfInstant, listDemands, requestStartOf, spansOf } from './demands.ts'
 import {
   MARK_RADIUS,
   SMALL_FONT,
@@ -124,6 +124,7 @@ const SCALE_STEP = 0.93
 const GUTTER_MIN = 76
 const RIGHT_MARGIN = 20
 const TICK_CLEARANCE = 44
+const LABEL_OVERHANG = 14
 const ATTEMPTS_MAX = 3
 /** A message's label that costs more hides an arrowhead, or is hard to attribute to its arrow. */
 const CROWDED_COST = 30
@@ -150,7 +151,7 @@ function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows,
 }
 
 function faultBoxesOf({ lanes }: SequenceDiagram, fault: FaultSpan, rows: Rows, axis: TimeAxis): Bounds[] {
-  const extent = { left: xAt(axis, fault.fromMs), right: xAt(axis, barEndOf(fault)) }
+  const extent = { left: xAt(axis, fault.fromMs), right: xAt(axis, endOfInstant(fault.toMs)) }
   if (fault.kind === 'partition') return rows.zigzagsOf(fault).map(y => ({ ...extent, top: y - 4, bottom: y + 4 }))
   const nodes = fault.kind === 'link' ? fault.links.flat() : fault.nodes
   const bars = lanes.filter(({ node }) => nodes.includes(node)).map(({ node }) => rows.laneOf(node))
@@ -160,10 +161,27 @@ function faultBoxesOf({ lanes }: SequenceDiagram, fault: FaultSpan, rows: Rows, 
   return first === undefined || last === undefined ? [] : [{ ...extent, top: first.bottom, bottom: last.top }]
 }
 
-/** A fault on a single link names it, because the messages of other links pass through the same area. */
-function withLinkName(fault: FaultSpan): FaultSpan {
+/** Adds the two sides to the label of a single link, or of several zigzags, because other messages pass those. */
+function withSides(fault: FaultSpan, rows: Rows): FaultSpan {
   const ends = [...new Set(fault.links.flat())].sort()
-  return ends.length === 2 ? { ...fault, label: `${fault.label} ${ends.join('–')}` } : fault
+  const peersOf = (node: NodeId): NodeId[] =>
+    ends.filter(peer => peer !== node && fault.links.some(link => link.includes(node) && link.includes(peer)))
+  const sides = [...new Set(ends.map(node => peersOf(node).join(' ')))].sort()
+  if (sides.length !== 2 || (ends.length > 2 && rows.zigzagsOf(fault).length < 2)) return fault
+  return { ...fault, label: `${fault.label} ${sides.join(fault.kind === 'partition' ? ' | ' : '–')}` }
+}
+
+/** Prefers the height that the arrows span: beyond a cross, a label would seem to have got through. */
+function placeMessageLabel(space: LabelSpace, message: MessageArrow, lines: readonly Segment[]): Label | null {
+  const { content, delay } = messageWidths(message)
+  const anchors = ARROW_SHARES.flatMap(share => lines.map(line => pointAlong(line, share)))
+  const ys = lines.flat().map(([, y]) => y)
+  const gaps = space.gaps.map(({ top, bottom }) => ({
+    top: Math.max(top, Math.min(...ys) - LABEL_OVERHANG),
+    bottom: Math.min(bottom, Math.max(...ys) + LABEL_OVERHANG),
+  }))
+  const width = content + delay
+  return placeInGap({ ...space, gaps }, width, anchors, lines) ?? placeInGap(space, width, anchors, lines)
 }
 
 function placeFaultLabel(space: LabelSpace, { kind, label }: FaultSpan, boxes: readonly Bounds[]): Label | null {
@@ -217,12 +235,12 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   const arrows = diagram.messages.map(message => placeArrow(diagram, message, rows, axis))
   const icons = placeMarkIcons(diagram.marks, rows, axis)
   const areas = diagram.faults.map(fault => ({
-    fault: withLinkName(fault),
+    fault: withSides(fault, rows),
     boxes: faultBoxesOf(diagram, fault, rows, axis),
   }))
   const requests = diagram.requests.map(request => ({
     request,
-    box: { ...rows.rowOf(request), ...extentOf(request.fromMs, barEndOf(request)) },
+    box: { ...rows.rowOf(request), ...extentOf(requestStartOf(request), request.toMs) },
     firstLaneY: rows.laneOf(request.firstNode ?? request.node).top,
     laneY: rows.laneOf(request.node).top,
   }))
@@ -243,8 +261,8 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
   const lanes = diagram.lanes.map(lane => ({
     lane,
     box: { ...rows.laneOf(lane.node), ...extent },
-    states: spansOf(diagram, lane).map(state => {
-      const box = { ...rows.laneOf(lane.node), ...extentOf(state.fromMs, state.toMs) }
+    states: spansOf(diagram, lane).map((state, index) => {
+      const box = { ...rows.laneOf(lane.node), ...extentOf(index === 0 ? -Infinity : state.fromMs, state.toMs) }
       return { ...state, box, labelBox: placeInBar(space, textWidth(state.label), box) }
     }),
   }))
@@ -263,10 +281,8 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
     .flatMap(group => {
       const message = group[0]?.message
       if (message === undefined) return []
-      const { content, delay } = messageWidths(message)
       const lines = group.map(({ line }) => line)
-      const anchors = ARROW_SHARES.flatMap(share => lines.map(line => pointAlong(line, share)))
-      return { message, arrows: group, label: placeInGap(space, content + delay, anchors, lines) }
+      return { message, arrows: group, label: placeMessageLabel(space, message, lines) }
     })
   return {
     ...extent,
@@ -316,7 +332,7 @@ function rate(layout: SequenceLayout): number {
   const states = lanes.flatMap(lane => lane.states)
   const blankShare = states.filter(({ labelBox }) => labelBox === null).length / Math.max(1, states.length)
   const cost = [...broadcasts, ...marks].reduce((total, { label }) => total + (label?.cost ?? 0), 0)
-  return scale * 0.5 ** (findUnlabelled(layout).length + cost / HALVING_COST + blankShare)
+  return scale * 0.5 ** (findUnlabelled(layout).length + cost / HALVING_COST + 2 * blankShare)
 }
 
 const bestOf = (layouts: readonly SequenceLayout[]): SequenceLayout | undefined =>

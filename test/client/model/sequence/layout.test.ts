@@ -52,6 +52,11 @@ describe('layoutSequence', () => {
     expect(endOf('CB 3000')[0] - endOf('CA 3000')[0]).toBeGreaterThan(15)
   })
 
+  test('names the sides of a partition whose lanes are not adjacent', () => {
+    const lanes = [0, 2, 1, 3, 4].map(index => STALE_READ.lanes[index]!)
+    expect(layoutSequence({ ...STALE_READ, lanes }).faults[0]!.fault.label).toBe('partition A B | C D E')
+  })
+
   test('ends a message to a crashed node at its bar', () => expect(endOf('AE 48000')[1]).toBe(laneOf('E').top))
 
   test('ends a message that was singled out on the way', () =>
