@@ -86,7 +86,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     const startMs = Number(/#decision=A\.(\d+)$/.exec(replay.url())?.[1])
     expect(await replay.locator('.playback time').innerText()).toBe(formatClock(startMs))
     const leadInS = 60 * Number(minutes) + Number(seconds) - startMs / 1_000
-    expect(Math.abs(leadInS - 3)).toBeLessThan(1)
+    expect(Math.abs(leadInS)).toBeLessThan(1)
     await replay.close()
     await continueToClosing(page)
     await press(page, 'Same round')

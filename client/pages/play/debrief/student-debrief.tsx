@@ -44,8 +44,8 @@ import { RoundDetails } from './round-details.tsx'
 import { ChallengeReview } from './challenge-review.tsx'
 import { texts as stageTexts } from '#text/stages'
 
-/** How long before a decision the replay starts. */
-const REPLAY_LEAD_IN_MS = 3_000
+/** The replay starts while the card is still open. Any earlier, it could tell the story of the decision before. */
+const REPLAY_LEAD_IN_MS = 1
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 /** Matches the screens on which `student-debrief.css` shows one panel at a time. */
