@@ -194,12 +194,7 @@ export function describeChain(
     if (interference !== undefined) return stepAt(interference, describeInterference(interference))
     return fault === null ? missingStep(t.chain.noFault) : stepAt(fault, describeFact(fault, mission))
   }
-  const step = describeDecision()
-  // A bare "A" at the start of a sentence reads as an article.
-  const sentence = step.sentence.replace(/^[A-Z](?=[ ’])/, letter =>
-    'node' in decision && letter === decision.node ? t.chain.subject({ node: letter }) : letter,
-  )
-  return [{ ...step, sentence }, describeExposure(), stepAt(effect, describeViolation(effect, mission))]
+  return [describeDecision(), describeExposure(), stepAt(effect, describeViolation(effect, mission))]
 }
 
 /** Says what the adversary or the instructor did to a message. */

@@ -12,6 +12,7 @@ import { faultTitle } from '../describe/faults.ts'
 import { nodeEffectOf } from '../faults/effects.ts'
 import { recordingEndMs } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
+import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type {
@@ -60,7 +61,17 @@ export interface Scene extends Involvement {
   nodes?: readonly NodeId[]
 }
 
-export const messageIdOf = ({ sent }: TracedMessage): string => sent.message
+const arrowIdOf = ({ sent }: TracedMessage, index: number): string =>
+  index === 0 ? sent.message : `${sent.message} copy ${index}`
+
+/** Returns the arrows that a fact is about: the copy of its message that ended last before it, or else all copies. */
+export function arrowIdsOf(trace: RoundTrace, fact: Fact): string[] {
+  const message = trace.messageOf(fact)
+  if (message === undefined) return []
+  const latest = message.endings.findLastIndex(({ n }) => n <= fact.n)
+  return (latest >= 0 ? [latest] : [...new Set([0, ...message.endings.keys()])]).map(index => arrowIdOf(message, index))
+}
+
 export const requestIdOf = ({ start }: TracedRequest): string => start.request
 export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.fault} ${start.atMs}`
 
@@ -122,8 +133,9 @@ function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabe
       ({ kind, fact }) => kind === 'delayed' && (!('copy' in fact) || fact.copy === (ending?.copy ?? 0)),
     )
     const fault = (disturbances.find(({ fact }) => fact === ending) ?? delay)?.fault
+    const label = labels.message(ending?.kind === 'delivered' ? ending.body : sent.body)
     return {
-      id: index === 0 ? messageIdOf(message) : `${messageIdOf(message)} copy ${index}`,
+      id: arrowIdOf(message, index),
       from: sent.node,
       to: sent.to,
       sentMs: sent.atMs,
@@ -131,7 +143,7 @@ function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabe
       fate: ending?.kind ?? 'in-flight',
       isDelayed: delay !== undefined,
       fault: hasSpan(fault) ? faultIdOf(fault) : null,
-      label: labels.message(ending?.kind === 'delivered' ? ending.body : sent.body),
+      label: index === 0 ? label : t.labels.duplicate({ label }),
       family: mission.protocol.messages[sent.body.kind]?.family ?? 'order',
     }
   })
@@ -160,7 +172,7 @@ function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): 
 }
 
 function kindOfFault(fault: TracedFault, ids: readonly NodeId[]): FaultSpan['kind'] {
-  if (!actsOnNodes(fault)) return blocksAnyLink(fault, ids) ? 'partition' : 'link'
+  if (!actsOnNodes(fault)) return fault.start.type !== 'hold' && blocksAnyLink(fault, ids) ? 'partition' : 'link'
   return ids.some(node => nodeEffectOf(fault.start, node, { ids, phase: 0 }) !== null) ? 'node' : 'clock'
 }
 
@@ -192,7 +204,7 @@ function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultS
     ...(fault !== null && actsOnNodes(fault) ? fault.start.nodes : []),
   ])
   const isShown = ({ node, states }: Lane): boolean =>
-    active.size < 2 || active.has(node) || (lanes.length <= LANES_MAX && states.some(({ label }) => label !== ''))
+    active.size === 0 || active.has(node) || (lanes.length <= LANES_MAX && states.some(({ label }) => label !== ''))
   const nodes = lanes.filter(isShown).map(({ node }) => node)
   if (scene.nodes !== undefined) return [...new Set([...scene.nodes, ...active])]
   const partitions = spans.filter(({ kind }) => kind === 'partition')

@@ -11,7 +11,7 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { LaneMark } from '../sim/model/view/sequence.ts'
 import type { Incident, SequenceLabels, StoryStep } from '../sim/model/view/story.ts'
-import { drawInSteps, faultIdOf, fitToDiagram, messageIdOf, requestIdOf } from './diagram.ts'
+import { arrowIdsOf, drawInSteps, faultIdOf, fitToDiagram, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
 
 /** A step before it has a diagram. */
@@ -150,13 +150,16 @@ export function* illustrateInSteps(
   const received = diagram.messages.filter(
     ({ to, fate, endMs }) => to === node && fate === 'delivered' && endMs <= decision.atMs,
   )
+  // What the node could see ends just before the decision, unless what prompted it came in the same millisecond.
+  const prompts = [...received.map(({ endMs }) => endMs), ...diagram.requests.map(({ fromMs }) => fromMs)]
+  const undecidedMs = prompts.includes(decision.atMs) ? decision.atMs : Math.max(diagram.fromMs, decision.atMs - 1)
   const undecided = scene.requests.filter(({ end }) => end === null || end.n >= decision.n)
   return ordered.map(({ kind, heading, sentence, note = null, atMs, facts, fault, mark }, index) => {
-    const { messages, requests } = subjectsOf(run.trace, facts)
+    const { requests } = subjectsOf(run.trace, facts)
     const later = ordered.slice(index + 1)
     const isBeforeDecision = later.some(other => other.mark !== undefined && other.mark.kind !== 'violation')
     const focus = [
-      ...messages.map(messageIdOf),
+      ...facts.flatMap(fact => arrowIdsOf(run.trace, fact)),
       ...requests.map(requestIdOf),
       ...(fault ? [faultIdOf(fault)] : []),
       ...(mark ? [mark.kind] : []),
@@ -164,9 +167,10 @@ export function* illustrateInSteps(
     ]
     const covered = [
       ...later.flatMap(other => other.mark?.kind ?? []),
-      ...[...later.flatMap(({ harmed }) => harmed ?? []), ...(isBeforeDecision ? undecided : [])].map(requestIdOf),
+      ...(isBeforeDecision ? undecided.map(requestIdOf) : []),
     ]
-    const untilMs = later.length === 0 ? diagram.toMs : Math.min(atMs, ...later.slice(0, -1).map(other => other.atMs))
+    const limitsMs = [atMs, ...later.slice(0, -1).map(other => other.atMs), isBeforeDecision ? undecidedMs : Infinity]
+    const untilMs = later.length === 0 ? diagram.toMs : Math.min(...limitsMs)
     return { kind, heading, sentence, note, diagram, untilMs, focus, covered }
   })
 }

@@ -1,8 +1,8 @@
 // Computes the story of a round from its recording: three to seven sentences that uncover one sequence diagram.
 //
-// The story of a violation has the fault, what the node could see, its decision and the harm, in the order in which they
-// happened. It ends with a fork in which the decision is made correctly. The story of a safe round has its worst fault,
-// and a rule that kept the cluster safe. A story depends only on the recording, so every screen shows the same one.
+// The story of a violation has the fault, what the node could see, its decision and the harm, in time order. It ends
+// with a fork in which the decision is made correctly. The story of a safe round has its worst fault, and a rule that
+// kept the cluster safe. A story depends only on the recording, so every screen shows the same one.
 
 import { texts as t } from '#text/story'
 import { findExposure, incidentOf } from '../analysis/involvement.ts'
@@ -60,15 +60,17 @@ const SOON_MS = 30_000
 
 /**
  * Prefers a cause by the reader's node, then one that cost a star, one for which a node is to blame, a severe one, one
- * that a client saw, one whose harm came soon, and the earliest.
+ * that began in a cluster that was still intact, one that a client saw, one whose harm came soon, and the earliest.
  */
 function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId | undefined): RootCause | undefined {
+  const damage = results.trace.facts.find(fact => fact.kind === 'violated' && fact.severity === 'severe')
   const rankOf = ({ atMs, decision, effect }: RootCause): number =>
     [
       'node' in decision && decision.node === ownNode,
       isUnsafe(effect),
       'node' in decision,
       effect.severity === 'severe',
+      atMs <= (damage?.atMs ?? Infinity),
       effect.because.some(n => results.trace.facts[n]?.kind === 'replied'),
       effect.atMs - atMs <= SOON_MS,
     ].reduce((rank, holds) => 2 * rank + Number(holds), 0)
@@ -108,7 +110,7 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   const harm = draftHarm(run, incident, cause.effect)
   const [{ sentence }] = describeChain(cause, mission)
   const title = t.titles.violated({ name: invariantName(mission, cause.effect.invariant) })
-  const prevention = mission.scoring.invariants[cause.effect.invariant]?.prevention ?? null
+  const prevention = mission.scoring.invariants[cause.effect.invariant]?.prevention ?? ''
   const moment = { sentence, atMs: decision.atMs, facts: [decision] }
 
   if (node === null || mistake === null) {
@@ -140,11 +142,13 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   const [withoutFault] = questions
   const isIncidental = withoutFault && (yield* tryWhatIfInSteps(reality, withoutFault)).violation !== undefined
   for (const step of steps) if (isIncidental && step.kind === 'fault') step.note = t.fault.incidental
-  // Another student's later mistake can violate the same invariant. The sentence then says that it is corrected too.
+  // Another student's later mistake can violate the same invariant. The note then says that it is corrected too.
   const [alone, together] = correctionQuestions(reality, node, correction)
   const first = yield* answerWhatIfInSteps(reality, alone)
   const { step, isSafe } = first.isSafe ? first : yield* answerWhatIfInSteps(reality, together)
-  const note = isSafe ? (advice?.replaceAll('**', '') ?? prevention) : t.whatIf.tooLate
+  const lesson = advice?.replaceAll('**', '') ?? prevention
+  const secondNote = isSafe ? t.whatIf.othersCorrected({ advice: lesson }) : t.whatIf.tooLate
+  const note = first.isSafe ? lesson : secondNote
   const corrections = first.isSafe ? [alone] : [alone, together]
   return {
     title: headline,
@@ -155,7 +159,7 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   }
 }
 
-/** Returns the story of a round in which no rule was put to the test. It shows the worst fault and the first request. */
+/** Returns the story of a round that exercised no rule. It shows the worst fault and the first request. */
 function* uneventfulStory(run: TracedRun, last: Fact, verdict: string): Steps<RoundStory> {
   const { mission, trace } = run
   const fault = rankFaults(trace).find(other => other !== null) ?? null

@@ -4,8 +4,8 @@ import { texts as t } from '#text/story'
 import { incidentOf, subjectsOf } from '../analysis/involvement.ts'
 import type { Involvement } from '../analysis/involvement.ts'
 import { isUnsafe } from '../analysis/root-cause.ts'
-import { RoundTrace } from '../analysis/round-trace.ts'
-import type { TracedFault, TracedRequest } from '../analysis/round-trace.ts'
+import { RoundTrace, withoutAttempt } from '../analysis/round-trace.ts'
+import type { TracedFault, TracedMessage, TracedRequest } from '../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../analysis/watch-replay.ts'
 import { faultTitle } from '../describe/faults.ts'
 import { invariantName } from '../describe/invariant-name.ts'
@@ -13,13 +13,15 @@ import type { ForkChange, ForkPlan } from '../fork/change.ts'
 import { factComparisonKey } from '../fork/divergence.ts'
 import { forkToRecording, runForkIncrementally } from '../fork/run.ts'
 import { inputsOf, recordingEndMs } from '../recording/format.ts'
+import type { Recording, RecordingHeader } from '../recording/format.ts'
 import { createWorld } from '../sim/create-world.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { SequenceDiagram } from '../sim/model/view/sequence.ts'
 import type { Incident, Statement, StoryStep } from '../sim/model/view/story.ts'
-import { drawInSteps, faultIdOf, fitToDiagram, labelEnding, messageIdOf, requestIdOf } from './diagram.ts'
+import { arrowIdsOf, drawInSteps, faultIdOf, fitToDiagram, labelEnding, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
 import { draftHarm, sceneOf } from './steps.ts'
 
@@ -77,17 +79,17 @@ export function correctionQuestions(
 ): [WhatIfQuestion, WhatIfQuestion] {
   const { nodes } = reality.trace
   const seat = nodes.indexOf(node)
-  const question = (text: typeof t.whatIf.corrected, seats: Iterable<number>): WhatIfQuestion => ({
-    text: text.question({ node, correction }),
-    premise: text.premise({ node, correction }),
+  const question = (ask: typeof t.whatIf.corrected.question, seats: Iterable<number>): WhatIfQuestion => ({
+    text: ask({ node, correction }),
+    premise: t.whatIf.corrected.premise({ node, correction }),
     plan: { atMs: timeBefore(reality, seat), changes: playAs(seats, null) },
     untilMs: horizonOf(reality),
     corrected: node,
   })
-  return [question(t.whatIf.corrected, [seat]), question(t.whatIf.allCorrected, nodes.keys())]
+  return [question(t.whatIf.corrected.question, [seat]), question(t.whatIf.allCorrected.question, nodes.keys())]
 }
 
-/** Asks what would have happened without a fault. The adversary, which is always active, stops where the story begins. */
+/** Asks what would have happened without a fault. The adversary stops only where the story begins. */
 export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatIfQuestion {
   const input = inputsOf(reality.recording).findLastIndex(
     other => other.kind === 'fault' && other.id === start.fault && other.atMs <= start.atMs,
@@ -123,8 +125,42 @@ export const misconceptionQuestion = (reality: Reality, id: string): WhatIfQuest
   corrected: null,
 })
 
-function* forkInSteps({ mission, recording, trace }: TracedRun, { plan, untilMs }: WhatIfQuestion): Steps<TracedRun> {
-  const { header } = recording
+/**
+ * Returns the mission with an adversary that drops the story's messages again. The real one reacts to mistakes, so a
+ * corrected node would otherwise meet a better network as well.
+ */
+function withSameLosses({ mission, scene }: Reality): Mission {
+  const lossTimesMs = new Map<string, SimMs>()
+  for (const { sent, endings, disturbances } of scene.messages)
+    for (const loss of endings) {
+      if (loss.kind !== 'lost' || loss.reason !== 'adversary') continue
+      const hold = disturbances.find(
+        ({ fact }) => fact.kind === 'held' && fact.why === 'adversary' && fact.copy === loss.copy,
+      )
+      lossTimesMs.set(JSON.stringify([sent.node, sent.to, sent.body, (hold?.fact ?? loss).atMs]), loss.atMs)
+    }
+  if (lossTimesMs.size === 0) return mission
+  const adversary: Mission['faults']['adversary'] = message => {
+    const { from, to, body, nowMs, heldMs } = message
+    const lossMs = lossTimesMs.get(JSON.stringify([from, to, body, nowMs - heldMs]))
+    if (lossMs === undefined) return mission.faults.adversary?.(message) ?? 'deliver'
+    return nowMs < lossMs ? 'hold' : 'drop'
+  }
+  return { ...mission, faults: { ...mission.faults, adversary } }
+}
+
+/** Returns a fork's header. A bot acts at time 0 before any input, so a fork there must remove its misconception. */
+function headerOf({ header }: Recording, { atMs, changes }: ForkPlan): RecordingHeader {
+  const isReplaced = (seat: string): boolean =>
+    atMs === 0 && changes.some(change => change.kind === 'play' && change.seat === Number(seat))
+  const beliefs = Object.fromEntries(Object.entries(header.settings.beliefs).filter(([seat]) => !isReplaced(seat)))
+  return { ...header, settings: { ...header.settings, beliefs } }
+}
+
+function* forkInSteps(reality: Reality, { plan, untilMs }: WhatIfQuestion): Steps<TracedRun> {
+  const { recording, trace } = reality
+  const mission = withSameLosses(reality)
+  const header = headerOf(recording, plan)
   const origin = {
     mission,
     header,
@@ -166,26 +202,47 @@ function describeOutcome({ mission, trace, incident, scene }: Reality, fork: Rou
   return { text: t.whatIf.held({ name: invariantName(mission, incident.violation.invariant) }), facts }
 }
 
+/** Returns whether a message made a difference to its request: it was the first attempt to arrive, and came in time. */
+function wasUseful(fork: RoundTrace, message: TracedMessage): boolean {
+  const arrivalOf = ({ endings }: TracedMessage): number =>
+    endings.find(({ kind }) => kind === 'delivered')?.n ?? Infinity
+  const { exchange, sent } = message
+  const end = typeof exchange === 'string' ? fork.requests.get(exchange)?.end : null
+  if (end?.kind !== 'replied') return true
+  const attempts = fork
+    .exchangeOf(sent)
+    .filter(other => withoutAttempt(other.sent.message) === withoutAttempt(sent.message))
+  return arrivalOf(message) <= Math.min(end.n, ...attempts.map(arrivalOf))
+}
+
+/** A fork shows the rest of the outcome's exchanges only if it then has no more messages than this. */
+const FORK_MESSAGES_MAX = 14
+
 /** Returns a fork's versions of the story's requests and messages, and what followed from them until `untilMs`. */
 function counterpartsOf(
-  { scene }: Reality,
+  { scene, incident }: Reality,
   fork: RoundTrace,
   outcome: readonly Fact[],
   forkMs: SimMs,
   untilMs: SimMs,
 ): Involvement {
-  const ids = new Set(scene.messages.map(messageIdOf))
+  // A node numbers its operations, so after the fork an id can belong to another request.
+  const keyOf = ({ sent, exchange }: TracedMessage): string =>
+    `${sent.message} ${typeof exchange === 'string' ? exchange : ''}`
+  const keys = new Set(scene.messages.map(keyOf))
   const kinds = new Set(scene.messages.map(({ sent }) => sent.body.kind))
-  const same = fork.messages.filter(message => ids.has(messageIdOf(message)))
+  const same = fork.messages.filter(message => keys.has(keyOf(message)) && message.sent.atMs <= untilMs)
   const requests = scene.requests.flatMap(request => counterpartOf(fork, request) ?? [])
   const sequelOf = (facts: readonly Fact[]) =>
-    facts.flatMap(fact => fork.exchangeOf(fact)).filter(({ sent }) => sent.atMs >= forkMs && kinds.has(sent.body.kind))
+    facts
+      .flatMap(fact => fork.exchangeOf(fact))
+      .filter(message => message.sent.atMs >= forkMs && message.sent.atMs <= untilMs && wasUseful(fork, message))
+  const decided = fork.requestOf(incident.decision)
+  const repair = [...same, ...sequelOf(decided ? [decided.start] : [])]
+  const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)])
+  const all = new Set([...repair, ...others.filter(({ sent }) => kinds.has(sent.body.kind))])
   return {
-    messages: [
-      ...sequelOf(outcome),
-      ...same,
-      ...sequelOf([...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)]),
-    ].filter(({ sent }) => sent.atMs <= untilMs),
+    messages: all.size <= FORK_MESSAGES_MAX ? [...all] : repair,
     requests: requests.filter(({ start }) => start.atMs <= untilMs),
   }
 }
@@ -202,7 +259,8 @@ function safeOutcome(
   const { mission, incident, scene, diagram } = reality
   const own = incident.violation && mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
   const { text, facts } = own ?? describeOutcome(reality, fork)
-  const decisionMs = incident.decision.atMs
+  // The correct bot takes over, and acts, a millisecond before the real decision.
+  const decisionMs = Math.max(0, incident.decision.atMs - 1)
   const lastMs = facts.length === 0 ? diagram.toMs : Math.max(decisionMs, ...facts.map(({ atMs }) => atMs))
   return {
     sentence: t.whatIf.answer({ premise, outcome: text }),
@@ -233,7 +291,7 @@ function unsafeOutcome(
   const harm = draftHarm(fork, incident, violation)
   const name = invariantName(fork.mission, violation.invariant)
   const outcome = t.whatIf.violated({ name, isAgain: reality.incident.violation !== null })
-  const scene = sceneOf(fork, incident, [harm])
+  const scene = { ...sceneOf(fork, incident, [harm]), nodes: reality.diagram.lanes.map(({ node }) => node) }
   return { sentence: t.whatIf.answer({ premise, outcome }), note: harm.sentence, facts: harm.facts, scene }
 }
 
@@ -292,8 +350,12 @@ export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion)
       ? safeOutcome(reality, question, fork.trace, firstChanged)
       : unsafeOutcome(reality, question, fork, violation)
   const diagram = yield* drawInSteps(fork, scene)
-  const { messages, requests } = subjectsOf(fork.trace, outcome.facts)
-  const focus = [...messages.map(messageIdOf), ...requests.map(requestIdOf), ...scene.marks.map(({ id }) => id)]
+  const { requests } = subjectsOf(fork.trace, outcome.facts)
+  const focus = [
+    ...outcome.facts.flatMap(fact => arrowIdsOf(fork.trace, fact)),
+    ...requests.map(requestIdOf),
+    ...scene.marks.map(({ id }) => id),
+  ]
   return {
     isSafe: violation === undefined,
     step: {

@@ -175,7 +175,6 @@ function Arrow({ message, line, receiverBox, view, reachX }: PlacedArrow & { vie
       <path class="seq-line" d={pathOf([start, tip])} stroke-dasharray={showsDelay(message) ? '7 5' : undefined} />
       <circle class="seq-solid" cx={start[0]} cy={start[1]} r={4} />
       {fate === 'delivered' && <Arrowhead line={line} />}
-      {fate === 'in-flight' && <circle class="seq-tip" cx={tip[0]} cy={tip[1]} r={3.5} />}
       {fate === 'lost' && (
         <>
           <circle class="seq-paper" cx={end[0]} cy={end[1]} r={9} />

@@ -86,7 +86,7 @@ describe('a wait', () => {
       watchReplayInSteps(honest, quorumStore, ROUND_MS, () => ({ onFact: fact => void facts.push(fact) })),
     )
     const wait = facts.find(fact => fact.kind === 'acted' && isWait(fact.action))!
-    expect(describeFact(wait, quorumStore)).toBe('A decides to wait.')
+    expect(describeFact(wait, quorumStore)).toBe('Node A decides to wait.')
   })
 
   test('survives a homework code, as a warned press does', () => {

@@ -81,7 +81,7 @@ describe('the story of a stale read', () => {
       [
         "Client 1 wrote x = 507, and node C acknowledged it.",
         "A partition dropped “query x” on its way from A to B, C, D and E.",
-        "Node A had heard from no other replica, and knew only its own x = 100.",
+        "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
         "Node A chose the value of x with 1 of the 3 responses that it needed.",
         "A stale read: client 1 got 100 after 507 had been acknowledged.",
         "Had A waited for a quorum, client 1 would have read 507 instead of 100.",
@@ -168,7 +168,7 @@ test('the story of a safe round has its worst fault and the rule that it provoke
   expect(steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
     [
       "A partition dropped “query x” on its way from A to B, C, D and E.",
-      "Node A had heard from no other replica, and knew only its own x = 100.",
+      "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
       "Node A did not serve its client, because it needed 3 responses and had 1.",
       "The client got no result instead of one that could be stale: without a quorum, a node gives up availability to stay safe.",
     ]
@@ -182,4 +182,10 @@ test("a request's exchange has exactly the messages of its operation, also after
     return !('operationId' in body) || body.operationId !== `${start?.node}${start?.local}`
   })
   expect([trace.messages.length > 100, misfiled]).toEqual([true, []])
+})
+
+test('a corrected node loses the same messages to the adversary', () => {
+  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 11, 'violation')).story
+  const [real, fork] = steps.slice(-2).map(({ diagram }) => diagram.messages.filter(({ fate }) => fate === 'lost'))
+  expect([real?.length, fork]).toEqual([4, real])
 })

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks'
 import { subjectsOf } from '#shared/analysis/involvement.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { messageIdOf, requestIdOf } from '#shared/story/diagram.ts'
+import { arrowIdsOf, requestIdOf } from '#shared/story/diagram.ts'
 import { texts as all } from '#text/replay'
 import { Button } from '../../../components/index.ts'
 import { SequenceFigure } from '../../../components/sequence/figure.tsx'
@@ -24,7 +24,9 @@ export function PagedDiagram({
   const page = pages[index]
   const diagram = useMemo(() => page && drawPage(round, trace, page), [page])
   const { messages, requests } = subjectsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
-  const focus = cursor.playing ? [] : [...messages.map(messageIdOf), ...requests.map(requestIdOf)]
+  const focus = cursor.playing
+    ? []
+    : [...messages.flatMap(({ sent }) => arrowIdsOf(trace, sent)), ...requests.map(requestIdOf)]
   const turn = (step: 1 | -1) => (): void => {
     const next = pages[index + step]
     if (next !== undefined) cursor.goTo(next.from)

@@ -128,10 +128,10 @@ function safeguardOf(
   }
   const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
   if (kind === 'reply-fail')
-    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 'no-overlap', 1) : null
+    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 'no-overlap', 2) : null
   if (progress.readQuorum + progress.writeQuorum <= progress.replicas) return null
-  if (kind === 'write-back') return safeguard('writeBack', 'no-write-back', 2)
-  if (kind === 'reply-ok') return safeguard('writeQuorum', 'write-one', 0)
+  if (kind === 'write-back') return safeguard('writeBack', 'no-write-back', 0)
+  if (kind === 'reply-ok') return safeguard('writeQuorum', 'write-one', 1)
   return kind === 'reply-value' && active.coordination.phase === 'query'
     ? safeguard('readQuorum', 'no-overlap', 0)
     : null

@@ -3,7 +3,6 @@ import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/dia
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { messageIdOf } from '#shared/story/diagram.ts'
 import { sampledMissions } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
@@ -18,7 +17,7 @@ function draw(id: string, node: string | null, fromCache = false) {
 describe("the pages of a round's diagram", () => {
   test.each(Object.keys(sampledMissions))('show every message of %s, a few at a time', id => {
     const { trace, diagrams } = draw(id, null)
-    const sent = new Set(trace.messages.map(messageIdOf))
+    const sent = new Set(trace.messages.map(({ sent }) => sent.message))
     const drawn = diagrams.map(({ messages }) => messages.map(arrow => arrow.id).filter(arrow => sent.has(arrow)))
     expect(new Set(drawn.flat())).toEqual(sent)
     expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(PAGE_SIZE)
