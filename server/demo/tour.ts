@@ -8,7 +8,7 @@ import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { causeVoteCommand } from '#shared/debrief/cause/vote.ts'
-import { classStoriesInSteps } from '#shared/debrief/class-stories.ts'
+import { classStoriesInSteps } from '#shared/story/class-stories.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'

@@ -1,9 +1,9 @@
-// What a class discusses after a round, which is the same on every page. `ids` are the recording ids of all clusters, in
-// order. The hooks return `pending` while there are no ids or the recordings are being analysed.
+// What a class discusses after a round, which is the same on every page. `ids` are the recording ids of all clusters,
+// in order. The hooks return `pending` while there are no ids or the recordings are being analysed.
 
 import type { StorySubject } from '#shared/classroom/session/slides.ts'
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
-import type { StoryFrame } from '#shared/debrief/class-stories.ts'
+import type { StoryFrame } from '#shared/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClassDebrief } from '../../model/class-debrief.ts'
 import { useLoaded } from './use-loaded.ts'

@@ -9,6 +9,7 @@ import { slowDown } from './responding.ts'
 const CLUSTERS = 8
 /** How long the projector shows the chart before the story is due. In a class, the chart and the vote take minutes. */
 export const CHART_MS = 15_000
+const TIMEOUT_MS = 90_000
 const FIGURE = '.story-step .sequence-figure svg'
 const STORY = { kind: 'result', part: 'story' } as const
 
@@ -16,15 +17,12 @@ const STORY = { kind: 'result', part: 'story' } as const
 async function timeFigure(page: Page, trigger: () => Promise<unknown>): Promise<number> {
   const startMs = performance.now()
   await trigger()
-  await page.evaluate(async selector => {
-    do await new Promise(requestAnimationFrame)
-    while (document.querySelector(selector) === null)
-  }, FIGURE)
+  await page.waitForFunction(selector => document.querySelector(selector) !== null, FIGURE, { timeout: TIMEOUT_MS })
   return performance.now() - startMs
 }
 
 /**
- * Plays eight clusters, seven of them with mistakes. The projector's times include its wait for the next poll.
+ * Plays eight clusters for four minutes, seven with mistakes. The projector's times include its wait for a poll.
  *
  * - `readyMs`: from the end of the round, if the story is due at once.
  * - `pressMs`: from the instructor's press, `CHART_MS` after the end of the round.

@@ -48,8 +48,8 @@ export async function measureWeight(browser: Browser, url: string, missionId: st
   return { mission: missionId, joinKb: joinBytes / BYTES_PER_KB, roundKb: (bytes() - joinBytes) / BYTES_PER_KB }
 }
 
-/** The chunk that holds Phaser. A page loads it once it shows a board or the stage, whatever the mission. */
-const PHASER_CHUNK = /\/surface-[\w-]+\.js$/
+/** Occurs only in the chunk that holds Phaser, which a page loads once it shows a board or the stage. */
+const PHASER_MARKER = 'phaser.io'
 
 /** KB of gzipped script, without Phaser and of Phaser. */
 interface ScriptWeight {
@@ -78,8 +78,9 @@ async function measureScripts(
   await context.close()
   const weight = { ownKb: 0, phaserKb: 0 }
   for (const script of scripts) {
-    const { length } = gzipSync(await (await fetch(script)).arrayBuffer(), { level: 9 })
-    weight[PHASER_CHUNK.test(script) ? 'phaserKb' : 'ownKb'] += length / BYTES_PER_KB
+    const source = await (await fetch(script)).text()
+    const { length } = gzipSync(source, { level: 9 })
+    weight[source.includes(PHASER_MARKER) ? 'phaserKb' : 'ownKb'] += length / BYTES_PER_KB
   }
   return weight
 }

@@ -36,7 +36,7 @@ test.each([
   ['a picture', '\u0089PNG', 'a JSON file was expected'],
   ['a chaos plan', '{"format":"netsplit-plan/1"}', 'its "format" must be "netsplit-session/1"'],
   ['nothing', 'null', 'its "format" must be'],
-  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The plan: "steps" must have at least 1 entry.'],
+  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The lesson plan: "steps" must have at least 1 entry.'],
   ['no minutes', withStep({ minutes: 0 }), 'Step 2: "minutes" must be 1 or more.'],
   ['half minutes', withStep({ minutes: 1.5 }), 'Step 2: "minutes" must be a whole number.'],
   ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],

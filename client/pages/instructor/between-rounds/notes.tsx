@@ -2,7 +2,7 @@
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import type { CauseSlide } from '#shared/debrief/cause/slide.ts'
-import type { StoryFrame } from '#shared/debrief/class-stories.ts'
+import type { StoryFrame } from '#shared/story/class-stories.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'

@@ -20,6 +20,7 @@ import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { projectedStory } from './played-round.ts'
 import type { PlayedRound } from './played-round.ts'
 
 /** Returns the clusters with the most stars first. Clusters with equal stars tie, and stay in their usual order. */
@@ -122,8 +123,8 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
 }
 
 /**
- * Returns the replay of the selected cluster at its first violation. Without a selection, returns that of the cause
- * under discussion, or else the most instructive moment of any cluster.
+ * Returns the replay of a cluster's projected story, or of the selected cluster at its first violation. Otherwise
+ * returns that of the cause under discussion, or else the most instructive moment of any cluster.
  */
 function replayPath(session: InstructorSession, played: PlayedRound, selected: number | null): string | null {
   const clusters = session.classView.value?.clusters ?? []
@@ -131,6 +132,10 @@ function replayPath(session: InstructorSession, played: PlayedRound, selected: n
     const id = recordingIdOf(session, cluster)
     return id === undefined ? null : `/replay/${id}${fragment}`
   }
+  const story = projectedStory(played)
+  const frame = story?.frames[story.index]
+  const projected = frame?.chosen === null ? clusters.find(({ name }) => name === frame.cluster)?.cluster : undefined
+  if (projected !== undefined && (selected === null || selected === projected)) return pathOf(projected, '')
   if (selected !== null) {
     const [cause] = clusters[selected]?.causes ?? []
     return pathOf(selected, cause === undefined ? '' : `#cause=${cause.effect.n}`)

@@ -4,10 +4,9 @@
 import type { Mission } from '../sim/model/mission.ts'
 import type { RootCause } from '../sim/model/results.ts'
 import type { StoryStep } from '../sim/model/view/story.ts'
-import { buildStoryInSteps } from '../story/story.ts'
-import type { AnalysedRound, ChosenCause } from './cause/choose.ts'
-
-type Steps<Result> = Generator<unknown, Result, void>
+import type { Steps } from './diagram.ts'
+import { buildStoryInSteps } from './story.ts'
+import type { AnalysedRound, ChosenCause } from '../debrief/cause/choose.ts'
 
 /** What one press of Space shows: the step `index` of a story. */
 export interface StoryFrame {
