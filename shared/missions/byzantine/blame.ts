@@ -9,24 +9,61 @@ import type { ByzantineFactTypes } from './state.ts'
 export type BattleFact = Fact<ByzantineFactTypes>
 export type BattleIncident = Incident<ByzantineFactTypes>
 
-/** Rules out the wrong moves of other battles, and decisions that the violation is not about. */
-export function couldCause(
-  { node, action, request }: FactOf<'acted', ByzantineFactTypes>,
-  { invariant, values, because }: FactOf<'violated'>,
-  facts: readonly Fact[],
-): boolean {
-  const replies = because.map(n => facts[n]).filter(fact => fact?.kind === 'replied')
-  if (action.kind === 'decide') return replies.some(reply => reply.request === request)
-  if (action.kind === 'set-threshold') return replies.some(reply => reply.node === node)
-  return action.kind === 'relay' && action.battle === values['battle'] && invariant !== 'termination'
-}
+type Move = FactOf<'acted', ByzantineFactTypes>
 
-/** Returns the battle of an incident: its number, its traitors and its facts so far. */
-export function findBattle(incident: BattleIncident) {
-  const history = historyOf(incident)
+function lastBattleIn(history: readonly BattleFact[]) {
   const start = history.findLast(fact => fact.kind === 'secret-roles')
   return { battle: start?.period ?? 1, traitors: Object.keys(start?.roles ?? {}), facts: history.slice(start?.n) }
 }
+
+/** Returns the relays in which loyal lieutenants misreported the commander's order. */
+export function falseRelaysIn({ facts, traitors }: ReturnType<typeof lastBattleIn>) {
+  const sent = sentIn(facts)
+  return facts.flatMap(fact => {
+    if (fact.kind !== 'acted' || fact.action.kind !== 'relay' || traitors.includes(fact.node)) return []
+    const { held, order } = fact.action
+    const given = sent.find(({ to, body }) => to === fact.node && body.kind === 'order')?.body.order
+    const correct = held === 'missing' ? 'retreat' : (given ?? 'retreat')
+    return order === correct ? [] : sent.filter(({ node }) => node === fact.node)
+  })
+}
+
+/** Returns whether a general had counted a false relay, and the votes to come could not change its decision. */
+function wasMisled({ n, node, action }: Move, facts: readonly BattleFact[]): boolean {
+  if (action.kind !== 'decide' || action.basis !== 'majority') return false
+  const battle = lastBattleIn(facts.slice(0, n))
+  const votes = sentIn(battle.facts).filter(({ to }) => to === node)
+  const falseRelays = falseRelaysIn(battle).filter(({ body }) => body.order === action.order)
+  // A lieutenant's own vote is what it relayed.
+  const own = falseRelays.find(relay => relay.node === node)
+  const alike = votes
+    .map(vote => (vote.body.kind === 'order' ? (own ?? vote) : vote))
+    .filter(({ body }) => body.order === action.order)
+  const silent = battle.traitors.filter(traitor => !votes.some(vote => vote.node === traitor))
+  const isSettled =
+    action.order === 'attack'
+      ? alike.length >= action.needed
+      : action.total - alike.length - silent.length < action.needed
+  const arrived = new Set(battle.facts.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  return isSettled && falseRelays.some(relay => relay === own || (relay.to === node && arrived.has(relay.message)))
+}
+
+/** Rules out the wrong moves of other battles, decisions that the violation is not about, and misled decisions. */
+export function couldCause(
+  move: Move,
+  { invariant, values, because }: FactOf<'violated'>,
+  facts: readonly BattleFact[],
+): boolean {
+  const { node, action, request } = move
+  const replies = because.map(n => facts[n]).filter(fact => fact?.kind === 'replied')
+  if (action.kind === 'decide') return replies.some(reply => reply.request === request) && !wasMisled(move, facts)
+  if (action.kind === 'set-threshold') return replies.some(reply => reply.node === node)
+  if (action.kind !== 'relay' || invariant === 'termination') return false
+  return action.battle === values['battle'] && action.order !== values['order']
+}
+
+/** Returns the battle of an incident: its number, its traitors and its facts so far. */
+export const findBattle = (incident: BattleIncident) => lastBattleIn(historyOf(incident))
 
 /** Returns the generals whose decisions an incident is about. */
 export function decidersOf({ decision, witness }: BattleIncident): NodeId[] {

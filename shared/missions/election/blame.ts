@@ -44,19 +44,25 @@ function ignoredHeartbeat({ facts, node, decision, mistake }: ElectionIncident):
 /** Returns the elections of other nodes that the violation is about or, in a safe round, one that replaced the node. */
 export function rivalElections(incident: ElectionIncident) {
   const { node, violation } = incident
-  if (ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve') return []
-  const elections = listElections(historyOf(incident))
+  const isLeaderKnown = ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve'
+  const elections = listElections(historyOf(incident)).filter(({ flaw }) => !isLeaderKnown || flaw !== null)
   const { term, laterTerm, higherTerm } = violation?.values ?? {}
   const latestTerm = isAboutVotes(incident) ? null : elections.at(-1)?.term
   const rivalTerm = violation === null ? latestTerm : (laterTerm ?? higherTerm ?? term)
   return elections.filter(election => election.term === rivalTerm && election.leader !== node)
 }
 
-/** Returns the node's latest heartbeat that there was time to acknowledge, with its acks. */
-function lastRenewal({ node, decision }: ElectionIncident, earlier: readonly Sent[], term: number): Sent[] {
+/**
+ * Returns the node's latest heartbeat that there was time to acknowledge, with its acks. In a safe round with a
+ * successor, it is the latest before that one stood for election, whose loss explains both leaders.
+ */
+function lastRenewal(incident: ElectionIncident, earlier: readonly Sent[], term: number): Sent[] {
+  const { node, decision, violation } = incident
+  const successor = violation === null ? rivalElections(incident).find(election => election.term > term) : undefined
+  const end = earlier.find(sent => sent.node === successor?.leader && sent.body.term === successor.term) ?? decision
   const ofTerm = earlier.filter(({ body }) => body.term === term)
   const own = ofTerm.filter(sent => sent.node === node && sent.body.kind === 'heartbeat')
-  const heartbeat = (own.findLast(({ atMs }) => atMs <= decision.atMs - ROUND_TRIP_MS) ?? own[0])?.body
+  const heartbeat = (own.findLast(({ atMs }) => atMs <= end.atMs - ROUND_TRIP_MS) ?? own[0])?.body
   if (heartbeat?.kind !== 'heartbeat') return []
   const acks = ofTerm.filter(({ to, body }) => to === node && body.kind === 'heartbeat-ack')
   return [...own, ...acks].filter(({ body }) => 'seq' in body && body.seq === heartbeat.seq)

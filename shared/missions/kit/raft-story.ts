@@ -17,6 +17,8 @@ interface Election<S extends Voting> {
   term: number
   /** Sorted, and including the leader. */
   voters: NodeId[]
+  /** Why it should not have won: too few votes, or that of a candidate, which had voted for itself. */
+  flaw: 'minority' | 'secondVote' | null
   /** The arrival of each vote, and then the action. */
   facts: Fact<S>[]
 }
@@ -25,12 +27,19 @@ interface Election<S extends Voting> {
 export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Election<S>[] {
   const candidacies = new Map<NodeId | null, Election<S>>()
   const elections: Election<S>[] = []
+  const requests = sentIn(facts).filter(({ body }) => body.kind === 'request-vote')
+  const nodeCount = new Set(requests.flatMap(({ node, to }) => [node, to])).size
+  function flawOf({ leader, term, voters }: Election<S>): Election<S>['flaw'] {
+    if (2 * voters.length <= nodeCount) return 'minority'
+    const rivals = requests.filter(({ node, body }) => node !== leader && body.term === term)
+    return rivals.some(({ node }) => voters.includes(node)) ? 'secondVote' : null
+  }
   for (const fact of facts) {
     const own = candidacies.get(fact.node)
     if (fact.kind === 'sent' && fact.body.term !== own?.term) {
       const { node, body } = fact
       if (body.kind === 'request-vote')
-        candidacies.set(node, { leader: node, term: body.term, voters: [node], facts: [] })
+        candidacies.set(node, { leader: node, term: body.term, voters: [node], flaw: null, facts: [] })
       else if (body.term > (own?.term ?? 0)) candidacies.delete(node)
     }
     if (own === undefined) continue
@@ -39,7 +48,7 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
       own.facts.push(fact)
     }
     if (fact.kind === 'acted' && fact.action.kind === 'become-leader') {
-      elections.push({ ...own, voters: own.voters.toSorted(), facts: [...own.facts, fact] })
+      elections.push({ ...own, voters: own.voters.toSorted(), flaw: flawOf(own), facts: [...own.facts, fact] })
       candidacies.delete(fact.node)
     }
   }

@@ -3,34 +3,97 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
-import { findTrigger, firstPerLink, historyOf, lastPerLink, sentIn } from '../kit/incident-messages.ts'
+import { findTrigger, firstPerLink, historyOf, lastPerLink, sendingOf, sentIn } from '../kit/incident-messages.ts'
 import { listElections, votingOf } from '../kit/raft-story.ts'
-import { findConflict, findOperation, hasEntry, isUpToDate, lastNewIndex } from './log.ts'
+import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId, lastNewIndex } from './log.ts'
 import type { Mistake } from './protocol.ts'
-import type { Entry, Log, ReplicatedLogFactTypes } from './state.ts'
+import type { Entry, Log, ReplicatedLogFactTypes, Reply } from './state.ts'
 
 export type LogFact = Fact<ReplicatedLogFactTypes>
 export type LogIncident = Incident<ReplicatedLogFactTypes>
+type Move = FactOf<'acted', ReplicatedLogFactTypes>
 type Sent = FactOf<'sent', ReplicatedLogFactTypes>
 
 const isAboutElection = (invariant: string | undefined): boolean =>
   invariant === 'one-vote' || invariant === 'election-safety'
 
-/** Rules out moves that cannot affect the invariant. A commit changes no log, and says nothing about later entries. */
-export function couldCause(
-  { action }: FactOf<'acted', ReplicatedLogFactTypes>,
-  { invariant, values }: FactOf<'violated'>,
-  _facts: unknown,
+const valueOf = ({ operation, value }: Reply): number => (operation.kind === 'write' ? operation.value : (value ?? 0))
+
+/** Returns the last read of a witness, the earlier reply whose value it missed, and the entry that wrote that value. */
+export function findStaleRead(facts: readonly LogFact[], witness: readonly LogFact[]) {
+  const replies = witness.filter(fact => fact.kind === 'replied').toSorted((a, b) => a.n - b.n)
+  const read = replies.findLast(({ reply }) => reply.operation.kind === 'read')
+  const missed = read && replies.findLast(({ n, reply }) => n < read.n && valueOf(reply) !== valueOf(read.reply))
+  if (read === undefined || missed === undefined) return null
+  const offset = logAt(facts, missed).findLastIndex(
+    ({ command }) =>
+      command?.kind === 'write' && command.key === read.reply.operation.key && command.value === valueOf(missed.reply),
+  )
+  return { read, missed, subject: offset < 0 ? null : subjectAt(facts, missed, offset + 1) }
+}
+
+/** Returns the first commit that covers an entry. */
+export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject): Move | undefined =>
+  facts
+    .filter(fact => fact.kind === 'acted')
+    .find(
+      fact =>
+        fact.action.kind === 'commit' &&
+        fact.action.index >= index &&
+        isSameEntry(logAt(facts, fact)[index - 1], entry),
+    )
+
+/** Returns whether a move broke the protocol, as its fact records. */
+export const isMistaken = ({ action }: Move): boolean => 'mistake' in action
+
+/**
+ * A read misses a write if either bypassed the log, if a later leader lacks the write's entry, or if an earlier leader
+ * committed without it. An entry that was committed too early can be lost without any further mistake.
+ */
+function couldCauseStaleRead(
+  move: Move,
+  witness: readonly LogFact[],
+  facts: readonly LogFact[],
   mistake: Mistake,
 ): boolean {
-  if (invariant === 'linearizable') return true
+  const { action, request } = move
+  const stale = findStaleRead(facts, witness)
+  if (stale === null) return true
+  const { read, missed, subject } = stale
+  if (action.kind === 'reply') return request === (mistake.code === 'earlyAck' ? missed : read).request
+  if (mistake.code === 'appendedTwice') return mistake.values.operation.key === read.reply.operation.key
+  if (subject?.entry === undefined) return true
+  const { index, entry } = subject
+  const lacksEntry = (fact: LogFact): boolean => !isSameEntry(logAt(facts, fact)[index - 1], entry)
+  const commit = findCommit(facts.slice(0, missed.n), subject)
+  const isLost = lacksEntry(read) && lastEntryId(logAt(facts, read)).term > entry.term
+  if (isLost && commit !== undefined && isMistaken(commit)) return move.n === commit.n
+  if (action.kind !== 'commit') return couldAffectEntry(move, 'linearizable', index, mistake)
+  const isDeposedReader = move.node === read.node && action.index >= (read.reply.index ?? Infinity)
+  return !isLost && lacksEntry(move) && (action.index >= index || isDeposedReader)
+}
+
+/** Rules out moves that cannot affect the invariant, or the entry that the violation is about. */
+export function couldCause(
+  move: Move,
+  { invariant, values, because }: FactOf<'violated'>,
+  facts: readonly LogFact[],
+  mistake: Mistake,
+): boolean {
+  if (invariant !== 'linearizable') return couldAffectEntry(move, invariant, Number(values['index']), mistake)
+  const witness = because.flatMap(n => facts[n] ?? [])
+  return couldCauseStaleRead(move, witness, facts, mistake)
+}
+
+/** A commit changes no log, and says nothing about later entries. */
+function couldAffectEntry({ action }: Move, invariant: string, index: number, mistake: Mistake): boolean {
   if (mistake.code === 'outdatedCandidate') {
     const { candidateLast, last } = mistake.values
-    const couldLackEntry = candidateLast.term < last.term || candidateLast.index < Number(values['index'])
+    const couldLackEntry = candidateLast.term < last.term || candidateLast.index < index
     return couldLackEntry && invariant !== 'log-matching' && !isAboutElection(invariant)
   }
   if (isAboutElection(invariant)) return action.kind === 'grant-vote' || action.kind === 'become-leader'
-  if (action.kind === 'commit') return invariant !== 'log-matching' && action.index >= Number(values['index'])
+  if (action.kind === 'commit') return invariant !== 'log-matching' && action.index >= index
   return action.kind !== 'reply' && action.kind !== 'append'
 }
 
@@ -61,11 +124,7 @@ function subjectOfViolation({ facts, witness }: LogIncident, { values }: FactOf<
   const source = witness.find(isCommit) ?? witness[0]
   if (typeof index === 'number' && source !== undefined)
     return subjectAt(facts, source, firstPrevTerm === secondPrevTerm ? index : index - 1)
-  const write = witness
-    .filter(fact => fact.kind === 'replied')
-    .findLast(({ reply }) => reply.operation.kind === 'write')
-  const written = write && (write.reply.index ?? findOperation(logAt(facts, write), write.reply.operation))
-  return write && typeof written === 'number' ? subjectAt(facts, write, written) : null
+  return findStaleRead(facts, witness)?.subject ?? null
 }
 
 function subjectOfDecision(incident: LogIncident): Subject | null {
@@ -120,6 +179,27 @@ export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent
   })
 }
 
+/** Returns the first write after which a node has an entry, or no longer has it, with the AppendEntries behind it. */
+export function findLogChange(
+  facts: readonly LogFact[],
+  node: NodeId | null,
+  { index, entry }: Subject,
+  change: 'gains' | 'loses',
+) {
+  const own = facts.filter(fact => fact.node === node)
+  const writes = own.filter(fact => fact.kind === 'stored')
+  const has = writes.map(({ disk }) => isSameEntry(disk.log[index - 1], entry))
+  const gained = has.indexOf(true)
+  const write = writes[change === 'gains' || gained < 0 ? gained : has.indexOf(false, gained)]
+  if (write === undefined) return null
+  const carriers = new Set(carriersOf(facts, { index, entry, holder: null }).map(({ message }) => message))
+  const isBehind = ({ action, message }: Move): boolean =>
+    change === 'gains' ? carriers.has(message ?? '') : action.kind === 'truncate-and-accept'
+  const move = own.findLast(fact => fact.n < write.n && fact.kind === 'acted' && isBehind(fact))
+  const sent = sendingOf<ReplicatedLogFactTypes>(facts, move)
+  return sent === undefined ? null : { sent, write }
+}
+
 /** Returns the elections of other nodes that matter: those of a disputed term, or one that replaced the node. */
 export function rivalElections(incident: LogIncident) {
   const { node, decision, violation } = incident
@@ -130,13 +210,16 @@ export function rivalElections(incident: LogIncident) {
   const { node: candidate, body } = findTrigger(incident) ?? {}
   if (body?.kind === 'request-vote')
     return elections.filter(({ leader, term }) => leader === candidate && term === body.term)
+  const { read, subject } = findStaleRead(incident.facts, incident.witness) ?? {}
+  const successors = elections.filter(
+    ({ leader, term }) => leader === read?.node && term > (subject?.entry?.term ?? Infinity),
+  )
+  // Its votes would distract from the entry.
+  if (successors.length > 0)
+    return successors.slice(-1).map(election => ({ ...election, facts: election.facts.slice(-1) }))
   const isLeaderMove = isCommit(decision) || ('request' in decision && decision.request !== null)
   return isLeaderMove ? elections.slice(-1).filter(isOther) : []
 }
-
-/** Returns the commit that the violation is about, unless that is the decision itself. */
-export const earlierCommitOf = ({ witness, decision }: LogIncident): LogFact | undefined =>
-  witness.filter(isCommit).find((fact, position) => position === 0 && fact.n !== decision.n)
 
 /** Returns the messages that brought an entry to the nodes of an incident, or failed to, and its client's request. */
 function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
@@ -144,10 +227,14 @@ function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
   const history = historyOf(incident)
   const trigger = findTrigger(incident)
   const carriers = carriersOf(history, subject).filter(({ to }) => to === node || to === trigger?.node)
-  const replication = replicationOf(history.slice(0, witness.find(isCommit)?.n), subject)
+  const replication = replicationOf(
+    history.slice(0, (witness.find(isCommit) ?? findCommit(history, subject))?.n),
+    subject,
+  )
   if (trigger?.body.kind === 'append-entries' && incident.violation === null) {
-    const repairs = carriersOf(incident.facts.slice(history.length), subject).filter(({ to }) => to === node)
-    return [...firstPerLink(carriers), ...repairs.slice(0, 1)]
+    const resent = carriersOf(incident.facts.slice(history.length), subject).find(({ to }) => to === node)
+    const repair = findLogChange(incident.facts, node, subject, 'gains')?.sent ?? resent
+    return [...firstPerLink(carriers), ...(repair === undefined ? [] : [repair])]
   }
   if (trigger !== undefined) return [...firstPerLink(carriers), ...(witness.some(isCommit) ? replication : [])]
   const command = subject.entry?.command

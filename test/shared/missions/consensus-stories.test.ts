@@ -7,7 +7,9 @@ import { paxos } from '#shared/missions/paxos/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { recordHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { buildStoryInSteps } from '#shared/story/story.ts'
 import { analyse, sampleRound } from '../story/samples.ts'
 
 /** Returns the sentences of a round in which bots play by `rules`. */
@@ -41,8 +43,8 @@ describe('election', () => {
   test('an isolated leader does not serve while another leads', () => {
     expect(sentencesOf(election, 'good')).toMatchInlineSnapshot(`
       [
-        "Node A became the leader of term 2 with the votes of A, B and D.",
         "A partition dropped “heartbeat T1” on its way from E to A, B and D.",
+        "Node A became the leader of term 2 with the votes of A, B and D.",
         "Node E still led term 1, but its lease had expired 64 s earlier: no majority had acknowledged a recent heartbeat.",
         "Node E kept its client waiting, because a leader serves only while it holds a lease.",
         "A lease expires before another leader can be elected, so two leaders never serve at the same time.",
@@ -66,12 +68,30 @@ describe('replicated-log', () => {
   test('the entry of Figure 8 would have stayed uncommitted', () => {
     expect(sentencesOf(replicatedLog, 'counts-old-terms', { position: 'figure-8', durationMs: 40_000 }))
       .toMatchInlineSnapshot(`
+        [
+          "Node A led term 4 and had entry 2, “put z=2”, which B and C had acknowledged: 3 of 5 logs.",
+          "Node A, the leader of term 4, committed entry 2 of term 2 by counting its replicas.",
+          "Node E became the leader of term 5 without A’s entry 2.",
+          "An unsafe commit: node A committed entry 2 of term 2, but B, D and E lacked it on disk, so it could be lost.",
+          "Had A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
+        ]
+      `)
+  })
+
+  test('a stale read is traced to the early commit of the entry that it missed', () => {
+    const recording = sampleRound(replicatedLog, 11, 'violation')
+    const { results } = analyse(replicatedLog, recording)
+    const cause = results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')
+    const story = runToCompletion(buildStoryInSteps(replicatedLog, recording, { results, cause }))
+    expect(story?.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
       [
-        "Node A led term 4 and had entry 2, which B and C had acknowledged: 3 of 5 logs.",
-        "Node A, the leader of term 4, committed entry 2 of term 2 by counting its replicas.",
-        "Node E became the leader of term 5 with the votes of C, D and E.",
-        "An unsafe commit: node A committed entry 2 of term 2, but B, D and E lacked it on disk, so it could be lost.",
-        "Had A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
+        "The network dropped “AppendEntries 4–5” on its way from A to B, C and E.",
+        "Node A led term 1 and had entry 4, “put v=62”, which no follower had acknowledged: 1 of 5 logs.",
+        "Node A committed entry 4 when it knew of only one log with that entry.",
+        "Node B became the leader of term 5 without A’s entry 4.",
+        "Node A deleted entry 4, “put v=62”, when it overwrote its log with that of the leader B.",
+        "A stale read: client 7 got 0 for key v after 62 had been acknowledged.",
+        "Had A waited for a majority, client 7 would have got no OK for entry 4, so losing it would break no promise.",
       ]
     `)
   })
@@ -80,8 +100,8 @@ describe('replicated-log', () => {
     expect(sentencesOf(replicatedLog, 'good')).toMatchInlineSnapshot(`
       [
         "A partition dropped “AppendEntries 8” on its way from A to B, C and D.",
-        "Node D became the leader of term 2 with the votes of B, C and D.",
-        "Node A led term 1 and had entry 8, which E had acknowledged: 2 of 5 logs.",
+        "Node D became the leader of term 2 without A’s entry 8.",
+        "Node A led term 1 and had entry 8, “get x”, which E had acknowledged: 2 of 5 logs.",
         "Node A left entry 8 uncommitted and its client unanswered, because no majority had acknowledged the entry.",
         "A later leader may overwrite an entry that only a minority has, so no client may rely on it.",
       ]
@@ -127,6 +147,14 @@ describe('byzantine', () => {
         "Had E followed the votes, A and E would both have attacked.",
       ]
     `)
+  })
+
+  test.each([
+    ["another's", 23, 'B'],
+    ['its own', 44, 'D'],
+  ])('an early decision is not blamed if %s false relay had settled it', (_whose, seed, node) => {
+    const { story } = analyse(byzantine, sampleRound(byzantine, seed, 'violation'))
+    expect(story.cause?.decision).toMatchObject({ node, move: { action: { kind: 'relay' } } })
   })
 
   test('signatures decide where they are used', () => {

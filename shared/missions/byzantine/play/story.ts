@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { decidersOf, findBattle, messagesOf } from '../blame.ts'
+import { decidersOf, falseRelaysIn, findBattle, messagesOf } from '../blame.ts'
 import type { BattleFact, BattleIncident } from '../blame.ts'
 import {
   battleOf,
@@ -59,7 +59,7 @@ function describeKnowledge(self: Self, { decision }: BattleIncident, { knowledge
   return t.votes({ ...values, retreats, missing, isSigned: usesSignatures(self) })
 }
 
-/** Says what each traitor sent to those who matter, and what a loyal commander ordered. */
+/** Says what each traitor sent to those who matter, who else misled them, and what a loyal commander ordered. */
 function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
   const { traitors, facts } = findBattle(incident)
   const moves = facts.filter(fact => fact.kind === 'acted')
@@ -89,7 +89,10 @@ function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
       ? { text: t.ordered({ node, order: t.orders[action.order] }), facts: messagesFrom(node) }
       : [],
   )
-  return [...traitors.map(describeTraitor), ...orders]
+  const falseRelays = falseRelaysIn(findBattle(incident))
+    .filter(({ node, to }) => node !== incident.node && decidersOf(incident).includes(to))
+    .map(sent => ({ text: t.misrelayed({ node: sent.node, order: t.orders[sent.body.order] }), facts: [sent] }))
+  return [...traitors.map(describeTraitor), ...falseRelays.slice(0, 1), ...orders]
 }
 
 /** Marks the node's own decision as the wrong one, although the other lieutenant may have decided later. */

@@ -8,17 +8,22 @@ import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
 import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf } from '../blame.ts'
 import type { PaxosFact, PaxosIncident } from '../blame.ts'
 import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
+import { GATES } from '../state.ts'
 import type { PaxosFactTypes, Self } from '../state.ts'
 import { argumentsOf } from './describe.ts'
 
 type Text = StoryText & Pick<PlayText, 'gates'>
 type PaxosStatement = Statement<PaxosFactTypes>
 
+/** One for each gate, in the order in which they were chosen or else proposed. */
+const VALUE_TONES = ['active', 'rival', 'strong'] as const
+
 function createLabels(incident: PaxosIncident, t: Text): SequenceLabels<PaxosFactTypes> {
   const flight = flightOf(incident)
   const history = historyOf(incident)
   const proposals = messagesOf(history, flight).flatMap(({ body }) => (body.kind === 'accept' ? body : []))
-  const first = listChoices(history, flight)[0] ?? proposals[0]
+  const ranked = [...listChoices(history, flight), ...proposals].map(({ value }) => value)
+  const values = [...new Set([...ranked, ...GATES])]
   // Promises change often, and a proposer's are visible as messages.
   const showsPromises = findTrigger(incident) !== undefined
   return {
@@ -27,7 +32,7 @@ function createLabels(incident: PaxosIncident, t: Text): SequenceLabels<PaxosFac
       const ballot = showsPromises ? promisedBallot : ballotOf(accepted)
       if (accepted === null) return { label: t.states.empty({ ballot }), tone: 'idle' }
       const label = accepted.ballot === ballot ? t.states.accepted : t.states.promised
-      const tone = accepted.value === first?.value ? 'active' : 'rival'
+      const tone = VALUE_TONES[values.indexOf(accepted.value)] ?? 'idle'
       return { label: label({ ballot, value: t.gates[accepted.value] }), tone }
     },
     message: body => formatByKind(t.messages, argumentsOf(body, t.gates)),

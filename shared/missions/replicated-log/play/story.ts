@@ -6,10 +6,21 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findTrigger, sentIn } from '../../kit/incident-messages.ts'
+import { findTrigger, historyOf, sentIn } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
-import { carriersOf, earlierCommitOf, logAt, replicationOf, rivalElections, subjectAt, subjectOf } from '../blame.ts'
+import {
+  carriersOf,
+  findCommit,
+  findLogChange,
+  findStaleRead,
+  isMistaken,
+  logAt,
+  replicationOf,
+  rivalElections,
+  subjectAt,
+  subjectOf,
+} from '../blame.ts'
 import type { LogFact, LogIncident, Subject } from '../blame.ts'
 import {
   findConflict,
@@ -29,35 +40,44 @@ import { entriesAfter } from './describe.ts'
 type Text = StoryText & Pick<ViewText, 'command'> & { raft: RaftText['story'] }
 type LogStatement = Statement<ReplicatedLogFactTypes>
 
-function labelCommand(command: Command, t: Text): string {
-  if (command === null) return t.noOp
-  return command.kind === 'write' ? `${command.key}=${command.value}` : formatByKind(t.command, command)
+const labelCommand = (command: Command, t: Text): string =>
+  command === null ? t.noOp : formatByKind(t.command, command)
+
+/** What tells the entries at an index apart, as far as the story's sentences mention it. */
+type Detail = 'command' | 'term' | null
+
+function detailOf({ violation }: LogIncident, { index }: Subject): Detail {
+  const { invariant, values = {} } = violation ?? {}
+  if (invariant === 'linearizable') return null
+  return 'firstCommand' in values && values['index'] === index ? 'command' : 'term'
 }
 
-/** Labels a lane with the node's entry at one index: with its command if `showsCommand`, and else with its term. */
-function entryState(self: Self, { index, entry }: Subject, showsCommand: boolean, t: Text): LaneState {
-  const own = self.disk.log[index - 1]
+/** Labels a lane with the node's entry at one index and, if it leads, with its term. */
+function entryState(self: Self, { index, entry }: Subject, detail: Detail, t: Text): LaneState {
+  const { log, term } = self.disk
+  const own = log[index - 1]
   const leads = isLeader(self)
-  if (own === undefined) return { label: t.states.lacks({ leads, index }), tone: 'idle' }
-  const content = showsCommand ? labelCommand(own.command, t) : t.states.term(own)
-  const label = t.states.has({ leads, index, content })
-  if (entry !== undefined && !isSameEntry(own, entry)) return { label, tone: 'rival' }
-  const showsCommit = leads && !showsCommand && self.memory.commitIndex >= index
-  return showsCommit ? { label: t.states.committed({ index }), tone: 'strong' } : { label, tone: 'active' }
+  const withRole = (label: string): string => (leads ? t.states.leader({ term, entry: label }) : label)
+  if (own === undefined) return { label: withRole(t.states.lacks({ index })), tone: 'idle' }
+  const isOther = entry !== undefined && !isSameEntry(own, entry)
+  const tone = isOther ? 'rival' : 'active'
+  const name = t.states.has({ index, isOther: isOther && detail !== 'command' })
+  if (detail === 'command') return { label: withRole(`${name}: ${labelCommand(own.command, t)}`), tone }
+  if (leads && !isOther && self.memory.commitIndex >= index)
+    return { label: t.states.committed({ index }), tone: 'strong' }
+  const showsTerm = detail === 'term' && !(leads && own.term === term)
+  return { label: withRole(showsTerm ? t.states.withTerm({ entry: name, term: own.term }) : name), tone }
 }
 
 function createLabels(incident: LogIncident, t: Text): SequenceLabels<ReplicatedLogFactTypes> {
   const subject = subjectOf(incident)
-  const { invariant, values = {} } = incident.violation ?? {}
-  const showsCommand = invariant === 'linearizable' || ('firstCommand' in values && values['index'] === subject?.index)
   return {
-    state: self => (subject === null ? roleState(self, true, t.raft) : entryState(self, subject, showsCommand, t)),
+    state: self =>
+      subject === null ? roleState(self, true, t.raft) : entryState(self, subject, detailOf(incident, subject), t),
     message(body) {
       if (body.kind !== 'append-entries') return formatByKind({ ...t.raft.messages, ...t.answers }, body)
       const { prevLog, commands } = body
-      return commands.length === 0
-        ? t.raft.messages.heartbeat(body)
-        : t.entries(entriesAfter(prevLog.index, commands.length))
+      return commands.length === 0 ? t.heartbeat(prevLog) : t.entries(entriesAfter(prevLog.index, commands.length))
     },
     request: operation => formatByKind(t.command, operation),
     reply: ({ operation, value, index }) => formatByKind(t.replies, { kind: operation.kind, value: value ?? 0, index }),
@@ -65,12 +85,19 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
 }
 
 /** Compares an AppendEntries with the follower's term and log. */
-function describeAppend({ id: node, disk }: Self, from: string, body: AppendEntries, { knowledge: t }: Text): string {
+function describeAppend(
+  { id: node, disk }: Self,
+  from: string,
+  body: AppendEntries,
+  subject: Subject | null,
+  { knowledge: t }: Text,
+): string {
   const { log } = disk
   const values = { node, from, length: log.length }
   if (body.term < disk.term) return t.staleAppend({ ...values, term: body.term, currentTerm: disk.term })
+  const missing = Math.max(log.length + 1, Math.min(subject?.index ?? 0, body.prevLog.index))
   if (!hasEntry(log, body.prevLog))
-    return t.gap({ ...values, ...body.prevLog, ownTerm: termAt(log, body.prevLog.index) })
+    return t.gap({ ...values, missing, ...body.prevLog, ownTerm: termAt(log, body.prevLog.index) })
   const index = findConflict(log, body)
   if (index === null) return t.noConflict({ ...values, last: lastNewIndex(body) })
   return t.conflict({ ...values, index, term: body.entriesTerm, ownTerm: termAt(log, index) ?? 0 })
@@ -81,7 +108,8 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
   const { decision, mistake } = incident
   const { node: from = '', body } = findTrigger(incident) ?? {}
   const values = { node, term: disk.term, nodes: peers.length + 1 }
-  if (body?.kind === 'append-entries') return describeAppend(self, from, body, t)
+  const subject = subjectOf(incident)
+  if (body?.kind === 'append-entries') return describeAppend(self, from, body, subject, t)
   if (body?.kind === 'request-vote') {
     if (mistake !== null && mistake.code !== 'outdatedCandidate') return describeVoter(self, from, body.term, t.raft)
     const own = lastEntryId(disk.log)
@@ -91,36 +119,91 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
     const voters = Object.keys(memory.votes).filter(voter => memory.votes[voter])
     return t.raft.candidate({ ...values, voters: voters.toSorted(), count: voters.length })
   }
-  const subject = subjectOf(incident)
   const ownIndex = subject?.holder === node && mistake?.code !== 'uncommittedRead' ? subject.index : null
   const index = decision.kind === 'acted' && decision.action.kind === 'commit' ? decision.action.index : ownIndex
   if (index === null || !isLeader(self)) return t.knowledge.applied({ ...values, index: memory.lastApplied })
   const followers = replicasOf(self, index)
     .filter(replica => replica !== node)
     .toSorted()
-  return t.knowledge.replicas({ ...values, index, followers, count: followers.length + 1 })
+  // A commit covers the earlier entries too, and the story may be about one of those.
+  const first =
+    subject && isSameEntry(disk.log[subject.index - 1], subject.entry) ? Math.min(subject.index, index) : index
+  const command = disk.log[first - 1]?.command
+  return t.knowledge.replicas({
+    ...values,
+    index: first,
+    command: command ? labelCommand(command, t) : null,
+    later: first < index ? index : null,
+    followers,
+    count: followers.length + 1,
+  })
+}
+
+/** Says what the decision led to at the entry's index: a misplaced command, an overwritten entry or a repaired log. */
+function describeFate(incident: LogIncident, subject: Subject, t: Text): LogStatement[] {
+  const { facts, node, decision, mistake, violation, witness } = incident
+  const { index, entry, holder } = subject
+  const write = witness.at(-1)
+  if (mistake?.code === 'noPreviousEntry' && write?.kind === 'stored' && write.node === node) {
+    const own = write.disk.log[index - 1]
+    const wasMissing = logAt(facts, decision).length < index && index <= Number(mistake.values['index'])
+    if (own !== undefined && wasMissing && !isSameEntry(own, entry))
+      return [{ text: t.misplaced({ node, index, command: labelCommand(own.command, t) }), facts: [decision, write] }]
+  }
+  const isRepair = violation === null && holder !== node
+  const change = isRepair
+    ? findLogChange(facts, node, subject, 'gains')
+    : findLogChange(historyOf(incident), holder, subject, 'loses')
+  if (change === null) return []
+  const values = {
+    node: change.write.node,
+    leader: change.sent.node,
+    index,
+    command: labelCommand(entry?.command ?? null, t),
+  }
+  return [{ text: (isRepair ? t.caughtUp : t.overwritten)(values), facts: [change.sent, change.write] }]
 }
 
 function describeContext(incident: LogIncident, t: Text): LogStatement[] {
-  const commit = earlierCommitOf(incident)
-  const elections = rivalElections(incident).map(election => describeElection(election, t.raft))
-  if (commit?.kind !== 'acted' || commit.action.kind !== 'commit') return elections
-  return [{ text: t.committed({ node: commit.node, ...commit.action }), facts: [commit] }, ...elections]
+  const { facts, decision, violation } = incident
+  const subject = subjectOf(incident)
+  if (subject?.entry === undefined) return rivalElections(incident).map(election => describeElection(election, t.raft))
+  const { index, entry, holder } = subject
+  const elections = rivalElections(incident).map(election => {
+    const log = logAt(facts, election.facts.at(-1) ?? decision)
+    if (holder === null || election.term <= entry.term || isSameEntry(log[index - 1], entry))
+      return describeElection(election, t.raft)
+    return { text: t.electedWithout({ ...election, holder, index }), facts: election.facts }
+  })
+  const commit = violation && violation.invariant !== 'log-matching' && findCommit(historyOf(incident), subject)
+  const command = labelCommand(entry.command, t)
+  const commits =
+    commit && commit.n !== decision.n
+      ? [{ text: t.committed({ node: commit.node, index, command }), facts: [commit] }]
+      : []
+  return [...describeFate(incident, subject, t), ...commits, ...elections]
 }
 
-/** Says with whose acks an entry is committed in a fork, or that it is not. */
-function describeCommitInFork(fork: readonly LogFact[], subject: Subject, t: Text): LogStatement | null {
+/** Says on which majority an entry is committed in a fork, or that it is not. Another wrong commit is no repair. */
+function describeCommitInFork(
+  incident: LogIncident,
+  fork: readonly LogFact[],
+  subject: Subject,
+  t: Text,
+): LogStatement | null {
   const { index, entry } = subject
-  const commit = fork
-    .filter(fact => fact.kind === 'acted')
-    .find(
-      fact =>
-        fact.action.kind === 'commit' && fact.action.index >= index && isSameEntry(logAt(fork, fact)[index - 1], entry),
-    )
+  const { missed } = findStaleRead(incident.facts, incident.witness) ?? {}
+  const timeout = fork.find(fact => fact.kind === 'expired' && fact.request === missed?.request)
+  if (timeout !== undefined && missed?.reply.operation.kind === 'write')
+    return { text: t.wouldNotAcknowledge({ client: missed.client + 1, index }), facts: [timeout] }
+  const commit = findCommit(fork, subject)
   if (commit === undefined) return entry === undefined ? null : { text: t.wouldStayUncommitted({ index }), facts: [] }
   const past = fork.slice(0, commit.n)
   const disks = new Map(past.filter(fact => fact.kind === 'stored').map(({ node, disk }) => [node, disk.log]))
   const holders = [...disks].flatMap(([node, log]) => (isSameEntry(log[index - 1], entry) ? node : [])).toSorted()
+  const nodeCount = new Set(sentIn(fork).flatMap(({ node, to }) => [node, to])).size
+  if (isMistaken(commit) || 2 * holders.length <= nodeCount)
+    return { text: t.wouldNotCommit({ node: incident.node ?? '', index }), facts: [] }
   return {
     text: t.wouldCommit({ index, holders }),
     facts: [...replicationOf(past, { ...subject, holder: commit.node }), commit],
@@ -158,7 +241,9 @@ function describeAlternative(
   if (subject === null || node === null) return describeTermInFork(incident, fork, t.raft)
   if (decision.kind === 'acted' && decision.action.kind === 'commit') {
     const index = Math.min(subject.index, decision.action.index)
-    return describeCommitInFork(fork, subjectAt(facts, decision, index), t)
+    const own = subjectAt(facts, decision, index)
+    const isDeposedReader = incident.violation?.invariant === 'linearizable' && !isSameEntry(own.entry, subject.entry)
+    return isDeposedReader ? null : describeCommitInFork(incident, fork, own, t)
   }
   const changed = fork.slice(firstChanged)
   const { node: candidate = '', body } = findTrigger(incident) ?? {}
