@@ -11,9 +11,6 @@ import type { HeartbeatTypes } from './state.ts'
 export type HeartbeatFact = Fact<HeartbeatTypes>
 export type HeartbeatIncident = Incident<HeartbeatTypes>
 
-/** About a minute of one peer's heartbeats. */
-const HEARTBEATS_MAX = 10
-
 /** What an incident is about. `peer` is null if it is only about a reply. */
 export interface Subject {
   node: NodeId
@@ -96,19 +93,20 @@ export function findRefutedSuspicion(
   return facts.slice(0, decision.n).findLast(fact => isBeliefChange(fact, 'suspect', subject))
 }
 
-/** Returns the peer's heartbeats since the newest that had arrived before the silence, and the messages of the job. */
+/** Returns the heartbeat before the silence, the first and the last that were missed, and the messages of the job. */
 export function involvedFacts(incident: HeartbeatIncident): HeartbeatFact[] {
   const { facts, decision, violation, witness } = incident
   const subject = subjectOf(incident)
   const end = violation ?? decision
   const silenceEnd = findRefutedSuspicion(incident, subject) ?? end
   const arrived = new Set(facts.slice(0, silenceEnd.n).flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
-  const heartbeats = sentBefore(facts, end).filter(
+  const heartbeats = sentBefore(facts, silenceEnd).filter(
     ({ node, to, body }) => body.kind === 'heartbeat' && node === subject.peer && to === subject.node,
   )
   const lastHeard = heartbeats.findLastIndex(({ message }) => arrived.has(message))
   return [
-    ...heartbeats.slice(lastHeard + 1).slice(-HEARTBEATS_MAX),
+    heartbeats[lastHeard + 1],
+    heartbeats.at(-1),
     ...jobMessagesOf(facts, subject, violation),
     heartbeats[lastHeard],
     subject.request,

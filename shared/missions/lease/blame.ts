@@ -30,6 +30,14 @@ export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFa
 const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
   sent !== undefined && 'token' in sent.body ? sent.body.token : 0
 
+/** Returns the reply to a lease's read that the worker handled first. A repeated read can return another count. */
+function usedReadOf(facts: readonly LeaseFact[], token: number | null): Sent<'read-reply'> | undefined {
+  const reads = messagesOf(facts, 'read-reply', token)
+  return facts.flatMap(fact =>
+    fact.kind === 'acted' ? reads.filter(({ message }) => message === fact.message) : [],
+  )[0]
+}
+
 function couldLoseUpdate(
   { node, n }: Move,
   { code, values }: Mistake,
@@ -42,10 +50,10 @@ function couldLoseUpdate(
       code === 'replyWithoutLock' && unwritten.some(fact => fact.node === node && fact.reply.count === values['count'])
     )
   if (code !== 'staleWrite') return code === 'fenceTolerance'
-  // The stale write either belongs to the older lease, or set the file back before the newer one began to write.
+  // The stale write either belongs to the older lease, or set the file back before the newer one read it.
   const tokens = replies.map(({ reply }) => reply.token ?? 0)
   if (values['token'] === Math.min(...tokens)) return true
-  if (messagesOf(facts.slice(0, n), 'write', Math.max(...tokens)).length > 0) return false
+  if ((usedReadOf(facts, Math.max(...tokens))?.n ?? Infinity) < n) return false
   return replies.some(
     ({ reply: { count } }) => Number(values['count']) < count && count <= Number(values['countBefore']),
   )
@@ -74,14 +82,15 @@ export function couldCause(
 
 /**
  * Returns whether a fault can expose a move. A reply without the lock needs none, and a duplicate matters only if the
- * file server had already handled the original.
+ * file server had already handled the original. Nothing that begins after a write was accepted made it stale.
  */
 export function couldExpose(
-  { type }: FactOf<'fault-started'>,
+  { type, n }: FactOf<'fault-started'>,
   _violation: unknown,
   move?: Move,
   facts: readonly LeaseFact[] = [],
 ): boolean {
+  if (move?.action.kind === 'accept-write' && n > move.n) return false
   if (type !== 'duplicate') return move?.action.kind !== 'reply-without-lock'
   if (move?.action.kind !== 'accept-write') return false
   return facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
@@ -146,7 +155,23 @@ export function acquisitionOf(facts: readonly LeaseFact[], token: number): Lease
 export const firstMessagesOf = (facts: readonly LeaseFact[], token: number, ...kinds: Message['kind'][]): LeaseFact[] =>
   kinds.flatMap(kind => messagesOf(facts, kind, token).slice(0, 1))
 
-/** Returns the messages of the subject's leases, without retries, and the replies that returned the same count. */
+/** Returns each reply of a lost update that was written, with the read and the write of its batch. */
+export const updatesOf = ({ facts, witness }: LeaseIncident) =>
+  incrementsIn(witness).flatMap(replied => {
+    const { token, count } = replied.reply
+    const write = messagesOf(facts, 'write', token).find(({ body }) => body.count >= count)
+    const read = usedReadOf(facts, token)
+    return read === undefined || write === undefined ? [] : { replied, read, write }
+  })
+
+/** Returns the tokens of the leases that an incident's diagram shows. */
+export function tokensOf(incident: LeaseIncident): number[] {
+  const { token, newerToken } = subjectOf(incident)
+  const written = updatesOf(incident).map(({ write }) => write.body.token)
+  return [token, ...(written.length > 0 ? written : [newerToken])]
+}
+
+/** Returns the messages that carried the subject's tokens and counts, and the replies that returned the same count. */
 export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
   const { decision, violation, witness } = incident
   const facts = incident.facts.slice(0, violation?.n)
@@ -160,21 +185,14 @@ export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
     ]
   if (kind === 'lease') return [...acquisitionOf(facts, token), ...firstMessagesOf(facts, token, 'release')]
   const replies = incrementsIn(witness)
-  const writeOf = (step: 'write' | 'write-ack') =>
-    replies.flatMap(
-      ({ reply }) => messagesOf(facts, step, reply.token).find(({ body }) => body.count >= reply.count) ?? [],
-    )
-  if (access === undefined) return [decision, ...replies, ...writeOf('write-ack')]
-  const newerWrite = replies.length > 0 ? [] : firstMessagesOf(past, newerToken, 'write', 'write-ack')
+  const updates = updatesOf(incident).flatMap(({ read, write }) => [read, write])
+  if (access === undefined) return [decision, ...replies, ...updates]
+  const grants = tokensOf(incident).flatMap(granted => firstMessagesOf(facts, granted, 'granted'))
+  if (updates.length > 0) return [access, ...replies, ...updates, ...grants]
   return [
     access,
-    ...replies,
     ...firstMessagesOf(facts.slice(decision.n), token, violation === null ? 'stale-token' : 'write-ack'),
-    ...firstMessagesOf(past, token, 'granted'),
-    ...firstMessagesOf(past, newerToken, 'granted', 'read', 'read-reply'),
-    ...newerWrite,
-    ...writeOf('write'),
-    ...writeOf('write-ack'),
-    ...replies.flatMap(({ reply }) => firstMessagesOf(facts, reply.token ?? 0, 'granted', 'read', 'read-reply')),
+    ...grants,
+    ...firstMessagesOf(past, newerToken, 'read', 'write'),
   ]
 }

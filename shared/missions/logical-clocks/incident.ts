@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Incident } from '../../sim/model/view/story.ts'
-import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
+import { replyTo, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
 import { dependsOn } from './protocol.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
@@ -58,6 +58,10 @@ export function subjectOf(incident: ClockIncident): Subject {
   return { topic: 'delivery', ids: [lastDependencyOf(incident, id) ?? [], id].flat() }
 }
 
+/** Returns the first of some facts that sends the operation which `creation` created. */
+export const sendingOfOperation = (facts: readonly ClockFact[], creation: Move) =>
+  sentIn(facts).find(({ body }) => body.kind === 'operation' && body.entry.id === operationIdOf(creation))
+
 /** Narrows an incident to its operations, on their way to each other's origin and to the nodes concerned. */
 export function involvedFacts(incident: ClockIncident, defaults: readonly ClockFact[]): readonly ClockFact[] {
   const { facts, node, decision, violation, witness } = incident
@@ -81,5 +85,7 @@ export function involvedFacts(incident: ClockIncident, defaults: readonly ClockF
         ),
       ),
   )
-  return [decision, ...messages, ...witness]
+  // The requests that created the operations are left out: a client's own sequence is no part of the causal order.
+  const sendings = creations.flatMap(creation => sendingOfOperation([...messages, ...past], creation) ?? [])
+  return [decision, ...messages, ...sendings, ...witness.filter(({ n }) => !creations.some(other => other.n === n))]
 }

@@ -8,7 +8,7 @@ import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view
 import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, subjectOf } from '../blame.ts'
 import type { HeartbeatFact, HeartbeatIncident, Subject } from '../blame.ts'
 import { runningAt } from '../jobs.ts'
-import { silenceLimitMs, silenceMs, suspects } from '../protocol.ts'
+import { refutesSuspicion, silenceLimitMs, silenceMs, suspects } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { wholeSeconds } from './cards.ts'
 
@@ -23,6 +23,8 @@ function stateOf(self: Self, subject: Subject, t: StoryText['states']): LaneStat
   if (work !== undefined) return { label: t.runs(work), tone: 'active' }
   if (self.id !== node) return { label: self.id === peer ? t.alive : '', tone: 'idle' }
   if (peer === null) return { label: '', tone: 'idle' }
+  if (self.inbox.some(message => message.from === peer && refutesSuspicion(self, message)))
+    return { label: t.stillSuspects({ peer }), tone: 'rival' }
   return suspects(self, peer)
     ? { label: t.suspects({ peer }), tone: 'strong' }
     : { label: t.trusts({ peer }), tone: 'idle' }
@@ -37,16 +39,18 @@ function describeKnowledge(self: Self, incident: HeartbeatIncident, t: StoryText
     if (assignment === undefined) return t.unsent({ node, job: request?.operation.job ?? '' })
     return t.job({ node, ...assignment })
   }
-  if (suspects(self, peer)) return t.newHeartbeat({ node, peer })
+  const suspicion = findRefutedSuspicion(incident, subject)
+  if (suspicion !== undefined) {
+    const latestFirst = incident.facts.slice(suspicion.n, incident.decision.n + 1).toReversed()
+    const arrival = [...incident.witness, ...latestFirst].find(fact => isHeartbeatArrival(fact, subject))
+    return t.newHeartbeat({ node, peer, suspectedMs: suspicion.atMs, atMs: (arrival ?? incident.decision).atMs })
+  }
   return t.silence({ node, peer, seconds: wholeSeconds(silenceMs(self, peer)), limitMs: silenceLimitMs(self, peer) })
 }
 
 function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement[] {
   const { facts, decision } = incident
   const subject = subjectOf(incident)
-  const suspicion = findRefutedSuspicion(incident, subject)
-  if (suspicion !== undefined)
-    return [{ text: t.suspected({ ...subject, peer: subject.peer ?? '' }), facts: [suspicion] }]
   const { request } = subject
   const sent = jobMessagesOf(facts, subject, decision).findLast(({ body }) => body.kind === 'job')
   if (request === undefined || sent === undefined) return []
@@ -98,10 +102,7 @@ function describeAlternative(
     const facts = [...messages, reply]
     if (peer === null) return { text: t.finished(values), facts }
     if (invariant === 'strong-completeness' && worker !== peer) return { text: t.restarted(values), facts }
-    if (invariant === 'suspicion-earned' && attempts.length === 1) {
-      const heartbeats = fork.slice(firstChanged, reply.n).filter(fact => isHeartbeatArrival(fact, subject))
-      return { text: t.ranOnce(values), facts: [...heartbeats, ...facts] }
-    }
+    if (invariant === 'suspicion-earned' && attempts.length === 1) return { text: t.ranOnce(values), facts }
   }
   if (peer === null) return null
   if (invariant === 'accuracy-returns') {

@@ -7,26 +7,53 @@ import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { messageOfAction } from '../../kit/play.ts'
-import { acquisitionOf, firstMessagesOf, incrementsIn, messagesOf, subjectOf } from '../blame.ts'
-import type { LeaseFact, LeaseIncident, Subject } from '../blame.ts'
+import { acquisitionOf, firstMessagesOf, incrementsIn, messagesOf, subjectOf, tokensOf, updatesOf } from '../blame.ts'
+import type { LeaseFact, LeaseIncident } from '../blame.ts'
 import { activeGrant, blockingGrant, grantExpiresAtMs, isInPhase, isLockFree, leaseRemainingMs } from '../queries.ts'
 import type { LeaseFactTypes, Self } from '../state.ts'
 
 type LeaseStatement = Statement<LeaseFactTypes>
 
-function stateOf(self: Self, subject: Subject, t: StoryText['states']): LaneState {
-  const { disk, memory } = self
-  const toneOf = (token: number): LaneState['tone'] => (subject.token > 0 && token > subject.token ? 'rival' : 'active')
-  if (self.role === 'file') return { label: t.file(disk), tone: subject.kind === 'fence' ? toneOf(disk.fence) : 'idle' }
-  if (self.role === 'lock') {
-    const grant = activeGrant(self)
-    if (grant !== null) return { label: t.leased(grant), tone: toneOf(grant.token) }
-    return { label: blockingGrant(self) === null ? t.free : t.driftMargin, tone: 'idle' }
+/** A write that waited this long for the file server is drawn visibly apart from the decision. */
+const NOTABLE_WAIT_MS = 2_000
+const BLANK: LaneState = { label: '', tone: 'idle' }
+
+/** Labels the lanes. If the incident is a node's decision, the leases that have no part in it stay blank. */
+function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (self: Self) => LaneState {
+  const { kind, token } = subjectOf(incident)
+  const tokens = tokensOf(incident)
+  const replies = incrementsIn(incident.witness)
+  const isShown = (worker: string, held: number | undefined): boolean =>
+    incident.node === null ||
+    (kind === 'reply' ? replies.some(({ node }) => node === worker) : held !== undefined && tokens.includes(held))
+  return self => {
+    const { disk, memory } = self
+    if (self.role === 'file') {
+      if (kind === 'grant' && incident.node !== null) return BLANK
+      const isNewer = replies[0] ? disk.count >= replies[0].reply.count : kind === 'fence' && disk.fence > token
+      return { label: t.file(disk), tone: isNewer ? 'active' : 'idle' }
+    }
+    if (self.role === 'lock') {
+      if (disk.grant !== null && !isShown(disk.grant.node, disk.grant.token)) return BLANK
+      const grant = activeGrant(self)
+      if (grant !== null) return { label: t.leased(grant), tone: 'active' }
+      return { label: blockingGrant(self) === null ? t.free : t.driftMargin, tone: 'idle' }
+    }
+    if (!isShown(self.id, memory.lease?.token)) return BLANK
+    if (memory.lease === null) return { label: t.noLease, tone: 'idle' }
+    return leaseRemainingMs(self) > 0
+      ? { label: t.lease(memory.lease), tone: 'strong' }
+      : { label: t.expired, tone: 'rival' }
   }
-  if (memory.lease === null) return { label: t.noLease, tone: 'idle' }
-  return leaseRemainingMs(self) > 0
-    ? { label: t.lease(memory.lease), tone: 'strong' }
-    : { label: t.expired, tone: 'rival' }
+}
+
+/** Spells out the arithmetic of a batch, in which one write serves every client that was waiting. */
+function describeUpdate({ replied, read, write }: ReturnType<typeof updatesOf>[number], t: StoryText): LeaseStatement {
+  const [before, after] = [read.body.count, write.body.count]
+  return {
+    text: t.update({ node: write.node, before, first: before + 1, after, clients: after - before }),
+    facts: [read, write, replied],
+  }
 }
 
 function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['knowledge']): string {
@@ -36,7 +63,14 @@ function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['kn
   const timeLeft = (ms: number) => ({ isValid: ms > 0, ms: Math.abs(ms) })
   if (self.role === 'file') {
     if (message === undefined || !('token' in message.body)) return t.onlyTokens({ node })
-    return t.access({ node, from: message.from, ...message.body, fence: disk.fence })
+    const ms = clockMs - message.atMs
+    return (ms < NOTABLE_WAIT_MS ? t.access : t.waitingAccess)({
+      node,
+      from: message.from,
+      ...message.body,
+      fence: disk.fence,
+      ms,
+    })
   }
   if (disk.grant !== null) {
     const values = { node, holder: disk.grant.node, ...timeLeft(grantExpiresAtMs(disk.grant) - clockMs) }
@@ -48,35 +82,56 @@ function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['kn
   return t.lease({ node, token: memory.lease.token, ...timeLeft(leaseRemainingMs(self)) })
 }
 
-function describeContext(incident: LeaseIncident, t: StoryText['context']): LeaseStatement[] {
+function describeContext(incident: LeaseIncident, texts: StoryText): LeaseStatement[] {
+  const t = texts.context
   const { facts, decision, witness, mistake } = incident
-  const { kind, token, newerToken, access } = subjectOf(incident)
+  const { kind, token, access } = subjectOf(incident)
+  const updates = updatesOf(incident)
+  const firstUpdate = updates
+    .filter(({ replied }) => replied.n === incrementsIn(witness)[0]?.n)
+    .map(update => describeUpdate(update, texts))
+    .map(update => ({ ...update, text: t.updated({ update: update.text }) }))
   const grantOf = (granted: number, text: typeof t.granted): LeaseStatement[] =>
     messagesOf(facts, 'granted', granted)
       .slice(0, 1)
       .map(sent => ({ text: text({ ...sent, ...sent.body }), facts: [sent] }))
   if (kind === 'reply') {
+    if (firstUpdate.length > 0) return firstUpdate
     const [first] = incrementsIn(witness)
     if (first === undefined || first.atMs === decision.atMs) return []
     return [{ text: t.answered({ ...first, ...first.reply, client: first.client + 1 }), facts: [first] }]
   }
   if (access?.body.kind !== 'write') return grantOf(token, t.granted)
   const { count } = access.body
+  const newerToken = Math.max(...tokensOf(incident))
   const [newer] = messagesOf(facts, 'granted', newerToken)
   const isOverlap = facts.some(
     fact => fact.kind === 'violated' && fact.invariant === 'one-holder' && Math.max(...fact.because) === newer?.n,
   )
   const passedOn = grantOf(newerToken, isOverlap ? t.overlapped : t.passedOn)
-  const [ack] = messagesOf(facts.slice(decision.n), 'write-ack', token)
-  if (mistake?.values['lowersCount'] === true && ack !== undefined && incrementsIn(witness).length > 0)
-    return [...passedOn, { text: t.rolledBack({ count, before: Number(mistake.values['countBefore']) }), facts: [ack] }]
+  const reread = updates.find(({ read }) => read.n > decision.n && read.body.count === count)?.read
+  if (mistake?.values['lowersCount'] === true && reread !== undefined) {
+    const text = t.rolledBack({ count, before: Number(mistake.values['countBefore']), reader: reread.to })
+    return [...firstUpdate, { text, facts: [decision, reread] }]
+  }
+  if (firstUpdate.length > 0) return [...passedOn, ...firstUpdate]
   const stored = messagesOf(facts.slice(0, decision.n), 'write-ack', token).find(({ body }) => body.count === count)
   if (stored === undefined) return [...grantOf(token, t.granted), ...passedOn]
   return [{ text: t.storedOnce({ ...stored, count }), facts: [access, stored] }, ...passedOn]
 }
 
-/** Shows the write that follows a late decision, which is sent only after the violation. */
-function describeHarm({ facts, violation }: LeaseIncident, t: StoryText): LeaseStatement | null {
+/** Shows the batch that repeated a count, the count that a stale write erased, or the write after a late decision. */
+function describeHarm(incident: LeaseIncident, t: StoryText): LeaseStatement | null {
+  const { facts, decision, mistake, violation, witness } = incident
+  const [first, second] = incrementsIn(witness)
+  const repeated = updatesOf(incident).find(({ replied }) => replied.n === second?.n)
+  if (first !== undefined && repeated !== undefined) {
+    const update = describeUpdate(repeated, t)
+    return { ...update, text: t.lostUpdate({ update: update.text, other: first.node, ...first.reply }) }
+  }
+  const { lowersCount, count, countBefore } = mistake?.values ?? {}
+  if (violation?.invariant === 'fencing-monotonic' && lowersCount === true)
+    return { text: t.erased({ count: Number(count), before: Number(countBefore) }), facts: [decision] }
   if (violation?.invariant !== 'lease-kept') return null
   const [write] = messagesOf(facts.slice(violation.n), 'write', violation.values['token'])
   return write === undefined ? null : { text: t.lateWrite({ node: write.node, ...write.body }), facts: [write] }
@@ -121,7 +176,7 @@ function describeAlternative(
       const client = own.client + 1
       if (same === undefined || same.reply.token === null)
         return same ? null : { text: t.waited({ client, ...own.reply }), facts: [] }
-      const accesses = firstMessagesOf(fork, same.reply.token, 'read', 'read-reply', 'write', 'write-ack')
+      const accesses = firstMessagesOf(fork, same.reply.token, 'read-reply', 'write', 'write-ack')
       return {
         text: t.written({ client, ...same.reply }),
         facts: [...acquisitionOf(fork, same.reply.token), ...accesses, same],
@@ -154,17 +209,14 @@ function safeguardOf(
 }
 
 export const createStory = (t: StoryText): MissionStory<LeaseFactTypes> => ({
-  labels(incident) {
-    const subject = subjectOf(incident)
-    return {
-      state: self => stateOf(self, subject, t.states),
-      message: body => formatByKind(t.messages, body),
-      request: operation => formatByKind(t.requests, operation),
-      reply: reply => formatByKind(t.replies, reply),
-    }
-  },
+  labels: incident => ({
+    state: createStateLabels(incident, t.states),
+    message: body => formatByKind(t.messages, body),
+    request: operation => formatByKind(t.requests, operation),
+    reply: reply => formatByKind(t.replies, reply),
+  }),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
-  describeContext: incident => describeContext(incident, t.context),
+  describeContext: incident => describeContext(incident, t),
   describeHarm: incident => describeHarm(incident, t),
   describeAlternative: (incident, fork, firstChanged) =>
     describeAlternative(incident, fork, firstChanged, t.alternatives),

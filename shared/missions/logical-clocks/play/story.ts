@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/logical-clocks'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo } from '../../kit/incident-messages.ts'
-import { findEvent, operationIdOf, subjectOf } from '../incident.ts'
+import { findEvent, involvedFacts, operationIdOf, sendingOfOperation, subjectOf } from '../incident.ts'
 import type { ClockFact, ClockIncident } from '../incident.ts'
 import {
   appliedCounts,
@@ -27,7 +27,11 @@ const findReceived = ({ inbox }: Self, id: string | undefined): Entry | undefine
 function createLabels(incident: ClockIncident, { labels: t }: StoryText): SequenceLabels<LogicalClocksTypes> {
   const { topic, ids } = subjectOf(incident)
   const [first = '', second = ''] = ids
+  const involved = new Set(
+    involvedFacts(incident, []).flatMap(fact => (fact.kind === 'sent' ? [fact.node, fact.to] : fact.node)),
+  )
   function state(self: Self): LaneState {
+    if (topic === 'order' && incident.node !== null && !involved.has(self.id)) return { label: '', tone: 'idle' }
     const { timestamp } = self.disk
     const applied = ids.filter(id => hasApplied(self, id))
     const tone = applied.length === 0 ? 'idle' : 'active'
@@ -102,8 +106,14 @@ function describeContext(incident: ClockIncident, t: StoryText): Statement<Logic
   const [first = '', second = ''] = [older, newer].map(operationIdOf)
   const isAfter = findEvent(facts.slice(0, newer.n), first, newer.node) !== undefined
   const describe = older.node === newer.node ? t.createdBoth : t.created
-  const values = { first, second, origin: older.node, node: newer.node, isAfter }
-  return [{ text: describe(values), facts: [older, newer].map(fact => replyTo(facts, fact) ?? fact) }]
+  const values = { first, second, origin: older.node, node: newer.node, isAfter, topic }
+  const involved = involvedFacts(incident, [])
+  const sendings = [older, newer].map(fact => sendingOfOperation(involved, fact) ?? fact)
+  // The step lasts until the first of them arrives, so that it shows a whole message.
+  const arrival = facts
+    .slice(0, incident.decision.n)
+    .find(fact => fact.kind === 'delivered' && sendings.some(({ message }) => message === fact.message))
+  return [{ text: describe(values), facts: arrival === undefined ? sendings : [...sendings, arrival] }]
 }
 
 function describeAlternative(

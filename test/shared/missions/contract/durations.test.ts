@@ -14,11 +14,11 @@ const textsOf = ({ protocol: { rules }, lesson }: Mission): TimedText[] => [
 ]
 
 const missionsByLanguage = Object.keys(missions).flatMap(id => [
-  [id, 'English', missions[id]!, 'at L0'] as const,
-  [id, 'Spanish', spanishMissions[id]!, 'en L0'] as const,
+  [id, 'English', missions[id]!] as const,
+  [id, 'Spanish', spanishMissions[id]!] as const,
 ])
 
-describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix) => {
+describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission) => {
   test("rule texts use the round's timings and contain no literal durations", () => {
     const texts = textsOf(mission)
     expect(
@@ -30,30 +30,19 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
       for (const text of texts) expect(resolveText(text, mission, level)).not.toMatch(/^$|NaN/)
   })
 
-  test('invariant texts give both the default and the L0 duration where they differ', () => {
+  test('invariant texts name no help level, and no duration that depends on one', () => {
     const defaultTimings = mission.setup.timings('L2')
     const l0Timings = mission.setup.timings('L0')
     const formatSeconds = (ms: number | undefined): string => `${(ms ?? 0) / 1_000} s`
     const differing = Object.keys(defaultTimings)
       .filter(name => defaultTimings[name] !== l0Timings[name])
-      .map(
-        name =>
-          [
-            formatSeconds(defaultTimings[name]),
-            `${formatSeconds(defaultTimings[name])} (${formatSeconds(l0Timings[name])} ${l0Suffix})`,
-          ] as const,
-      )
+      .map(name => formatSeconds(defaultTimings[name]))
     const invalidTexts = Object.values(mission.scoring.invariants)
       .flatMap(({ statement, prevention }) => [statement, prevention])
-      .filter(text =>
-        // An L0 duration may equal another timing's default.
-        (text.replaceAll(/\(\d+ s \w+ L0\)/g, '').match(DURATION_PATTERN) ?? []).some(duration => {
-          const matching = differing.filter(([short]) => short === duration)
-          return matching.length > 0 && !matching.some(([, long]) => text.includes(long))
-        }),
+      .filter(
+        text => /\bL[0-3]\b/.test(text) || text.match(DURATION_PATTERN)?.some(duration => differing.includes(duration)),
       )
-    const hint = `A duration that equals one of the mission's timings must be written as: ${differing.map(([, both]) => both).join(', ')}`
-    expect(invalidTexts, hint).toEqual([])
+    expect(invalidTexts).toEqual([])
   })
 })
 

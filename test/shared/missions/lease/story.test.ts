@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { sampleRound } from '../../story/samples.ts'
-import { sentencesOf } from '../../story/sentences.ts'
+import { sentencesOf, stepsOf } from '../../story/sentences.ts'
 
 const mission = missions['lease']!
 
@@ -21,8 +21,16 @@ describe('the story', () => {
   })
 
   test('names the lock service too if a stale write follows leases that overlapped', () => {
-    const sentences = sentencesOf(mission, sampleRound(mission, 4, 'violation'), 'no-lost-update')
-    expect(sentences['context']).toContain('Node A granted token 2 to node D while an earlier lease was still valid')
+    const [opening] = stepsOf(mission, sampleRound(mission, 4, 'violation'), 'no-lost-update')
+    expect(opening?.[1]).toContain('Node A granted token 2 to node D while an earlier lease was still valid')
+  })
+
+  test('spells out the rollback and the batch behind a lost update', () => {
+    const sentences = sentencesOf(mission, sampleRound(mission, 13, 'violation'), 'no-lost-update')
+    expect(sentences['context']).toBe('The stale write set the file back from 113 to 108, which B then read.')
+    expect(sentences['harm']).toBe(
+      'A lost update: B read 108 and wrote 112, for 4 clients (109 to 112), but E had already given a client 109.',
+    )
   })
 
   test('does not blame a duplicate for a write that was stale the first time', () => {
