@@ -59,7 +59,7 @@ export interface PlacedArrow {
 }
 
 /** Identical messages that a node sent at once, or a single one. They share a label. */
-export interface PlacedBroadcast {
+interface PlacedBroadcast {
   /** Any one of them. */
   message: MessageArrow
   arrows: readonly PlacedArrow[]
@@ -73,7 +73,7 @@ export interface PlacedFault {
   label: Label | null
 }
 
-export interface PlacedMark {
+interface PlacedMark {
   mark: LaneMark
   box: Bounds
   label: Label | null

@@ -51,7 +51,7 @@ export function updatesOf(incident: CrdtIncident): Reply[] {
   return question === undefined || concurrent === undefined ? [add] : [add, concurrent]
 }
 
-/** Narrows an incident to the state that the node merged, the updates on their way to both sides, and the harm's spread. */
+/** Narrows an incident to the merged state, the updates on their way to both sides, and the harm's spread. */
 export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
   const { facts, decision, violation, witness } = incident
   const { item, tag } = subjectOf(incident)

@@ -24,6 +24,7 @@ import type {
   LatencyDistribution,
   InboxMessage,
   Level,
+  MessageFamily,
   NodeEvent,
   NodeId,
   PendingRequest,
@@ -148,7 +149,7 @@ export interface Misconception<S extends MissionTypes> {
 
 /** The shape and identity of one kind of message. */
 export interface MessageDefinition<M> {
-  family: 'beat' | 'ask' | 'answer' | 'order'
+  family: MessageFamily
   /**
    * Stands for the kind in message ids. Default: the kind. Latencies and losses are drawn from the id, so set this to
    * the former name when you rename a kind, and every seeded run stays the same.

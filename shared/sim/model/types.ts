@@ -176,3 +176,6 @@ export interface Rng {
   /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
   between(purpose: string, key: string, min: number, max: number): number
 }
+
+/** The purpose of a message, which decides its shape and colour in every picture. */
+export type MessageFamily = 'beat' | 'ask' | 'answer' | 'order'

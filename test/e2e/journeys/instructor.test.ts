@@ -68,7 +68,9 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await showAdvanced(page)
     const path = await page.getByRole('link', { name: 'Watch it happen' }).first().getAttribute('href')
     await page.goto(`${app.served.url}${path}`)
-    await page.getByRole('button', { name: sentence }).waitFor()
+    await page.locator('.seq-drawing').waitFor()
+    for (const key of ['End', 'ArrowLeft']) await page.keyboard.press(key)
+    await page.locator('.story-step').getByText(sentence).filter({ visible: true }).waitFor()
   })
 
   test(

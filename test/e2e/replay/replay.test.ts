@@ -163,11 +163,11 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   test('shows a diverging older recording from its stored facts, and refuses it without them', async () => {
     const page = await app.visit('/replay/older')
-    await page.getByText('shown from the facts that were kept').waitFor()
+    await page.getByText('shown from the events that were kept').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
     await page.getByRole('region', { name: 'Majority to lead' }).waitFor()
     await explore(page)
-    await page.getByText('Only the facts of this round were kept').waitFor()
+    await page.getByText('Only the events of this round were kept').waitFor()
     await showWhatIf(page)
     await page.getByText('but not forked').waitFor()
     expect(await page.locator('.what-if').count()).toBe(0)
@@ -234,7 +234,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     for (const [name, format, file] of [
       ['Table', 'csv', `${stem}.csv`],
       ['ShiViz', 'shiviz', `${stem}-shiviz.log`],
-      ['Facts', 'facts', `${stem}-facts.json`],
+      ['Events', 'facts', `${stem}-facts.json`],
     ] as const) {
       const written = exportFormats[format].write(
         { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
@@ -268,7 +268,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       await file('forged.jsonl', encodeRecording({ header: { ...eager.header, seed: 8 }, entries: eager.entries })),
     )
     await page
-      .getByText('This replay differs from the recording at fact 0 or soon after. Do not trust what follows.')
+      .getByText('This replay differs from the recording at event 0 or soon after. Do not trust what follows.')
       .waitFor()
     await expect.poll(() => page.locator('.replay-name').getAttribute('data-digest-ok')).toBe('false')
   })

@@ -13,7 +13,7 @@ type Token = Select['cases'][number]['tokens'][number]
 
 const NAMES = 'Brightspace Canvas Elle Jepsen Moodle Netsplit Paxos Raft ShiViz TrueTime'
 const TECHNICAL_TERMS = 'ABD AppendEntries compare-and-set CRDT FLP RequestVote'
-const ABBREVIATIONS = 'BUSY CAP GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
+const ABBREVIATIONS = 'BUSY CAP Esc GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
 /** Terms that the Spanish text keeps as the papers have them. */
 const LOANWORDS =
   'accept acceptor ack backoff ballot escrow fencing gossip learner livelock prepare proposer sequencer token'

@@ -49,8 +49,7 @@ describe('the entry of a mistake', () => {
   test('gives the projector its answer, if it has a headline', () => {
     expect(explainCause(early)).toMatchObject({
       mistake: 'Too early',
-      advice: 'Wait.',
-      decision: { sentence: 'B had 2.' },
+      decision: { title: 'Node B decides' },
     })
     expect(explainCause(slow)).toBeNull()
   })

@@ -1,12 +1,11 @@
 // A sequence diagram as plain data: what happened and when, without any geometry. Time runs to the right, and each node
 // has a lane. Every `id` is unique in its diagram, and the same for the same thing in a fork of the round.
 
-import type { MessageDefinition } from '../mission.ts'
-import type { NodeId, SimMs } from '../types.ts'
+import type { MessageFamily, NodeId, SimMs } from '../types.ts'
 
 /** What a lane's bar shows for a node's state. */
 export interface LaneState {
-  /** At most 18 characters, such as "x = 507" or "leader, term 3". */
+  /** About 18 characters, such as "x = 507" or "leader, term 3". */
   label: string
   /**
    * `idle`: an initial, old or passive state. `active`: a changed or busy one. `strong`: the state that the diagram is
@@ -55,7 +54,7 @@ export interface MessageArrow {
   fault: string | null
   /** The content, such as "store 507". */
   label: string
-  family: MessageDefinition<never>['family']
+  family: MessageFamily
 }
 
 /** A fault that acts on nodes or on links for some time, clipped to the diagram. */

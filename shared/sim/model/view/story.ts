@@ -36,7 +36,7 @@ export interface Incident<S extends MissionTypes = MissionTypes> {
   witness: readonly Fact<S>[]
 }
 
-/** The labels of a sequence diagram. A message, a request and a reply each have at most 18 characters. */
+/** The labels of a sequence diagram. A message, a request and a reply each have up to about 18 characters. */
 export interface SequenceLabels<S extends MissionTypes = MissionTypes> {
   /** Never called for a crashed node. */
   state(self: Self<S>): LaneState
@@ -65,7 +65,7 @@ export interface Statement<S extends MissionTypes = MissionTypes> {
   facts: readonly Fact<S>[]
 }
 
-/** A mission's part of a story. Each sentence has at most 26 words, and uses the values that the labels show. */
+/** A mission's part of a story. Each sentence has up to about 26 words, and uses the values that the labels show. */
 export interface MissionStory<S extends MissionTypes = MissionTypes> {
   /** Returns labels that show only what the incident is about, such as one key. */
   labels(incident: Incident<S>): SequenceLabels<S>

@@ -160,7 +160,7 @@ describe('replay warnings', () => {
   test('are empty for an intact recording', () => {
     expect(replayWarnings(intact)).toEqual([])
     expect(describeDigest(intact)).toBe(
-      `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
+      `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} events`,
     )
   })
 
@@ -173,7 +173,7 @@ describe('replay warnings', () => {
 
   test('report divergence, damage, a version mismatch and a missing end', () => {
     expect(replayWarnings({ ...intact, divergedAtFact: 4_000 })).toEqual([
-      'This replay differs from the recording at fact 4,000 or soon after. Do not trust what follows.',
+      'This replay differs from the recording at event 4,000 or soon after. Do not trust what follows.',
     ])
     expect(replayWarnings({ ...intact, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
     const { header } = intact.recording
@@ -184,17 +184,17 @@ describe('replay warnings', () => {
     } as const
     const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.missionVersion})`
     expect(replayWarnings({ ...older, digestsCompared: 0 })).toEqual([
-      `This round was recorded by another version of Netsplit ${versions}. Its replay may produce different facts.`,
+      `This round was recorded by another version of Netsplit ${versions}. Its replay may produce different events.`,
     ])
     expect(replayWarnings({ ...older, fromCache: true })).toEqual([
-      `This round was recorded by another version of Netsplit ${versions}, and comes out differently here. It is shown from the facts that were kept with it.`,
+      `This round was recorded by another version of Netsplit ${versions}, and comes out differently here. It is shown from the events that were kept with it.`,
     ])
     // All digests match to the end, so the version does not matter.
     expect(replayWarnings(older)).toEqual([])
     expect(replayWarnings({ ...older, closed: false })).toHaveLength(2)
     expect(replayWarnings({ ...intact, closed: false })[0]).toContain('not finished')
     expect(describeDigest({ ...intact, digestOk: false })).toContain('not the recorded one')
-    expect(describeDigest({ ...intact, fromCache: true })).toContain('facts that were kept')
+    expect(describeDigest({ ...intact, fromCache: true })).toContain('events that were kept')
     expect(describeDigest({ ...intact, digestsCompared: 0 })).toContain('none in the recording to compare with')
   })
 })

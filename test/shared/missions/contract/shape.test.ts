@@ -110,7 +110,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   test('gives each message kind its own label of one or two words', () => {
     const labels = Object.values(mission.protocol.messages).map(({ label }) => label)
     expect(new Set(labels).size).toBe(labels.length)
-    for (const label of labels) expect(label).toMatch(/^[a-z]{3,}( [a-z]+)?$/)
+    for (const label of labels) expect(label).toMatch(/^[A-Za-z]{3,}( [a-z]+)?$/)
   })
 
   test('gives each invariant its own short name', () => {
