@@ -7,7 +7,7 @@ import { classStoriesInSteps, storyFramesInSteps } from '#shared/story/class-sto
 import type { StoryFrame } from '#shared/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { fetchRecordings } from '../link/api/recordings.ts'
-import { runInSlices } from './what-if/run-in-slices.ts'
+import { LONG_SLICE_MS, runInSlices } from './what-if/run-in-slices.ts'
 
 /** Its promises never reject. After a failure there is no cause, or a story has no frames. */
 export interface ClassDebrief {
@@ -16,7 +16,8 @@ export interface ClassDebrief {
 }
 
 function startDebrief(mission: Mission, ids: readonly string[], signal: AbortSignal): ClassDebrief {
-  const run = <Result>(steps: Generator<unknown, Result, void>) => runInSlices(steps, signal, () => undefined)
+  const run = <Result>(steps: Generator<unknown, Result, void>) =>
+    runInSlices(steps, signal, () => undefined, LONG_SLICE_MS)
   const logFailure = (error: unknown): null => {
     if (!signal.aborted) console.error(error)
     return null

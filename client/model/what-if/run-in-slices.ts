@@ -1,5 +1,7 @@
 /** Longest time that the main thread is blocked. */
 const SLICE_MS = 15
+/** For a page that only waits for the result. A browser rests 4 ms between slices, so longer ones finish sooner. */
+export const LONG_SLICE_MS = 45
 
 /** Runs a generator to completion, yielding to the event loop every `sliceMs`. Rejects if `signal` aborts. */
 export async function runInSlices<Y, R>(

@@ -8,7 +8,7 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { isGzip, gunzip } from '../../link/storage/gzip.ts'
 import { resolveKeyHeadersFor } from '../../link/api/recording-info.ts'
-import { runInSlices } from '../../model/what-if/run-in-slices.ts'
+import { LONG_SLICE_MS, runInSlices } from '../../model/what-if/run-in-slices.ts'
 import { buildReplayRound } from '../../model/replay/replay.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '#text/replay'
@@ -185,10 +185,12 @@ async function openRecording(
     throw new LoadError(isOutdated() ? texts.failed.otherVersion : `${texts.failed.broken} ${error}`)
   }
   const replayed = await replayOrUseStoredFacts(result, id, onState, signal)
-  const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined).catch((error: unknown) => {
-    // A mission need not understand the facts of its earlier versions.
-    throw replayed.fromCache ? new LoadError(texts.failed.otherVersion) : error
-  })
+  const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined, LONG_SLICE_MS).catch(
+    (error: unknown) => {
+      // A mission need not understand the facts of its earlier versions.
+      throw replayed.fromCache ? new LoadError(texts.failed.otherVersion) : error
+    },
+  )
   onState({ state: 'ready', round, id, text, name, loadCount: ++loadCount })
 }
 
@@ -203,8 +205,11 @@ async function replayOrUseStoredFacts(
   signal: AbortSignal,
 ): Promise<ReplayResult> {
   const isSameVersion = compareVersion(mission, recording.header) === 'same'
-  const simulated = await runInSlices(replayIncrementally(mission, recording, damage), signal, share =>
-    onState({ state: 'replaying', statusText: texts.replaying({ percent: share * 100 }) }),
+  const simulated = await runInSlices(
+    replayIncrementally(mission, recording, damage),
+    signal,
+    share => onState({ state: 'replaying', statusText: texts.replaying({ percent: share * 100 }) }),
+    LONG_SLICE_MS,
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.
     if (isSameVersion || signal.aborted) throw error

@@ -20,6 +20,7 @@ import { Menu } from '../../components/menu.tsx'
 import { StoryStepView } from '../../components/sequence/story-step.tsx'
 import type { ReplayStart } from '../../model/replay/replay-start.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
+import { LONG_SLICE_MS } from '../../model/what-if/run-in-slices.ts'
 import { FigureMenu } from './figure-menu.tsx'
 import { useReplayKeys } from './keys.ts'
 import { RoundTimeline } from './timeline.tsx'
@@ -63,7 +64,9 @@ function* tryStory(round: ReplayRound, violation: FactNo | null, ownNode: NodeId
 export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
   const [chosen, setChosen] = useState(start.violation)
   const [index, setIndex] = useState<number | null>(null)
-  const result = useTimeSliced(() => tryStory(round, chosen, start.ownNode), [round, chosen])
+  const result = useTimeSliced(() => tryStory(round, chosen, start.ownNode), [round, chosen], {
+    sliceMs: LONG_SLICE_MS,
+  })
   const story = result === 'none' ? null : result
   const violation =
     story === null
