@@ -33,6 +33,12 @@ export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boo
 export const compareCauses = (a: Pick<RootCause, 'atMs' | 'effect'>, b: Pick<RootCause, 'atMs' | 'effect'>): number =>
   Number(isUnsafe(b.effect)) - Number(isUnsafe(a.effect)) || a.atMs - b.atMs
 
+const SOON_MS = 30_000
+
+/** Returns whether the harm followed the decision so soon that it is unlikely to have other causes too. */
+export const harmsSoon = ({ atMs, effect }: Pick<RootCause, 'atMs' | 'effect'>): boolean =>
+  effect.atMs - atMs <= SOON_MS
+
 /** The number of violations that are listed under a cause. The replay lists all. */
 const CONSEQUENCES_LISTED_MAX = 10
 

@@ -50,6 +50,18 @@ function rankOf({ results }: AnalysedRound): number {
   ].reduce((rank, holds) => 2 * rank + Number(holds), 0)
 }
 
+/** One move can violate several invariants at once. Returns the violation that the instructor view has named. */
+const namedCauseOf = ({ round, cause }: ChosenCause): RootCause =>
+  round.results
+    .causes()
+    .find(
+      ({ atMs, effect, violations }) =>
+        violations.includes(cause.effect) &&
+        atMs === cause.atMs &&
+        effect.atMs === cause.effect.atMs &&
+        effect.severity === cause.effect.severity,
+    ) ?? cause
+
 /** Computes the stories of a class from the rounds of all its clusters, and yields often. */
 export function* classStoriesInSteps(
   mission: Mission,
@@ -57,7 +69,7 @@ export function* classStoriesInSteps(
   chosen: ChosenCause | null,
 ): Steps<ClassStories> {
   const cluster = chosen?.origin?.recording.header.cluster ?? null
-  const frames = chosen === null ? [] : yield* storyFramesInSteps(mission, chosen.round, chosen.cause)
+  const frames = chosen === null ? [] : yield* storyFramesInSteps(mission, chosen.round, namedCauseOf(chosen))
   const ofCause = frames.map(frame => ({ ...frame, chosen, cluster }))
   const [best] = rounds.toSorted((a, b) => rankOf(b) - rankOf(a))
   if (best === undefined || (chosen !== null && rounds.includes(chosen.round)))

@@ -100,6 +100,10 @@ export function fitToDiagram(essential: Involvement, wanted: Involvement): Invol
   }
 }
 
+/** Returns when the messages of some facts arrived, so that a last picture shows what its sentence says. */
+export const arrivalTimesOf = (trace: RoundTrace, facts: readonly Fact[]): SimMs[] =>
+  facts.flatMap(fact => trace.messageOf(fact)?.endings.find(({ kind }) => kind === 'delivered')?.atMs ?? [])
+
 type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
 
 /** Returns the time that a scene's diagram covers, in a round that ends at `endMs`. */

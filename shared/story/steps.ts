@@ -11,7 +11,7 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { LaneMark } from '../sim/model/view/sequence.ts'
 import type { Incident, SequenceLabels, StoryStep } from '../sim/model/view/story.ts'
-import { arrowIdsOf, drawInSteps, faultIdOf, fitToDiagram, requestIdOf } from './diagram.ts'
+import { arrivalTimesOf, arrowIdsOf, drawInSteps, faultIdOf, fitToDiagram, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
 
 /** A step before it has a diagram. */
@@ -117,16 +117,19 @@ export const draftContext = ({ mission }: TracedRun, incident: Incident): Draft[
 
 /** Returns what the diagram of some steps shows: their own subjects, and as much else of the incident as fits. */
 export function sceneOf({ mission, trace }: TracedRun, incident: Incident, drafts: readonly Draft[]): Scene {
-  const essential = subjectsOf(
-    trace,
-    drafts.flatMap(({ facts }) => facts),
-  )
+  const { node, decision } = incident
+  const involved = involvementOf(mission, trace, incident)
+  const sentByDecision = involved.messages
+    .map(({ sent }) => sent)
+    .filter(sent => sent.node === node && sent.n > decision.n && sent.atMs === decision.atMs)
+  const essential = subjectsOf(trace, [...drafts.flatMap(({ facts }) => facts), ...sentByDecision])
   const fault = drafts.find(draft => draft.fault)?.fault ?? null
   return {
-    ...fitToDiagram(essential, involvementOf(mission, trace, incident)),
+    ...fitToDiagram(essential, involved),
     labels: mission.story.labels(incident),
     marks: drafts.flatMap(({ mark, atMs }) => (mark === undefined ? [] : { ...mark, id: mark.kind, atMs })),
     instantsMs: [
+      ...arrivalTimesOf(trace, drafts.at(-1)?.facts ?? []),
       ...drafts.flatMap(({ atMs, facts }) => [atMs, ...facts.map(fact => fact.atMs)]),
       ...(fault !== null && actsOnNodes(fault) ? [fault.start.atMs] : []),
     ],

@@ -6,7 +6,7 @@
 
 import { texts as t } from '#text/story'
 import { findExposure, incidentOf } from '../analysis/involvement.ts'
-import { isUnsafe } from '../analysis/root-cause.ts'
+import { harmsSoon, isUnsafe } from '../analysis/root-cause.ts'
 import { computeResultInSteps } from '../analysis/stars.ts'
 import type { ResultWatcher } from '../analysis/stars.ts'
 import { isDiscussed } from '../debrief/cause/trace.ts'
@@ -55,9 +55,6 @@ export interface StoryOptions {
   ownNode?: NodeId | undefined
 }
 
-/** A harm that follows its decision within this time is unlikely to have other causes too. */
-const SOON_MS = 30_000
-
 /**
  * Prefers a cause by the reader's node, then one that cost a star, one for which a node is to blame, a severe one, one
  * that began in a cluster that was still intact, one that a client saw, one whose harm came soon, and the earliest.
@@ -72,7 +69,7 @@ function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId |
       effect.severity === 'severe',
       atMs <= (damage?.atMs ?? Infinity),
       effect.because.some(n => results.trace.facts[n]?.kind === 'replied'),
-      effect.atMs - atMs <= SOON_MS,
+      harmsSoon({ atMs, effect }),
     ].reduce((rank, holds) => 2 * rank + Number(holds), 0)
   return results
     .occurrences()

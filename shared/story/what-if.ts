@@ -21,7 +21,15 @@ import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { SequenceDiagram } from '../sim/model/view/sequence.ts'
 import type { Incident, Statement, StoryStep } from '../sim/model/view/story.ts'
-import { arrowIdsOf, drawInSteps, faultIdOf, fitToDiagram, labelEnding, requestIdOf } from './diagram.ts'
+import {
+  arrivalTimesOf,
+  arrowIdsOf,
+  drawInSteps,
+  faultIdOf,
+  fitToDiagram,
+  labelEnding,
+  requestIdOf,
+} from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
 import { draftHarm, sceneOf } from './steps.ts'
 
@@ -59,13 +67,13 @@ const horizonOf = ({ mission, recording, diagram }: Reality): SimMs =>
 const playAs = (seats: Iterable<number>, misconception: string | null): ForkChange[] =>
   Array.from(seats, seat => ({ kind: 'play', seat, misconception }))
 
-/** Returns the last instant before a decision. A paused or slow node acts some time after its student's press. */
+/** Returns the last time at which a fork can undo a decision. A paused or slow node acts some time after the press. */
 function timeBefore({ recording, incident: { decision } }: Reality, seat: number): SimMs {
   const kind = decision.kind === 'acted' && decision.rule === null ? decision.action.kind : null
   const press = inputsOf(recording).findLast(
     input => input.kind === 'act' && input.seat === seat && input.action.kind === kind && input.atMs <= decision.atMs,
   )
-  return Math.max(0, (press ?? decision).atMs - 1)
+  return press?.atMs ?? Math.max(0, decision.atMs - 1)
 }
 
 /**
@@ -259,8 +267,8 @@ function safeOutcome(
   const { mission, incident, scene, diagram } = reality
   const own = incident.violation && mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
   const { text, facts } = own ?? describeOutcome(reality, fork)
-  // The correct bot takes over, and acts, a millisecond before the real decision.
-  const decisionMs = Math.max(0, incident.decision.atMs - 1)
+  // In place of another bot, the correct one acts a millisecond before the real decision.
+  const decisionMs = Math.max(plan.atMs, incident.decision.atMs - 1)
   const lastMs = facts.length === 0 ? diagram.toMs : Math.max(decisionMs, ...facts.map(({ atMs }) => atMs))
   return {
     sentence: t.whatIf.answer({ premise, outcome: text }),
@@ -273,7 +281,7 @@ function safeOutcome(
         corrected === null
           ? []
           : [{ id: 'correct', kind: 'correct', node: corrected, atMs: decisionMs, label: t.labels.correct }],
-      instantsMs: [Math.min(...scene.instantsMs), lastMs],
+      instantsMs: [Math.min(...scene.instantsMs), lastMs, ...arrivalTimesOf(fork, facts)],
       fault: fork.faults.find(fault => scene.fault !== null && faultIdOf(fault) === faultIdOf(scene.fault)) ?? null,
       harmed: undefined,
       nodes: diagram.lanes.map(({ node }) => node),

@@ -48,7 +48,8 @@ const screenshots = new Map<string, Buffer>()
 const animationFrames: Buffer[] = []
 
 async function capture(name: string, page: Page): Promise<void> {
-  await page.mouse.move(0, 0)
+  // A pointer would bring up the projector view's Sign out button.
+  if (!page.url().includes('/projector')) await page.mouse.move(0, 0)
   await page.waitForTimeout(SETTLE_MS)
   screenshots.set(name, await page.screenshot())
 }

@@ -164,7 +164,7 @@ function RequestTicket({ request, box, view, cursorX }: PlacedRequest & { view: 
   )
 }
 
-/** A message that is still on its way is drawn as far as `reachX`. */
+/** A message that is still on its way is drawn as far as `reachX`, and faintly beyond, so that it ends on no lane. */
 function Arrow({ message, line, receiverBox, view, reachX }: PlacedArrow & { view: DiagramView; reachX: number }) {
   const [start, end] = line
   const fate = visibleFateOf(view, message)
@@ -173,6 +173,7 @@ function Arrow({ message, line, receiverBox, view, reachX }: PlacedArrow & { vie
   return (
     <>
       <path class="seq-line" d={pathOf([start, tip])} stroke-dasharray={showsDelay(message) ? '7 5' : undefined} />
+      {tip !== end && <path class="seq-line" d={pathOf([tip, end])} stroke-dasharray="2 4" opacity={0.45} />}
       <circle class="seq-solid" cx={start[0]} cy={start[1]} r={4} />
       {fate === 'delivered' && <Arrowhead line={line} />}
       {fate === 'lost' && (

@@ -1,11 +1,13 @@
 // Chooses the one cause that the whole class discusses. The choice depends only on the recordings, so the projector
 // view and the instructor view reach the same one without talking to each other. In order of preference:
-//   1. a case that a client saw, or else another severe one: the earliest of the most frequent mistake that has one;
+//   1. a case that a client saw, or else another severe one: the earliest of the most frequent mistake that has one,
+//      unless its harm came much later;
 //   2. if no client noticed, a future of the most frequent mistake in which one does;
 //   3. a violation of liveness, in the missions that are about it;
 //   4. a bot's mistake.
 
 import { isWrongMove } from '../../analysis/decisions/decision-quality.ts'
+import { harmsSoon } from '../../analysis/root-cause.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
 import type { Recording } from '../../recording/format.ts'
@@ -95,6 +97,7 @@ const isSeenByClient = (item: Case): boolean =>
 const compareCases = (a: Case, b: Case): number =>
   Number(isSeenByClient(b)) - Number(isSeenByClient(a)) ||
   Number(isSevere(b)) - Number(isSevere(a)) ||
+  Number(harmsSoon(b.cause)) - Number(harmsSoon(a.cause)) ||
   a.cause.atMs - b.cause.atMs ||
   // Of the violations by one decision, the one with the shortest proof is the easiest to picture.
   a.cause.effect.because.length - b.cause.effect.because.length

@@ -164,10 +164,19 @@ export const carriersOf = (facts: readonly LogFact[], { index, entry }: Subject)
       body.entriesTerm === entry?.term,
   )
 
-/** Returns the holder's last attempt to send an entry to each follower, and their answers. */
+/** Returns the holder's attempt that brought an entry to each follower, or else its last, and their answers. */
 export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent[] {
   const all = sentIn(facts)
-  const carriers = lastPerLink(carriersOf(facts, subject).filter(({ node }) => node === subject.holder))
+  const attempts = carriersOf(facts, subject).filter(({ node }) => node === subject.holder)
+  const arrived = new Set(facts.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  const wasAccepted = ({ n, to, message }: Sent): boolean =>
+    arrived.has(message) && acks.some(ack => ack.node === to && ack.n > n)
+  const acks = firstPerLink(
+    all.filter(
+      ({ to, body }) => to === subject.holder && body.kind === 'append-accepted' && body.matchIndex >= subject.index,
+    ),
+  )
+  const carriers = lastPerLink([...attempts, ...attempts.filter(wasAccepted)])
   return carriers.flatMap(carrier => {
     const answers = all.filter(
       ({ node, to, body }) => node === carrier.to && to === carrier.node && body.term === carrier.body.term,

@@ -6,6 +6,7 @@ import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
+import type { Incident } from '../../../sim/model/view/story.ts'
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
 import { findStaleRead, isReply, outranks } from '../blame.ts'
@@ -69,9 +70,13 @@ function confirmersOf(coordination: Coordination): string[] {
 }
 
 /** Labels a version alike in all pictures. Writes with the same counter are lettered in their order: 8a, 8b. */
-function versionLabel({ facts, violation }: Cause, key: Key, version: Version): string {
+export function versionLabel(
+  { facts, violation }: Pick<Incident<QuorumStoreTypes>, 'facts' | 'violation'>,
+  key: Key,
+  version: Version,
+): string {
   const written = facts
-    .slice(0, violation.n)
+    .slice(0, violation?.n)
     .flatMap(fact => (fact.kind === 'sent' && fact.body.kind === 'store' && fact.body.key === key ? [fact.body] : []))
     .map(({ versionedValue }) => versionedValue.version)
   return `${version[0]}${tieLetter(version, written)}`

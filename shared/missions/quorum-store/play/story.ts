@@ -4,6 +4,7 @@ import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import { arrivalOfRequest, sentIn } from '../../kit/incident-messages.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply } from '../blame.ts'
 import {
@@ -17,13 +18,12 @@ import {
 } from '../protocol.ts'
 import { isNewerVersion, keyInEpoch } from '../state.ts'
 import type { ActiveRequest, QuorumStoreTypes, Self } from '../state.ts'
+import { versionLabel } from './cause.ts'
 
 type StoreFact = Fact<QuorumStoreTypes>
 type StoreIncident = Incident<QuorumStoreTypes>
 
-const operationOf = (facts: readonly StoreFact[], about: StoreFact) =>
-  facts.filter(fact => fact.kind === 'requested').find(({ request }) => 'request' in about && request === about.request)
-    ?.operation
+const operationOf = (facts: readonly StoreFact[], about: StoreFact) => arrivalOfRequest(facts, about)?.operation
 
 /** Returns the value that a client wrote or read, with what a sentence needs to say so. */
 function valuesOf(facts: readonly StoreFact[], fact: Reply) {
@@ -41,14 +41,22 @@ function valuesOf(facts: readonly StoreFact[], fact: Reply) {
   }
 }
 
-function createLabels({ facts, witness, decision }: StoreIncident, t: StoryText): SequenceLabels<QuorumStoreTypes> {
+function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<QuorumStoreTypes> {
+  const { facts, witness, decision } = incident
+  const conflict = findConflict(witness)
+  // Two writes with the same counter are told apart only if the story is about both.
+  const tied =
+    conflict?.newer.reply.version[0] === conflict?.older.reply.version[0] ? Object.values(conflict ?? {}) : []
+  const tiedLabels = new Map(
+    tied.map(({ reply }) => [reply.version.join(), versionLabel(incident, reply.key, reply.version)]),
+  )
   const own = facts.filter(isReply).find(({ request }) => 'request' in decision && request === decision.request)
-  const subject = (findConflict(witness)?.newer ?? witness.findLast(isReply) ?? own)?.reply
+  const subject = (conflict?.newer ?? witness.findLast(isReply) ?? own)?.reply
   const key = subject?.key ?? operationOf(facts, decision)?.key ?? keyInEpoch(1, 0)
   return {
     state(self) {
       const { value, version } = localValue(self, key)
-      const label = t.state({ key, value, version: version[0] })
+      const label = t.state({ key, value, version: tiedLabels.get(version.join()) ?? version[0] })
       if (subject === undefined || isNewerVersion(subject.version, version)) return { label, tone: 'idle' }
       return { label, tone: isNewerVersion(version, subject.version) ? 'rival' : 'active' }
     },
@@ -84,6 +92,24 @@ function describeKnowledge(self: Self, { decision, mistake }: StoreIncident, { k
   if (mistake?.code === 'notPersisted') return t.inMemory(values)
   const active = requestOfDecision(self, decision)
   return active === undefined ? t.cluster(values) : t[active.coordination.phase](progressOf(self, active))
+}
+
+/** Names the operation that was missed, and explains a stale value that was written later or has the same counter. */
+function describeContext(incident: StoreIncident, t: StoryText): Statement<QuorumStoreTypes>[] {
+  const { facts, witness, decision } = incident
+  const { newer, older } = findConflict(witness) ?? {}
+  if (newer === undefined || older === undefined) return []
+  const isOwn = 'request' in decision && decision.request === newer.request
+  const missed = isOwn ? [] : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
+  const [newerStore, olderStore] = [newer, older].map(({ reply }) =>
+    sentIn(facts).find(({ body }) => body.kind === 'store' && body.operationId === reply.version[1]),
+  )
+  if (older.reply.kind !== 'value' || newerStore === undefined || olderStore === undefined) return missed
+  if (olderStore.n < newerStore.n && older.reply.version[0] < newer.reply.version[0]) return missed
+  const labelOf = ({ reply }: Reply): string => versionLabel(incident, reply.key, reply.version)
+  const values = { value: older.reply.value, newer: valuesOf(facts, newer).value }
+  const text = t.ranksLower({ ...values, version: labelOf(older), newerVersion: labelOf(newer) })
+  return [...missed, { text, facts: [olderStore] }]
 }
 
 function describeHarm({ facts, witness }: StoreIncident, t: StoryText): Statement<QuorumStoreTypes> | null {
@@ -140,11 +166,7 @@ function safeguardOf(
 export const createStory = (t: StoryText): MissionStory<QuorumStoreTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
-  describeContext({ facts, witness, decision }) {
-    const newer = findConflict(witness)?.newer
-    const isOwn = 'request' in decision && decision.request === newer?.request
-    return newer === undefined || isOwn ? [] : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
-  },
+  describeContext: incident => describeContext(incident, t),
   describeHarm: incident => describeHarm(incident, t),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
