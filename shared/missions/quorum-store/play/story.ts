@@ -23,7 +23,8 @@ import { versionLabel } from './cause.ts'
 type StoreFact = Fact<QuorumStoreTypes>
 type StoreIncident = Incident<QuorumStoreTypes>
 
-const operationOf = (facts: readonly StoreFact[], about: StoreFact) => arrivalOfRequest(facts, about)?.operation
+const operationOf = (facts: readonly StoreFact[], about: StoreFact) =>
+  arrivalOfRequest<QuorumStoreTypes>(facts, about)?.operation
 
 /** Returns the value that a client wrote or read, with what a sentence needs to say so. */
 function valuesOf(facts: readonly StoreFact[], fact: Reply) {
