@@ -111,7 +111,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()
     await instructor.locator('.first-cause').waitFor()
-    const sentence = `${candidate.node} led term 1 with 2 of 5 votes (${candidate.node} and ${voter.node}), but a majority is 3.`
+    const sentence = `An unelected leader: ${candidate.node} led term 1 with 2 of 5 votes (${candidate.node} and ${voter.node}), but a majority is 3.`
     expect(await instructor.locator('.first-cause').first().textContent()).toContain(sentence)
     await invariantRow(instructor, 'quorum-to-lead', 'broken').waitFor()
     // The students do not see the violation during the round.

@@ -111,7 +111,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.keyboard.press('Enter')
     const panel = page.getByRole('region', { name: /^Why .* was violated/ })
     await panel
-      .getByText(/led term \d/)
+      .getByText(/both acted as the leader of term \d/)
       .first()
       .waitFor()
     await panel.getByText('What would have prevented it').waitFor()

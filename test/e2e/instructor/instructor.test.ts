@@ -176,11 +176,9 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
       page.context().waitForEvent('page'),
       page.getByRole('link', { name: 'Watch it happen' }).first().click(),
     ])
-    await replay
-      .getByText(/led term 1 with 1 of 5 votes/)
-      .first()
-      .waitFor()
-    await expect.poll(() => replay.getByRole('slider').first().getAttribute('aria-valuenow')).not.toBe('0')
+    await replay.locator('.seq-drawing').waitFor()
+    for (const key of ['End', 'ArrowLeft']) await replay.keyboard.press(key)
+    await replay.locator('.story-step-sentence', { hasText: 'led term 1 with 1 of 5 votes' }).waitFor()
   })
 
   test('reports a server outage, reconnects automatically and finds the round paused', async () => {

@@ -70,7 +70,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await page.goto(`${app.served.url}${path}`)
     await page.locator('.seq-drawing').waitFor()
     for (const key of ['End', 'ArrowLeft']) await page.keyboard.press(key)
-    await page.locator('.story-step').getByText(sentence).filter({ visible: true }).waitFor()
+    await page.locator('.story-step-sentence', { hasText: sentence }).waitFor()
   })
 
   test(

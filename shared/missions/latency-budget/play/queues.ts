@@ -120,7 +120,7 @@ export function drawQueues(picture: QueuesPicture, context: PictureContext, t: P
     marks.push(mark('partition', [xOf(partitionAfter - 0.5), size.height / 2], partitionLine(size.height - 8)))
   if (rejected !== undefined) {
     const [fromX, toX] = [xOfNode(ownId), xOfNode(rejected)]
-    const label = text([(fromX + toX) / 2, size.fontPxMin], 'BUSY', strong(size.fontPxMin, 'accent-ink'))
+    const label = text([(fromX + toX) / 2, size.fontPxMin], t.board.busy, strong(size.fontPxMin, 'accent-ink'))
     const shapes = [...arrow([fromX, 0], [toX, 0], { stroke: 'accent-ink', strokeWidth: 3 }), label]
     marks.push(mark('rejection', [0, size.height - 2 * size.fontPxMin], shapes))
   }

@@ -220,7 +220,7 @@ function drawSpan({ replica, state, fromMs, toMs }: Span, layout: Layout, size: 
   const length = Math.max(radius, xOf(plot, toMs) - xOf(plot, fromMs))
   const notes: { [State in Span['state']]?: string } = {
     answered: t.board.seconds({ ms: toMs }),
-    rejected: 'BUSY',
+    rejected: t.board.busy,
     stalled: t.board.stalled,
   }
   const note = notes[state] ?? ''
