@@ -77,16 +77,17 @@ export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.faul
 
 /**
  * Returns all that is `essential`, and as much of `wanted` as fits. The messages of one kind in one exchange are taken
- * or left together, so that no broadcast seems to have skipped a node. A retransmission is left out if an earlier
- * attempt had the same content and fate, unless it overtook that attempt.
+ * or left together, so that no broadcast seems to have skipped a node. Of several attempts with the same content, it
+ * takes the first that was lost, and the one that arrived first.
  */
 export function fitToDiagram(essential: Involvement, wanted: Involvement): Involvement {
   const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
     JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
   const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
-  const endOf = ({ endings }: TracedMessage): number => endings[0]?.n ?? Infinity
+  const orderOf = ({ sent, endings: [ending] }: TracedMessage): number =>
+    (ending?.kind === 'delivered' ? ending : sent).n
   const distinct = [...attempts.values()].flatMap(group =>
-    group.filter((message, index) => group.slice(0, index).every(earlier => endOf(message) < endOf(earlier))),
+    group.toSorted((a, b) => orderOf(a) - orderOf(b)).slice(0, 1),
   )
   const messages = new Set(essential.messages)
   for (const group of groupBy(distinct, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values())

@@ -76,7 +76,7 @@ describe('chooseCauseInSteps', () => {
   test('never gives two values the same version', { tags: 'slow' }, () => {
     const slides = [[early], [frequent], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.slide)
     const cellsOf = ({ moments }: (typeof slides)[number]) =>
-      moments.flatMap(({ question }) => [...question.summary.matchAll(/= (\d+), version (\w+)/g)])
+      moments.flatMap(({ question }) => [...question.summary.matchAll(/= (\d+), v(\w+)/g)])
     expect(slides.flatMap(cellsOf).some(([, , version]) => /[a-z]$/.test(version!))).toBe(true)
     for (const cells of slides.map(cellsOf))
       expect(new Set(cells.map(([, , version]) => version)).size).toBe(new Set(cells.map(([cell]) => cell)).size)
