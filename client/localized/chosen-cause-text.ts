@@ -9,7 +9,7 @@ const t = texts.cause
 interface CauseWording {
   /** The headline of the question. */
   title: string
-  /** Where the cause comes from, unless it simply happened. */
+  /** Says where the cause comes from, such as a round of bots. Null for an ordinary violation by the class. */
   label: string | null
 }
 

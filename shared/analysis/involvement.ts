@@ -74,17 +74,21 @@ export function involvementOf({ scoring }: Mission, trace: RoundTrace, incident:
 }
 
 /** Returns whether a fault blocks a link completely. */
-export const blocksAnyLink = ({ start }: TracedFault, ids: readonly NodeId[]): boolean =>
+export const blocksAnyLink = ({ start }: Pick<TracedFault, 'start'>, ids: readonly NodeId[]): boolean =>
   start.links.some(([from, to]) => blocksLink(linkEffectOf(start, from, to, { ids, phase: 0 })))
 
 /** Returns whether a fault acts on nodes or their clocks, and not on links. */
 export const actsOnNodes = ({ start }: TracedFault): boolean => start.links.length === 0
 
+/** Returns whether a fault hits a node or blocks a link, or is null for something that the instructor did by hand. */
+export const isSevereFault = (fault: TracedFault | null, ids: readonly NodeId[]): boolean =>
+  fault === null || actsOnNodes(fault) || blocksAnyLink(fault, ids)
+
 /** How much a disturbed message, and a node that was hit, count towards a fault's part in an incident. */
 export const FAULT_WEIGHTS = { lost: 3, delayed: 1, duplicated: 1, node: 4 }
 /** What the deciding node itself suffered counts this many times. */
 const OWN_FACTOR = 2
-/** So does a fault that is not part of the background, as a little latency or loss throughout a round is. */
+/** A severe fault counts this many times, because a plan may add a little latency or loss throughout a round. */
 const SEVERE_FACTOR = 3
 
 /** How soon after a pause a message of the paused node must be handled to count as held up by it. */
@@ -138,7 +142,7 @@ export function exposuresOf(trace: RoundTrace, incident: Incident, messages: rea
     .map(fault => {
       const disturbances = all.filter(other => other.fault === fault).toSorted((a, b) => weigh(b) - weigh(a))
       const sum = disturbances.reduce((total, other) => total + weigh(other), fault === null ? 0 : weighNodes(fault))
-      const isSevere = sum > 0 && (fault === null || actsOnNodes(fault) || blocksAnyLink(fault, trace.nodes))
+      const isSevere = sum > 0 && isSevereFault(fault, trace.nodes)
       const isFirst = fault === null || cited.includes(fault)
       return { fault, disturbances, isFirst, weight: sum * (isSevere ? SEVERE_FACTOR : 1) }
     })

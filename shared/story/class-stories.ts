@@ -5,7 +5,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { RootCause } from '../sim/model/results.ts'
 import type { StoryStep } from '../sim/model/view/story.ts'
 import type { Steps } from './diagram.ts'
-import { buildStoryInSteps } from './story.ts'
+import { buildStoryInSteps, rankByCriteria } from './story.ts'
 import type { AnalysedRound, ChosenCause } from '../debrief/cause/choose.ts'
 
 /** What one press of Space shows: the step `index` of a story. */
@@ -41,13 +41,13 @@ export function* storyFramesInSteps(
 /** Prefers a violation, then a broken assumption, then safety that students earned without luck and under test. */
 function rankOf({ results }: AnalysedRound): number {
   const { safety, moves } = results.result()
-  return [
+  return rankByCriteria([
     safety.causes > 0,
     safety.brokenAssumption !== undefined,
     moves.right > 0,
     safety.isLucky !== true,
     safety.isExercised,
-  ].reduce((rank, holds) => 2 * rank + Number(holds), 0)
+  ])
 }
 
 /** One move can violate several invariants at once. Returns the violation that the instructor view has named. */

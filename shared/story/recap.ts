@@ -5,7 +5,7 @@
 import { texts as t } from '#text/recap'
 import type { NodeDecision } from '../analysis/decisions/decision.ts'
 import { actionsOf } from '../analysis/decisions/situations.ts'
-import { actsOnNodes, blocksAnyLink, findExposure, incidentOf } from '../analysis/involvement.ts'
+import { actsOnNodes, blocksAnyLink, findExposure, incidentOf, isSevereFault } from '../analysis/involvement.ts'
 import { watchLeaders } from '../chaos/leaders.ts'
 import type { RoundTrace, TracedFault } from '../analysis/round-trace.ts'
 import { isServed } from '../analysis/served.ts'
@@ -36,10 +36,6 @@ export interface RecapMoment {
 const nearestFirst = <T extends { atMs: SimMs }>(items: readonly T[], toMs: SimMs): T[] =>
   items.toSorted((a, b) => Math.abs(a.atMs - toMs) - Math.abs(b.atMs - toMs))
 
-/** Tests whether the stage shows a fault itself, and not only its effect on messages. */
-const isVisible = (fault: TracedFault, { nodes }: RoundTrace): boolean =>
-  actsOnNodes(fault) || blocksAnyLink(fault, nodes)
-
 /** Returns the partition that was active at a time, or else the latest active fault of a node. */
 function faultAt({ faults, nodes }: RoundTrace, atMs: SimMs): TracedFault | undefined {
   const active = faults.filter(({ start, endMs }) => start.atMs <= atMs && atMs < endMs)
@@ -60,11 +56,11 @@ function faultMoment({ mission }: TracedRun, fault: TracedFault): RecapMoment {
   }
 }
 
-/** Returns the start of the fault that exposed a cause or, if that is not visible, a message that it disturbed. */
+/** Returns the start of a cause's fault. The stage draws only severe faults, so for others it returns a message. */
 function exposureMoment(run: TracedRun, { decision, effect }: RootCause): RecapMoment | undefined {
   const { mission, trace } = run
   const exposure = findExposure(mission, trace, incidentOf(trace.facts, decision, effect))
-  if (exposure?.fault && isVisible(exposure.fault, trace)) return faultMoment(run, exposure.fault)
+  if (exposure?.fault && isSevereFault(exposure.fault, trace.nodes)) return faultMoment(run, exposure.fault)
   const disturbance = exposure?.disturbances[0]
   if (disturbance === undefined) return undefined
   const { node: from, to, body } = disturbance.message.sent
@@ -170,7 +166,9 @@ export function selectRecapMoments(run: TracedRun, debrief: Debrief): RecapMomen
   const otherMoves = decisions
     .filter(({ kind, choice }) => kind === 'move' && !offered.some(action => action.kind === choice))
     .map(decision => moveMoment(node, decision))
-  const otherFaults = trace.faults.filter(fault => isVisible(fault, trace)).map(fault => faultMoment(run, fault))
+  const otherFaults = trace.faults
+    .filter(fault => isSevereFault(fault, trace.nodes))
+    .map(fault => faultMoment(run, fault))
   const byCaption = new Map(essential.flatMap(moment => (moment ? [[moment.caption, moment] as const] : [])))
   for (const moment of nearestFirst([...otherMoves, ...otherFaults], focusMs))
     if (byCaption.size < MOMENTS_WANTED && !byCaption.has(moment.caption)) byCaption.set(moment.caption, moment)

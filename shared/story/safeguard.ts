@@ -1,6 +1,6 @@
 // Finds what a safe round's story is about: its worst fault, and a rule that a node followed because of it.
 
-import { actsOnNodes, blocksAnyLink, exposuresOf, FAULT_WEIGHTS, involvementOf } from '../analysis/involvement.ts'
+import { actsOnNodes, exposuresOf, FAULT_WEIGHTS, involvementOf, isSevereFault } from '../analysis/involvement.ts'
 import type { Exposure } from '../analysis/involvement.ts'
 import type { RoundTrace, TracedFault } from '../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../analysis/watch-replay.ts'
@@ -33,10 +33,11 @@ export function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFaul
   )
   for (const { fault, kind } of messages.flatMap(({ disturbances }) => disturbances))
     weights.set(fault, (weights.get(fault) ?? 0) + FAULT_WEIGHTS[kind])
-  const isSevere = (fault: TracedFault | null): boolean =>
-    fault === null || actsOnNodes(fault) || blocksAnyLink(fault, nodes)
   return [...weights]
-    .toSorted(([a, weightOfA], [b, weightOfB]) => Number(isSevere(b)) - Number(isSevere(a)) || weightOfB - weightOfA)
+    .toSorted(
+      ([a, weightOfA], [b, weightOfB]) =>
+        Number(isSevereFault(b, nodes)) - Number(isSevereFault(a, nodes)) || weightOfB - weightOfA,
+    )
     .map(([fault]) => fault)
 }
 

@@ -55,6 +55,10 @@ export interface StoryOptions {
   ownNode?: NodeId | undefined
 }
 
+/** Returns a rank in which each criterion that holds outweighs all later ones together. */
+export const rankByCriteria = (criteria: readonly boolean[]): number =>
+  criteria.reduce((rank, holds) => 2 * rank + Number(holds), 0)
+
 /**
  * Prefers a cause by the reader's node, then one that cost a star, one for which a node is to blame, a severe one, one
  * that began in a cluster that was still intact, one that a client saw, one whose harm came soon, and the earliest.
@@ -62,7 +66,7 @@ export interface StoryOptions {
 function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId | undefined): RootCause | undefined {
   const damage = results.trace.facts.find(fact => fact.kind === 'violated' && fact.severity === 'severe')
   const rankOf = ({ atMs, decision, effect }: RootCause): number =>
-    [
+    rankByCriteria([
       'node' in decision && decision.node === ownNode,
       isUnsafe(effect),
       'node' in decision,
@@ -70,7 +74,7 @@ function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId |
       atMs <= (damage?.atMs ?? Infinity),
       effect.because.some(n => results.trace.facts[n]?.kind === 'replied'),
       harmsSoon({ atMs, effect }),
-    ].reduce((rank, holds) => 2 * rank + Number(holds), 0)
+    ])
   return results
     .occurrences()
     .filter(

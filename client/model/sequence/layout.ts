@@ -128,7 +128,7 @@ const LABEL_OVERHANG = 14
 const ATTEMPTS_MAX = 3
 /** A message's label that costs more hides an arrowhead, or is hard to attribute to its arrow. */
 const CROWDED_COST = 30
-/** The cost of all labels that is as bad as halving the scale. */
+/** A layout loses half its rating each time the placement costs of its labels add up to this. */
 const HALVING_COST = 1_000
 /** The height beyond the minimum that leaves the arrows visible around their labels. */
 const HEADROOM = 1.15

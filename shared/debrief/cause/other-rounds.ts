@@ -1,8 +1,8 @@
 // Rounds to discuss if the class's own round has no violation that a client saw. Both searches are deterministic and
 // bounded. They yield each round that they find, and null in between so that the caller can pause.
 
+import { blocksAnyLink } from '../../analysis/involvement.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
-import { blocksLink, linkEffectOf } from '../../faults/effects.ts'
 import type { ForkChange } from '../../fork/change.ts'
 import { futureSeed } from '../../fork/futures.ts'
 import { forkOriginOf, forkToRecording, prepareOrigin, runFork } from '../../fork/run.ts'
@@ -32,7 +32,7 @@ function isPartitionedDuring(ids: readonly NodeId[], facts: readonly Fact[], fro
   return facts
     .filter(fact => fact.kind === 'fault-started')
     .filter(start => start.atMs < toMs && !endedBefore(start))
-    .some(start => start.links.some(([from, to]) => blocksLink(linkEffectOf(start, from, to, { ids, phase: 0 }))))
+    .some(start => blocksAnyLink({ start }, ids))
 }
 
 /**

@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { arrivalOfRequest, sentIn } from '../../kit/incident-messages.ts'
+import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply } from '../blame.ts'
 import {
@@ -51,7 +51,7 @@ function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<Quo
   const tiedLabels = new Map(
     tied.map(({ reply }) => [reply.version.join(), versionLabel(incident, reply.key, reply.version)]),
   )
-  const own = facts.filter(isReply).find(({ request }) => 'request' in decision && request === decision.request)
+  const own = replyTo(facts.filter(isReply), decision)
   const subject = (conflict?.newer ?? witness.findLast(isReply) ?? own)?.reply
   const key = subject?.key ?? operationOf(facts, decision)?.key ?? keyInEpoch(1, 0)
   return {
@@ -130,7 +130,7 @@ function describeAlternative(
 ): Statement<QuorumStoreTypes> | null {
   const harmed = findConflict(witness)?.older ?? witness.findLast(isReply)
   const replies = fork.slice(firstChanged).filter(isReply)
-  const own = replies.find(({ request }) => 'request' in decision && request === decision.request)
+  const own = replyTo(replies, decision)
   const same = replies.find(({ request, reply }) => request === harmed?.request && reply.kind === harmed.reply.kind)
   if (harmed && same && isNewerVersion(same.reply.version, harmed.reply.version)) {
     const values = { ...valuesOf(fork, same), actual: valuesOf(facts, harmed).value }
