@@ -77,7 +77,7 @@ export class SeatReplay {
     const atMs = Math.round(Math.max(0, Math.min(ms, this.#replayed.endMs)))
     const view =
       this.#view === null || atMs < this.#atMs || atMs - this.#atMs > SEEK_THRESHOLD_MS
-        ? this.#reset(Math.min(this.#pausedSince(atMs) - LEAD_MS, this.#lastStepMs(atMs) - 1), page)
+        ? this.#reset(this.#snapshotTimeBefore(this.#pausedSince(atMs) - LEAD_MS), page)
         : this.#view
     for (const stepMs of this.#stepsUntil(atMs)) {
       page.setTime(stepMs)
@@ -93,6 +93,20 @@ export class SeatReplay {
   /** Returns the time of the node's last step up to `ms`. A page extrapolates a drifting clock from there. */
   #lastStepMs(ms: SimMs): SimMs {
     return this.#replayed.facts[this.#ownFacts[this.#firstAfter(ms) - 1] ?? -1]?.atMs ?? ms
+  }
+
+  /**
+   * Returns a time just before one of the node's steps up to `ms`. It avoids a step that changes the clock, because a
+   * snapshot has the true reading, and the display would stop at that one instead of the extrapolated one.
+   */
+  #snapshotTimeBefore(ms: SimMs): SimMs {
+    const changesClock = (stepMs: SimMs): boolean =>
+      this.#ownFacts
+        .slice(this.#firstAfter(stepMs - 1), this.#firstAfter(stepMs))
+        .some(n => this.#replayed.facts[n]?.kind === 'clock-changed')
+    let stepMs = this.#lastStepMs(ms)
+    while (changesClock(stepMs)) stepMs = this.#lastStepMs(stepMs - 1)
+    return stepMs - 1
   }
 
   /** Returns the start of the pause if the node is paused at `ms`, otherwise `ms`. */
@@ -147,7 +161,11 @@ export class SeatReplay {
       if (fact.kind === 'paused' || fact.kind === 'crashed') stoppedAtMs ??= fact.atMs
       if (fact.kind === 'resumed' || fact.kind === 'restarted') stoppedAtMs = null
       if (fact.kind === 'clock-changed') {
-        clockMinMs = Math.max(clockMinMs, clockAt(clock, stoppedAtMs ?? fact.atMs))
+        // A running page extrapolates the clock from its last step, without the drift.
+        const lastStepMs = this.#lastStepMs(fact.atMs - 1)
+        const displayedMs =
+          stoppedAtMs === null ? clockAt(clock, lastStepMs) + fact.atMs - lastStepMs : clockAt(clock, stoppedAtMs)
+        clockMinMs = Math.max(clockMinMs, displayedMs)
         adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
       const visible = visibleTo(fact, {

@@ -173,7 +173,8 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
 
   function checkLost(fact: FactOf<'lost'>): void {
     const from = consumeCopy(fact)
-    const planned = from.arrivals[fact.copy] ?? sent.get(fact.message)?.dueMs[fact.copy] ?? undefined
+    // Null for a manual duplicate that is being held. Only a message that never left has no entry at all.
+    const planned = from.arrivals[fact.copy] ?? sent.get(fact.message)?.dueMs[fact.copy]
     if (planned === undefined) ensure(fact.atMs === from.atMs, fact, 'a loss on sending must have the send timestamp')
     switch (fact.reason) {
       case 'cut':

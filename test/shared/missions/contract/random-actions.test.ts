@@ -36,3 +36,6 @@ test(
     expect(() => fuzzLegalActions(faultyMission, 1, ROUNDS)).toThrow('nothing to see')
   },
 )
+
+test('lease, seed 7426: the adversary may hold a manual duplicate and then drop it', () =>
+  fuzzLegalActions(missions['lease']!, 7426, 7426))
