@@ -8,8 +8,8 @@ export const CODE_LENGTH = 6
 /** Maximum length of a class title, in characters. */
 export const TITLE_LENGTH_MAX = 60
 
-/** Maximum number of students with a typed name in a class: twelve clusters of seven. */
-export const STUDENTS_MAX = 84
+/** Maximum number of students who play at once. */
+export const STUDENTS_MAX = 300
 
 /** Maximum number of students on the class list. They do not count towards `STUDENTS_MAX`. */
 export const LISTED_STUDENTS_MAX = 500
@@ -29,11 +29,12 @@ export const LIST_KEY_LENGTH_MAX = 254
  */
 export const INSTRUCTOR_PAGES_MAX = 8
 
-export const CLUSTERS_MAX = 12
-
 export const CLUSTER_SIZE_MIN = 3
 
 export const CLUSTER_SIZE_MAX = 7
+
+/** Enough for a full class in the smallest clusters. */
+export const CLUSTERS_MAX = STUDENTS_MAX / CLUSTER_SIZE_MIN
 
 /** Default seconds of inactivity after which a bot stands in for a student. */
 export const STAND_IN_S_DEFAULT = 30

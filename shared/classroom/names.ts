@@ -1,4 +1,4 @@
-// Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
+// Names of students. A student's name is shown to the whole class, so it is sanitised, limited in length,
 // and always treated as text and never as markup.
 
 import { texts } from '#text/suggested-names'
@@ -47,19 +47,3 @@ export function suggestName(draw: number): string {
   const index = Math.abs(Math.trunc(draw)) % (first.length * second.length)
   return `${first[index % first.length]} ${second[Math.floor(index / first.length)]}`
 }
-
-/** Cluster names, in the order in which they are assigned. */
-export const CLUSTER_NAMES: readonly string[] = [
-  'Heron',
-  'Plover',
-  'Curlew',
-  'Dunlin',
-  'Avocet',
-  'Bittern',
-  'Godwit',
-  'Sandpiper',
-  'Redshank',
-  'Turnstone',
-  'Lapwing',
-  'Egret',
-]

@@ -4,7 +4,7 @@
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster } from './class-record.ts'
 import { CLUSTERS_MAX, STUDENTS_MAX } from './limits.ts'
-import { CLUSTER_NAMES } from './names.ts'
+import { CLUSTER_NAMES } from './cluster-names.ts'
 import { recordSeating } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'

@@ -8,7 +8,7 @@ import {
 } from '#client/pages/projector/chart-layout.ts'
 import type { ChartLayout } from '#client/pages/projector/chart-layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
-import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { layOutGrid, layOutRing } from '#client/pages/projector/layout.ts'
 import type { Point } from '#client/pages/projector/layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
-import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 
 /** The space between the lobby's header and footer on three projectors. */
 const viewports = [
