@@ -20,9 +20,8 @@ import {
   resultOf,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { isNewerVersion } from '../state.ts'
+import { isNewerVersion, tieLetter } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Key, QuorumStoreTypes, Version } from '../state.ts'
-import { tieLetter } from './quorum-picture.ts'
 
 type Cause = TracedCause<QuorumStoreTypes, Mistake>
 type Scene = CauseScene<QuorumStoreTypes>

@@ -21,7 +21,7 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../kit/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
-import { isNewerVersion } from '../state.ts'
+import { isNewerVersion, tieLetter } from '../state.ts'
 import type { Version, VersionedValue } from '../state.ts'
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */
@@ -141,13 +141,6 @@ function stackShapes(
     text([0, y - top / 2 + radius / 4], copy.value, strong(fontPx, color === 'accent' ? 'on-accent' : 'ground')),
     text([0, y + layer / 2 + radius / 4], version, strong(size.fontPxMin)),
   ]
-}
-
-/** Returns the letter that orders a version among those with the same counter, or nothing if there is no other. */
-export function tieLetter([counter, id]: Version, versions: readonly Version[]): string {
-  const tied = new Set([id, ...versions.filter(other => other[0] === counter).map(other => other[1])])
-  const position = [...tied].filter(other => isNewerVersion([counter, id], [counter, other])).length
-  return tied.size > 1 ? 'abcdefghijklmnopqrstuvwxyz'.charAt(position) : ''
 }
 
 /** A counter that was taken from a clock can be wider than a column. Then only its end is shown. */
