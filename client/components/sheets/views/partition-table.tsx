@@ -1,6 +1,6 @@
 import './partition-table.css'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { describeState } from '#shared/lesson/sheets/partition-table/describe.ts'
+import { describeState, formatVersion } from '#shared/lesson/sheets/partition-table/describe.ts'
 import {
   EMPTY_ROW,
   EXPLANATION_CHARS_MAX,
@@ -36,10 +36,13 @@ function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Partition
         key={replica.node}
         class="pt-copy"
         role="img"
-        aria-label={t.replica(replica) + (isNewest(replica.value) ? `, ${t.newest}` : '')}
+        aria-label={[t.replica(replica), formatVersion(state, replica), isNewest(replica.value) && t.newest]
+          .filter(Boolean)
+          .join(', ')}
       >
         <NodeGlyph glyph={replica.node} isOwn={replica.node === ownNode} sizePx={58} />
         <span class={isNewest(replica.value) ? 'mono is-newest' : 'mono'}>{replica.value ?? '–'}</span>
+        <span class="pt-version">{formatVersion(state, replica)}</span>
       </span>
     ))
   return (

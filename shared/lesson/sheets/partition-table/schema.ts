@@ -31,7 +31,9 @@ export type StateKind = (typeof STATE_KINDS)[number]
 
 /** Null if the key was never written. */
 const value = boundedText(12).nullable()
-const side = z.array(z.strictObject({ node: nodeIdSchema, value })).max(NODE_IDS.length)
+/** A counter, with a letter if it is tied, such as `9b`. Absent in examples and in worksheets of version 1.0. */
+const version = boundedText(20).exactOptional()
+const side = z.array(z.strictObject({ node: nodeIdSchema, value, version })).max(NODE_IDS.length)
 const operation = z.strictObject({ coordinator: nodeIdSchema, value })
 
 const stateSchema = z.strictObject({

@@ -1,4 +1,4 @@
-import { isNewerVersion, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
+import { isNewerVersion, tieLetter, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
 import type {
   Operation,
   QuorumStoreTypes,
@@ -80,10 +80,14 @@ class StateCollector {
   ): void {
     if (partition === undefined) return
     const { key, readQuorum, writeQuorum, coordinator, value } = subject
+    const versions = this.replicas(key).map(({ version }) => version)
     const side = (isFar: boolean): ReplicaState['far'] =>
       this.nodes
         .filter(node => partition.unreachable.includes(node) === isFar)
-        .map(node => ({ node, value: this.replicaAt(node, key).value }))
+        .map(node => {
+          const { value: held, version } = this.replicaAt(node, key)
+          return { node, value: held, version: `${version[0]}${tieLetter(version, versions)}` }
+        })
     const state = {
       kind,
       atMs: this.nowMs,

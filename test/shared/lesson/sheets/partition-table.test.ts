@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeState } from '#shared/lesson/sheets/partition-table/describe.ts'
+import { describeState, formatVersion } from '#shared/lesson/sheets/partition-table/describe.ts'
 import { partitionTableWorksheet, PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { ReplicaState, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
@@ -199,6 +199,23 @@ describe('the partition table', () => {
   ] as const)('is prefilled from the %s stage with seed %i', (stage, seed) => {
     const prefill = partitionTableWorksheet.prefill(botsRound('quorum-store', { stage, seed, durationMs: 180_000 }))
     expect(partitionTableWorksheet.prefillSchema.parse(prefill).states[0]?.isExample).toBe(false)
+  })
+
+  test('gives the highest version to the newest value, and equal versions only to equal values', () => {
+    const { examplePrefill } = partitionTableWorksheet
+    for (const state of [...rounds.flatMap(collectStates), ...PRACTICE_STATES, ...examplePrefill.states]) {
+      const replicas = [...state.far, ...state.near]
+        .map(replica => ({ value: replica.value, label: formatVersion(state, replica)! }))
+        .toSorted((a, b) => b.label.localeCompare(a.label, 'en', { numeric: true }))
+      expect(replicas[0]?.value).toBe(state.newest)
+      for (const a of replicas) for (const b of replicas) expect(a.label === b.label).toBe(a.value === b.value)
+    }
+  })
+
+  test('accepts a round’s states without versions, and invents none for them', () => {
+    const stored = { states: PRACTICE_STATES.map(state => ({ ...state, isExample: false })) }
+    const state = partitionTableWorksheet.prefillSchema.parse(stored).states[0]!
+    expect(formatVersion(state, state.far[0]!)).toBeNull()
   })
 
   test('has no prefill for a round without a partition', () => {
