@@ -61,7 +61,7 @@ export async function tourInstructorDialogs({
   capture,
 }: ClassTourContext): Promise<void> {
   await showSection(instructorView, 'lesson')
-  await instructorView.getByRole('button', { name: 'Lesson plans', exact: true }).click()
+  await instructorView.getByRole('button', { name: 'Lessons', exact: true }).click()
   await instructorView.getByRole('button', { name: 'Start: Mission lesson: Election, 50 minutes' }).click()
   await instructorView.locator('.session-strip [aria-current="step"]').waitFor()
   await capture('instructor-session', instructorView, true)

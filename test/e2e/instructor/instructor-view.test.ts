@@ -147,7 +147,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   test('keeps every button visible with a 44 px hit area despite a long title, a plan and a session', async () => {
     const { page } = await startRoundInBrowser({ missionId: 'quorum-store', chaos: true })
     await showSection(page, 'lesson')
-    await page.getByRole('button', { name: 'Lesson plans', exact: true }).click()
+    await page.getByRole('button', { name: 'Lessons', exact: true }).click()
     await page.getByRole('button', { name: /^Start: First lesson/ }).click()
     await page.locator('.session-strip [aria-current="step"]').waitFor()
     for (const language of ['en', 'es']) {

@@ -83,5 +83,5 @@ export async function showClassActions(page: Page): Promise<void> {
 /** Opens the dialog with the session plans, outside a round. */
 export async function openSessionPlans(page: Page): Promise<void> {
   const drawer = await showAdvanced(page)
-  await drawer.getByRole('button', { name: 'Lesson plans', exact: true }).click()
+  await drawer.getByRole('button', { name: 'Lessons', exact: true }).click()
 }
