@@ -22,7 +22,7 @@ import {
 import { clamp } from '../../kit/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
-import type { Version, VersionedValue } from '../state.ts'
+import type { VersionedValue } from '../state.ts'
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */
 export interface Replica {
