@@ -175,11 +175,20 @@ function Briefing({ view }: { view: ProjectorView }) {
           {mission !== undefined && view.isPractice !== true && <StageBriefing mission={mission} round={view} />}
         </div>
       </section>
-      {view.stage !== 'challenge' && (
+      {/* Practice teaches the rules one card at a time, so its briefing only defines their terms. */}
+      {view.isPractice === true && (
+        <section class="projector-definitions">
+          {parameters.map(parameter => (
+            <b key={parameter}>{parameter}</b>
+          ))}
+          <p>{texts.rulesOnCards}</p>
+        </section>
+      )}
+      {view.isPractice !== true && view.stage !== 'challenge' && (
         <section>
           <h2>
             {mission?.lesson.ruleCard.title}
-            {parameters.length > 0 && <small class="projector-parameters"> {parameters.join(' · ')}</small>}
+            {parameters.length > 0 && <span class="projector-parameters"> {parameters.join(' · ')}</span>}
           </h2>
           <ol>
             {mission !== undefined &&
