@@ -1,6 +1,8 @@
 import { logger, missions } from '#platform'
+import { compareCauses, isUnsafe } from '#shared/analysis/root-cause.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import type { FirstViolation } from '#shared/classroom/history.ts'
 import { withResults } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
@@ -26,6 +28,15 @@ interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly scores: Scores
   readonly idle: IdleStudents
   readonly seats: Seats
+}
+
+function firstViolationOf(round: Round | null): FirstViolation | undefined {
+  const [first] = (round?.clusters ?? [])
+    .flatMap(({ results }, cluster) => results.causes().map(({ atMs, effect }) => ({ cluster, atMs, effect })))
+    .toSorted(compareCauses)
+  if (first === undefined || !isUnsafe(first.effect)) return undefined
+  const { invariant, atMs, n } = first.effect
+  return { cluster: first.cluster, invariant, atMs, fact: n }
 }
 
 /** Creates, activates and finishes the successive rounds of a class. */
@@ -160,8 +171,9 @@ export class RoundLifecycle {
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'Round ended.')
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
+    const details = { endedAtMs: this.#class.recordStore.wallMs(), firstViolation: firstViolationOf(this.current) }
     await createRecordings(this.#class, this.#class.record.playing)
-    await this.#class.recordStore.change(record => startDebrief(withResults(record, results)))
+    await this.#class.recordStore.change(record => startDebrief(withResults(record, results, details)))
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.

@@ -17,7 +17,7 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
-import { roundsFor } from '../http/played-rounds.ts'
+import { historyOf, roundsFor } from '../http/played-rounds.ts'
 import { buildProjectorView } from '../http/projector.ts'
 import type { Page } from '../round/page.ts'
 import type { ManualClock } from './clock.ts'
@@ -108,13 +108,13 @@ export class DemoClass {
   async respond(path: string): Promise<DemoResponse> {
     const { session, store } = this
     if (path === `/api/projector/${DEMO_CODE}`) return json(buildProjectorView(session))
-    if (path === `/api/classes/${DEMO_CODE}/recordings`) {
-      const { record } = session
-      const played = (await store.listRecordings()).filter(
-        ({ round }) => record.phase !== 'round' || round < record.round,
-      )
+    const { record } = session
+    const played = (await store.listRecordings()).filter(
+      ({ round }) => record.phase !== 'round' || round < record.round,
+    )
+    if (path === `/api/classes/${DEMO_CODE}/recordings`)
       return json({ rounds: roundsFor(played, record, { role: 'instructor' }) })
-    }
+    if (path === `/api/classes/${DEMO_CODE}/history`) return json(historyOf(played, record))
     const recording = store.recordingOf(path.replace('/api/recordings/', ''))
     if (recording !== null) return { status: 200, body: encodeRecording(recording) }
     const reason = { code: 'not-in-demo' } as const

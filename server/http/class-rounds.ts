@@ -1,7 +1,7 @@
 import type { Express } from 'express'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
-import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
+import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
 import { isPlaying } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -10,7 +10,7 @@ import type { NewRecording } from '../store/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sendError } from './errors.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { roundsFor } from './played-rounds.ts'
+import { historyOf, roundsFor } from './played-rounds.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
@@ -21,14 +21,14 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
    * requester.
    */
   const addRoute = (
-    resource: 'recordings' | 'seatings',
+    resource: 'recordings' | 'seatings' | 'history',
     isAllowed: (requester: Requester) => boolean,
     refusal: ServerError,
     buildResponse: (
       played: NewRecording[],
       record: ClassRecord | null,
       requester: Requester,
-    ) => PlayedRounds | SeatedRounds,
+    ) => PlayedRounds | SeatedRounds | ClassHistory,
   ): void => {
     router.get(`/api/classes/:code/${resource}`, async (request, response) => {
       const authenticated = await access.authenticate(request, response)
@@ -47,6 +47,7 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
     { code: 'members-only' },
     (played, record, requester) => ({ rounds: roundsFor(played, record, requester) }),
   )
+  addRoute('history', ({ role }) => role === 'instructor', { code: 'instructor-only' }, historyOf)
   addRoute(
     'seatings',
     ({ role }) => role === 'instructor',

@@ -1,12 +1,17 @@
 import { missions } from '#platform'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
+import { summariesOf } from '#shared/classroom/round-results.ts'
+import { lessonsOf } from '#shared/lesson/sessions/ending.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
-import type { PlayedRound } from '#shared/wire/rounds.ts'
+import type { ClassHistory, PlayedRound } from '#shared/wire/rounds.ts'
 import type { NewRecording } from '../store/types.ts'
 import type { Requester } from './bearer-keys.ts'
+
+const summariesByRound = (record: ClassRecord | null) =>
+  new Map((record === null ? [] : summariesOf(record)).map(summary => [summary.round, summary]))
 
 /**
  * Returns the rounds that the requester may see, newest first, without practice rounds. An instructor sees every
@@ -20,6 +25,7 @@ export function roundsFor(
 ): PlayedRound[] {
   const hadSeat = ({ round, cluster }: NewRecording, id: string): boolean =>
     record !== null && seatingOf(record, round)?.clusters[cluster]?.includes(id) === true
+  const summaries = summariesByRound(record)
   const rounds = new Map<number, PlayedRound>()
   for (const item of recordings) {
     if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
@@ -31,8 +37,7 @@ export function roundsFor(
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     const round = record === null ? item.round : roundNumberOf(record, item.round)
-    const results = record?.results?.find(stored => stored.round === round)
-    const stars = results?.clusters.find(({ name }) => name === header.cluster)?.stars
+    const stars = summaries.get(round)?.stars[item.cluster]
     rounds.set(item.round, {
       round,
       startedAtMs: item.startedAtMs,
@@ -45,4 +50,15 @@ export function roundsFor(
     })
   }
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)
+}
+
+/** Returns the lessons and finished rounds of a class, for its instructors. */
+export function historyOf(recordings: readonly NewRecording[], record: ClassRecord | null): ClassHistory {
+  const summaries = summariesByRound(record)
+  return {
+    lessons: record === null ? [] : lessonsOf(record),
+    rounds: roundsFor(recordings, record, { role: 'instructor' })
+      .toReversed()
+      .map(played => ({ ...played, summary: summaries.get(played.round) })),
+  }
 }

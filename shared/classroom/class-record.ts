@@ -1,6 +1,7 @@
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
+import type { LessonSummary, RoundSummary } from './history.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
 import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
 import type { RunningSession } from './session/plan.ts'
@@ -34,6 +35,10 @@ export interface ClassRecord {
   playing: RoundRecord | null
   /** The results of the latest finished rounds, oldest first. */
   results?: readonly StoredResults[]
+  /** Oldest first. Read them with `summariesOf`, because older records have only `results`. */
+  summaries?: readonly RoundSummary[]
+  /** The lessons that have ended, oldest first. */
+  lessons?: readonly LessonSummary[]
   /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */
   applied: readonly (number | string)[]
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */

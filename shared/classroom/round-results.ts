@@ -1,7 +1,9 @@
 // The results of a class's latest rounds. They are stored in the class record, so that the chart can compare a round
-// with an earlier one without replaying it.
+// with an earlier one without replaying it. Of all other rounds, only a summary remains.
 
 import type { ClassRecord, RoundRecord } from './class-record.ts'
+import { HISTORY_LENGTH_MAX } from './history.ts'
+import type { RoundSummary } from './history.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
 import type { ClusterResult, RoundResults, StoredResults } from './stored-results.ts'
 
@@ -39,19 +41,34 @@ export function previousResults(record: ClassRecord): RoundResults | null {
   return found === undefined ? null : { round: found.round, stage: found.stage, clusters: found.clusters }
 }
 
-/** Stores the results of the round that has just ended, unless it was practice. */
-export function withResults(record: ClassRecord, clusters: readonly ClusterResult[]): ClassRecord {
+const summarize = ({ round, missionId, stage, clusters }: StoredResults): RoundSummary => ({
+  round,
+  missionId,
+  stage,
+  stars: clusters.map(({ stars }) => stars),
+  unsafeClusters: clusters.flatMap(({ safety }, index) => (safety.causes > 0 ? [index] : [])),
+})
+
+/** Returns the summaries of a class's finished rounds, oldest first. */
+export const summariesOf = ({ summaries, results = [] }: ClassRecord): readonly RoundSummary[] =>
+  summaries ?? results.map(summarize)
+
+/** Stores the results and the summary of the round that has just ended, unless it was practice. */
+export function withResults(
+  record: ClassRecord,
+  clusters: readonly ClusterResult[],
+  details: Pick<RoundSummary, 'endedAtMs' | 'firstViolation'> = {},
+): ClassRecord {
   const { playing, results = [] } = record
   if (playing === null || clusters.length === 0 || isPracticeRound(record, playing.round)) return record
   const conditions = conditionsOf(playing)
   const previous = previousResults(record)
   const { missionId, stage } = playing.setup
   const retained = results.filter(stored => stored.conditions !== conditions || stored.round === previous?.round)
+  const latest = { round: roundNumberOf(record, playing.round), missionId, stage, conditions, clusters }
   return {
     ...record,
-    results: [
-      ...retained,
-      { round: roundNumberOf(record, playing.round), missionId, stage, conditions, clusters },
-    ].slice(-ROUNDS_RETAINED_MAX),
+    results: [...retained, latest].slice(-ROUNDS_RETAINED_MAX),
+    summaries: [...summariesOf(record), { ...summarize(latest), ...details }].slice(-HISTORY_LENGTH_MAX),
   }
 }

@@ -1,3 +1,4 @@
+import type { LessonSummary, RoundSummary } from '../classroom/history.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { Stage } from '../sim/model/types.ts'
 
@@ -15,7 +16,7 @@ export interface PlayedRound {
   isOutdated?: true
   /** In Unix ms. Absent if an earlier version recorded the round. */
   startedAtMs?: number | undefined
-  /** A class stores `stars` only for its latest few rounds. */
+  /** `stars` are known if the round has a `RoundSummary`. */
   clusters: readonly { id: string; name: string; stars?: number | undefined }[]
 }
 
@@ -29,7 +30,7 @@ export interface PlayedRounds {
 
 /**
  * A round with its seating. `seats` has a student id for each seat, or null for an unassigned seat. It is empty if the
- * seating is unknown. An outdated round has the `stars` that the class stored, if it is among the latest few.
+ * seating is unknown. An outdated round has the `stars` that the class stored, if any.
  */
 export interface SeatedRound extends PlayedRound {
   clusters: readonly { id: string; name: string; seats: readonly (string | null)[]; stars?: number | undefined }[]
@@ -41,4 +42,15 @@ export interface SeatedRound extends PlayedRound {
  */
 export interface SeatedRounds {
   rounds: readonly SeatedRound[]
+}
+
+/** A round has no summary if it ended while it was not in memory, or if an earlier version discarded its results. */
+export interface PastRound extends PlayedRound {
+  summary?: RoundSummary | undefined
+}
+
+/** The response to `GET /api/classes/CODE/history`, which requires an instructor's key. Both lists are oldest first. */
+export interface ClassHistory {
+  lessons: readonly LessonSummary[]
+  rounds: readonly PastRound[]
 }

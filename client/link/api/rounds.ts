@@ -1,4 +1,4 @@
-import type { PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
+import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { fetchClassJson } from './access.ts'
 import type { ClassAccess } from './access.ts'
 import type { ApiResult } from './http.ts'
@@ -13,6 +13,10 @@ export async function fetchRounds(code: string, key: string): Promise<readonly P
   const result = await fetchRecordings({ code, key })
   return result.ok ? result.value.rounds : result.isNotFound ? 'deleted' : 'silent'
 }
+
+/** Fetches the lessons and finished rounds of a class with their summaries. Needs an instructor key. */
+export const fetchHistory = (access: ClassAccess): Promise<ApiResult<ClassHistory>> =>
+  fetchClassJson(access, '/history')
 
 /** Fetches all finished rounds with their seat assignments. Needs an instructor key. */
 export const fetchSeatings = (access: ClassAccess): Promise<ApiResult<SeatedRounds>> =>

@@ -112,6 +112,8 @@ export interface RunningSession {
   plan: SessionPlan
   at: CuePosition
   beganMs: number
+  /** Read it with `earlierRoundsOf`: it is absent in a session that an earlier version began. */
+  earlierRounds?: number
   /** When the current step began. */
   sinceMs: number
   /** Indices of the shortened steps. */

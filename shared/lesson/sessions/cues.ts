@@ -111,3 +111,7 @@ export const storySlideAt = (plan: SessionPlan, position: CuePosition): ResultSl
 /** Returns whether the next round that starts will be practice. */
 export const isPracticeNext = (running: RunningSession): boolean =>
   roundCueAt(running.plan, nextUnplayedRound(running, running.at))?.isPractice === true
+
+/** Returns how many rounds the class had played before this session. `roundNumber` is that of its latest round. */
+export const earlierRoundsOf = ({ earlierRounds, plan, played }: RunningSession, roundNumber: number): number =>
+  earlierRounds ?? roundNumber - played.filter(position => roundCueAt(plan, position)?.isPractice !== true).length

@@ -5,7 +5,7 @@
 import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class-record.ts'
-import { isPracticeRound } from '../../classroom/practice.ts'
+import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
 import type {
   Cue,
   CuePosition,
@@ -92,9 +92,19 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
   const isPlayingForResult = record.phase === 'round' && !isPracticeRound(record, record.round)
   const position = isPlayingForResult && firstRound !== undefined ? firstRound : { step: 0, cue: 0 }
   const lastSynced = { round: record.round, isPlaying: false }
+  const earlierRounds = roundNumberOf(record, record.round) - Number(isPlayingForResult)
   const started = {
     ...rest,
-    session: { plan, at: position, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen: lastSynced },
+    session: {
+      plan,
+      at: position,
+      beganMs: nowMs,
+      earlierRounds,
+      sinceMs: nowMs,
+      shortened: [],
+      played: [],
+      seen: lastSynced,
+    },
   }
   return record.phase === 'round'
     ? acceptChange(syncSession(missions, started, nowMs))

@@ -1,0 +1,44 @@
+// What a class remembers of its term: a summary of each finished round, and the lessons that have ended. Both are part
+// of the class record, which is rewritten on each change, so they hold only numbers and codes.
+
+import type { SimMs, Stage } from '../sim/model/types.ts'
+import type { SessionPlan } from './session/plan.ts'
+
+/**
+ * Maximum number of round summaries, and separately of lessons: several terms. An older round is still listed and can
+ * be replayed, but has no summary.
+ */
+export const HISTORY_LENGTH_MAX = 200
+
+/** The violation of safety whose cause came first in any cluster of a round. */
+export interface FirstViolation {
+  cluster: number
+  invariant: string
+  atMs: SimMs
+  /** The index of its fact, at which the replay opens. */
+  fact: number
+}
+
+/** A finished round that was not practice. A summary of a round of an earlier version has no optional field. */
+export interface RoundSummary {
+  /** Counts through the term, without practice rounds. */
+  round: number
+  /** Unix ms. */
+  endedAtMs?: number
+  missionId?: string | undefined
+  stage?: Stage | undefined
+  /** By cluster. */
+  stars: readonly number[]
+  /** The indices of the clusters that violated safety. */
+  unsafeClusters: readonly number[]
+  firstViolation?: FirstViolation | undefined
+}
+
+export interface LessonSummary extends Pick<SessionPlan, 'ready' | 'title'> {
+  missionId: string
+  /** Unix ms. */
+  beganMs: number
+  /** The lesson's rounds are the `roundCount` rounds after the first `earlierRounds` of the term. */
+  earlierRounds: number
+  roundCount: number
+}
