@@ -46,6 +46,7 @@ export function sampleStudentScene(): StageScene {
     viewport: 'student',
     nowMs,
     nodes: studentNodes,
+    faults: [],
     partitions: [],
     packets: [
       {
@@ -82,6 +83,7 @@ export function sampleGlobalScene(): StageScene {
     nowMs,
     nodes: globalNodes,
     quorumSize: 3,
+    faults: [],
     partitions: [
       {
         key: 'cut',

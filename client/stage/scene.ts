@@ -66,6 +66,27 @@ export interface StagePartition {
   unknown?: boolean
 }
 
+/** A running fault and the places where it acts. */
+export interface StageFault {
+  id: string
+  type: string
+  /** How it is drawn. `down`, `slow` and `clock` are at nodes, and a fault with `none` has only its label. */
+  mark: 'partition' | 'loss' | 'delay' | 'other' | 'down' | 'slow' | 'clock' | 'none'
+  /** What and where, such as `100% loss B → D`. */
+  label: string
+  nodes: readonly string[]
+  links: readonly (readonly [from: string, to: string])[]
+  /** On the scene's time axis. Null if the fault lasts until it is healed. */
+  endsAtMs: number | null
+  unknown?: boolean
+}
+
+/** What can be picked on the stage. A link's nodes are in the scene's order, and a message has its packet's key. */
+export type StageTarget =
+  | { kind: 'node'; node: string }
+  | { kind: 'link'; nodes: readonly [string, string] }
+  | { kind: 'message'; key: string }
+
 /** The nodes and links that a fault would affect if it were injected. */
 export interface FaultPreview {
   nodes: readonly string[]
@@ -80,6 +101,7 @@ export interface StageScene {
   nodes: StageNode[]
   packets: StagePacket[]
   partitions: StagePartition[]
+  faults: readonly StageFault[]
   /** How many nodes a group needs to serve clients. Absent in a mission without quorums. */
   quorumSize?: number | undefined
   faultPreview?: FaultPreview | null

@@ -2,17 +2,18 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
-import type { NodePosition, StageHandle, StageNode, StageScene } from '../../stage/scene.ts'
+import type { NodePosition, StageHandle, StageNode, StageScene, StageTarget } from '../../stage/scene.ts'
+import type { Point } from '../../stage/stroke.ts'
 import { texts } from '#text/common'
 import { GroupCaption, NodeLabel, PartitionLabels } from './stage-labels.tsx'
 
 export interface StageProps {
   /** Returns the current scene. Called repeatedly. */
   scene: () => StageScene
-  /** Called when a node is picked. `position` is null until the canvas has loaded. */
-  onPick?: (id: string, position: NodePosition | null) => void
-  /** Called with the key of an in-flight packet that is picked. */
-  onPickPacket?: (key: string) => void
+  /** Called with what was picked and where it is, in CSS pixels from the stage's top left corner. */
+  onPick?: (target: StageTarget, point: Point) => void
+  /** Gives each fault's label a Heal button. */
+  onHeal?: (faultId: string) => void
   /** `sides` is null if the line separates no nodes. */
   onDrawPartition?: (sides: [string[], string[]] | null) => void
   onPreviewPartition?: (sides: [string[], string[]] | null) => void
@@ -46,7 +47,7 @@ function describeNode(node: StageNode): string {
 export function Stage({
   scene,
   onPick,
-  onPickPacket,
+
   onDrawPartition,
   onPreviewPartition,
   isDrawingPartition = false,
@@ -56,8 +57,8 @@ export function Stage({
 }: StageProps) {
   const container = useRef<HTMLDivElement>(null)
   const handle = useRef<StageHandle | null>(null)
-  const latest = useRef({ scene, onPick, onPickPacket, onDrawPartition, onPreviewPartition, isDrawingPartition })
-  latest.current = { scene, onPick, onPickPacket, onDrawPartition, onPreviewPartition, isDrawingPartition }
+  const latest = useRef({ scene, onPick, onDrawPartition, onPreviewPartition, isDrawingPartition })
+  latest.current = { scene, onPick, onDrawPartition, onPreviewPartition, isDrawingPartition }
   const [positions, setPositions] = useState<Record<string, NodePosition>>({})
   const [{ nodes, partitions, quorumSize }, setLabelledScene] = useState(scene)
   const [hasFailed, setHasFailed] = useState(false)
@@ -84,10 +85,9 @@ export function Stage({
           theme,
           renderer: parseRenderer(location.search),
           onLayout: refresh,
-          onPick: id => latest.current.onPick?.(id, handle.current?.layout()[id] ?? null),
-          ...(latest.current.onPickPacket === undefined
-            ? {}
-            : { onPickPacket: key => latest.current.onPickPacket?.(key) }),
+          onPick: node =>
+            latest.current.onPick?.({ kind: 'node', node }, handle.current?.layout()[node] ?? { x: 0, y: 0 }),
+          onPickPacket: key => latest.current.onPick?.({ kind: 'message', key }, { x: 0, y: 0 }),
           onDrawPartition: sides => latest.current.onDrawPartition?.(sides),
           onPreviewPartition: sides => latest.current.onPreviewPartition?.(sides),
         })
@@ -152,7 +152,7 @@ export function Stage({
               <button
                 type="button"
                 data-node={node.id}
-                onClick={() => onPick(node.id, positions[node.id] ?? null)}
+                onClick={() => onPick({ kind: 'node', node: node.id }, positions[node.id] ?? { x: 0, y: 0 })}
                 onFocus={event => setFocused(event.currentTarget.matches(':focus-visible') ? node.id : null)}
                 onBlur={() => setFocused(null)}
               >

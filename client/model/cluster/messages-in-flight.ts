@@ -45,8 +45,8 @@ export interface PacketTracker {
 const NO_PACKETS: StagePacket[] = []
 const WHOLE_LINK = [0, 1] as const
 
-/** Returns a typical latency, used to animate packets that were dropped on sending. */
-function typicalLatencyMs(latency: LatencyDistribution): number {
+/** Returns the median of a latency distribution. */
+export function typicalLatencyMs(latency: LatencyDistribution): number {
   switch (latency.shape) {
     case 'constant':
       return latency.ms

@@ -2,10 +2,11 @@ import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
-import type { StagePartition } from '../../stage/scene.ts'
+import type { StageFault, StagePartition } from '../../stage/scene.ts'
 import { texts } from '#text/instructor-view'
 import { createFaultStatsTracker } from './fault-effects.ts'
 import type { FaultStats, ObservedFault } from './fault-effects.ts'
+import { toStageFault } from './stage-fault.ts'
 
 /** Duration of a partition's opening and closing animation, in simulated ms. */
 const PARTITION_ANIMATION_MS = 360
@@ -16,6 +17,8 @@ export interface FaultTracker {
   /** Processes a fact. Returns whether it started, changed or ended a fault. */
   add(fact: Fact): boolean
   at(nowMs: SimMs): ObservedFault[]
+  /** Returns the running faults as the stage draws them. */
+  stageFaultsAt(nowMs: SimMs): StageFault[]
   /** Returns a fault's effects as of the latest fact, or null for an unknown fault. */
   statsOf(fault: ObservedFault): FaultStats | null
   /** Returns the partitions to draw. With `isPaused` they are not animated. */
@@ -50,6 +53,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
   const partitions: Partition[] = []
   const partitionSpans: Partition['span'][] = []
   const phaseChanges = new Map<ObservedFault, { atMs: SimMs; phase: number }[]>()
+  const stageFaults = new Map<ObservedFault, StageFault>()
   const statsTracker = createFaultStatsTracker()
   const isActive = (fault: ObservedFault, nowMs: SimMs): boolean =>
     fault.startedMs <= nowMs && (fault.endedMs === null || fault.endedMs > nowMs)
@@ -82,6 +86,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
           phaseChanges: initialPhases,
         }
         all.push(fault)
+        stageFaults.set(fault, toStageFault(fault, nodes))
         phaseChanges.set(fault, initialPhases)
         open(fault, 0, fact.atMs)
         statsTracker.started(fault)
@@ -109,6 +114,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
     },
     statsOf: fault => statsTracker.get(fault),
     at: nowMs => all.filter(fault => isActive(fault, nowMs)),
+    stageFaultsAt: nowMs => all.filter(fault => isActive(fault, nowMs)).flatMap(fault => stageFaults.get(fault) ?? []),
     partitionsAt: (nowMs, isPaused) =>
       partitions.flatMap((partition, index): StagePartition[] => {
         const { fromMs, toMs } = partition.span

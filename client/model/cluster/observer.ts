@@ -240,6 +240,7 @@ export function createClusterObserver(
         nodes: cached.nodes,
         packets: inFlight.at(nowMs),
         partitions: faultTracker.partitionsAt(nowMs, options.isPaused === true),
+        faults: faultTracker.stageFaultsAt(nowMs),
         quorumSize: badges[0]?.quorumSize,
       }
     },

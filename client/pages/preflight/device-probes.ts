@@ -50,6 +50,7 @@ function faultFreeScene(): StageScene {
       selected: false,
       labelLines: [common.stage.bot],
     })),
+    faults: [],
     partitions: [],
     packets: scene.packets
       .filter(({ fate }) => fate === 'delivered')

@@ -101,8 +101,11 @@ export function ClusterStage(props: ClusterStageProps) {
           label={texts.stage.truth({ cluster: cluster.name })}
           isDrawingPartition={tool?.kind === 'partition'}
           scene={currentScene}
-          onPick={(node, spot) => setTool({ kind: 'node-menu', anchor: computeMenuAnchor(node, spot, box.current) })}
-          onPickPacket={onIntercept}
+          onPick={(target, point) => {
+            if (target.kind === 'message') onIntercept(target.key)
+            if (target.kind === 'node')
+              setTool({ kind: 'node-menu', anchor: computeMenuAnchor(target.node, { ...point, r: 0 }, box.current) })
+          }}
           onPreviewPartition={sides => setDraggedSide(sides === null ? null : smallerSide(sides))}
           onDrawPartition={sides =>
             sides === null ? session.showNotice(texts.cut.separatesNothing) : startPartition(smallerSide(sides))

@@ -31,7 +31,12 @@ export function ClusterStage({ round, cursor, node, badges, onPick }: ClusterSta
   return (
     <div class="replay-stage">
       <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} />
-      <Stage theme="dark" label={texts.truth({ cluster })} scene={scene} onPick={onPick} />
+      <Stage
+        theme="dark"
+        label={texts.truth({ cluster })}
+        scene={scene}
+        onPick={target => target.kind === 'node' && onPick(target.node)}
+      />
       {node !== null && <p class="replay-grey">{texts.greyFor({ node })}</p>}
     </div>
   )

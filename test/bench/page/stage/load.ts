@@ -61,6 +61,7 @@ function scene(): StageScene {
     nowMs,
     nodes: animatedNodes,
     packets: Array.from({ length: PACKET_COUNT }, (_, n) => packetAt(n, nowMs)),
+    faults: [],
     partitions: [],
   }
 }

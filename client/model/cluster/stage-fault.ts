@@ -1,0 +1,72 @@
+// Describes a running fault for a picture of its cluster. The mark and the label follow from the effects that the
+// fault's definition returns, so a new type of fault needs no code here.
+
+import { faultTitle } from '#shared/describe/faults.ts'
+import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import type { FaultContext, LinkEffect } from '#shared/sim/model/fault.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { ActiveFault } from '#shared/sim/model/world.ts'
+import { computeFaultScope } from '#shared/sim/validate-fault.ts'
+import { texts } from '#text/fault-labels'
+import type { StageFault } from '../../stage/scene.ts'
+import { typicalLatencyMs } from './messages-in-flight.ts'
+
+const PPM_PER_PERCENT = 10_000
+
+type RunningFault = Pick<ActiveFault, 'id' | 'type' | 'params' | 'endsAtMs'>
+/** `what` replaces the fault's title where an amount says more. */
+type Appearance = Pick<StageFault, 'mark'> & { what?: string }
+
+function appearanceOnLink(effect: LinkEffect, isEverywhere: boolean): Appearance {
+  const { partitioned, lossPpm, burst, latency, hold, rate, reorder, adversarial } = effect
+  if (partitioned === true) return { mark: 'partition' }
+  if (lossPpm !== undefined) return { mark: 'loss', what: texts.loss({ percent: lossPpm / PPM_PER_PERCENT }) }
+  if (burst !== undefined) return { mark: 'loss' }
+  if (latency !== undefined) return { mark: 'delay', what: texts.delay({ ms: typicalLatencyMs(latency) }) }
+  if (hold === true || rate !== undefined || reorder !== undefined) return { mark: 'delay' }
+  // An adversary watches all links for a whole round and touches few messages. Marks would only hide the other faults.
+  return { mark: adversarial === true && isEverywhere ? 'none' : 'other' }
+}
+
+function markAtNode(fault: RunningFault, node: NodeId, context: FaultContext): StageFault['mark'] {
+  if (clockEffectOf(fault, node, context) !== null) return 'clock'
+  return nodeEffectOf(fault, node, context)?.power === undefined ? 'slow' : 'down'
+}
+
+/** Names directed links: `B → D`, `A B ↔ C D`, or else their number. */
+function formatLinks(links: StageFault['links'], ids: readonly NodeId[]): string {
+  const has = (from: NodeId, to: NodeId): boolean => links.some(link => link[0] === from && link[1] === to)
+  const connects = (from: NodeId[], to: NodeId[]): boolean => from.every(a => to.every(b => a === b || has(a, b)))
+  const senders = ids.filter(id => links.some(([from]) => from === id))
+  const receivers = ids.filter(id => links.some(([, to]) => to === id))
+  const far = ids.filter(id => has(senders[0] ?? '', id))
+  const near = senders.filter(id => !far.includes(id))
+  if (links.length === 2 * near.length * far.length && connects(near, far) && connects(far, near))
+    return (near.length <= far.length ? [near, far] : [far, near]).map(side => side.join(' ')).join(' ↔ ')
+  if (connects(senders, receivers)) return `${senders.join(' ')} → ${receivers.join(' ')}`
+  return texts.onLinks({ count: new Set(links.map(link => link.toSorted().join())).size })
+}
+
+/**
+ * Returns where a fault acts in a cluster with the nodes `ids`, how it is marked, and its label. A type that this
+ * version does not have acts nowhere.
+ */
+export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault {
+  const { id, type, params, endsAtMs } = fault
+  const definition = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
+  const { nodes, links } = definition ? computeFaultScope(definition, params, ids) : { nodes: [], links: [] }
+  const common = { id, type, endsAtMs, nodes, links }
+  const context = { ids, phase: 0 }
+  const title = faultTitle(type)
+  if (nodes[0] !== undefined) {
+    const label = texts.atNodes({ what: title, nodes: nodes.join(' ') })
+    return { ...common, mark: markAtNode(fault, nodes[0], context), label }
+  }
+  if (links[0] === undefined) return { ...common, mark: 'none', label: title }
+  const isEverywhere = links.length === ids.length * (ids.length - 1)
+  const { mark, what = title } = appearanceOnLink(linkEffectOf(fault, ...links[0], context) ?? {}, isEverywhere)
+  // An arrow between the sides of a partition would read as a connection.
+  const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
+  return { ...common, mark, label: texts.atLinks({ what, where }) }
+}
