@@ -1,11 +1,13 @@
 import { missions } from '#platform'
 import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import { CLUSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
+import type { MistakeCount } from '#shared/classroom/mistake-counts.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { setScoresLive } from '#shared/classroom/questions/questions.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
@@ -219,6 +221,13 @@ export class Scores {
   /** Returns the results of all clusters, to be stored when the round ends. */
   chartResults(): ClusterResult[] {
     return this.#tallies.map(tally => tally.chartResult())
+  }
+
+  /** Returns how many students met and made each mistake in the round that is in memory, to be stored when it ends. */
+  mistakeCounts(): MistakeCount[] {
+    const clusters = this.#context.round?.clusters ?? []
+    const students = clusters.flatMap(({ results }) => results.quality.studentMistakes())
+    return clusters[0] === undefined ? [] : countMistakes(clusters[0].mission.id, students)
   }
 
   /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */

@@ -25,6 +25,12 @@ export interface SeatDecisionQuality {
   attendance: Attendance
 }
 
+/** The codes of the mistakes that one student could have made in a round, and of those that counted against them. */
+export interface StudentMistakes {
+  met: readonly string[]
+  made: readonly string[]
+}
+
 export interface DecisionQualityWatcher {
   /** Call from the simulation's sink with each fact, in order. */
   onFact(fact: Fact): void
@@ -34,6 +40,8 @@ export interface DecisionQualityWatcher {
   decisions(): NodeDecision[]
   /** Returns the total attendance of the same students, or null if the cluster never had one. */
   attendance(): Attendance | null
+  /** Returns the mistakes of each of the same students. */
+  studentMistakes(): StudentMistakes[]
   /** Returns the mistakes that can explain a violation but cost no star, including those of bots' misconceptions. */
   excusedMistakes(): NodeDecision[]
 }
@@ -85,6 +93,13 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       const hadStudent = total('seatedMs') > 0 || everyone.some(seat => seat.hadStudent)
       return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs'), tunedMs: total('tunedMs') } : null
     },
+    studentMistakes: () =>
+      everyone
+        .filter(({ hadStudent }) => hadStudent)
+        .map(({ metCodes, decisions }) => ({
+          met: [...metCodes],
+          made: decisions.flatMap(({ isCounted, mistake }) => (isCounted && mistake !== null ? [mistake.code] : [])),
+        })),
     excusedMistakes: () => [...botMistakes, ...everyone.flatMap(({ excusedMistakes }) => excusedMistakes)],
   }
 }

@@ -9,10 +9,14 @@
 //   - A move that a paused or slow node performed late is never held against the student.
 //   - Nothing counts while the node has a secret role that plays against the protocol.
 //
+// A student meets a mistake by pressing a card, Wait included, or by changing a setting, if another choice would have
+// counted as that mistake. Rightly leaving a card alone also does, once a later press shows that they were present.
+//
 // Listing the cards is the costly step. It is done for each press and once per simulated second, never for each fact.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, MissionTypes, NodeEvent, Self, SimMs } from '../../sim/model/types.ts'
@@ -28,6 +32,7 @@ import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-press
 import type { Verdict } from './judge-press.ts'
 import { pendingActions, pendingRules } from './pending-rules.ts'
 import { pendingTasks } from './pending-tasks.ts'
+import { possibleMistakesInSetting, possibleMistakesOnCard } from './possible-mistakes.ts'
 import { Provocation } from './provocation.ts'
 import { RecentStates } from './recent-states.ts'
 import { answersTo, chooseCard, isNoteAbout, situationsOf } from './situations.ts'
@@ -37,6 +42,8 @@ type Action = MissionTypes['action']
 /** A student is late if a card that needs an answer has been shown for this long while the node was running. */
 export const DECISION_TIMEOUT_MS = 10_000
 const LOOK_INTERVAL_MS = 1_000
+/** A student who leaves an unchanged card on screen for this long has chosen to wait. */
+const SILENT_WAIT_MS = 6 * LOOK_INTERVAL_MS
 /** Bounds the work for a fact that ends a long time without any. */
 const LOOKS_PER_FACT_MAX = 60
 /** Changes of one setting within this time are judged once, as the last. A slider passes through wrong values. */
@@ -68,6 +75,8 @@ export class SeatDecisions {
   readonly decisions: NodeDecision[] = []
   /** Mistakes that can explain a violation, but are not held against the student. */
   readonly excusedMistakes: NodeDecision[] = []
+  /** The codes of the mistakes that the student has met. */
+  readonly metCodes = new Set<string>()
   readonly attendance = new AttendanceTracker()
   hadStudent = false
 
@@ -82,6 +91,8 @@ export class SeatDecisions {
   readonly #unprompted = new Set<string>()
   /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
   readonly #handledMessages = new Set<number | undefined>()
+  /** The codes of the mistakes on the cards that the student has rightly left alone since their last press. */
+  readonly #avoidedCodes = new Set<string>()
   #node: NodeWorld
   #isChallenge = false
   #shown: Situation | null = null
@@ -119,6 +130,7 @@ export class SeatDecisions {
     if (fact.kind === 'crashed') this.#handledMessages.clear()
     const wasHandled = fact.kind === 'acted' && this.#handledMessages.has(fact.action.message)
     if (fact.kind === 'acted' && fact.action.message !== undefined) this.#handledMessages.add(fact.action.message)
+    if (!isStudent) this.#avoidedCodes.clear()
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
@@ -176,14 +188,24 @@ export class SeatDecisions {
     asking.isDue = mistake !== null
     asking.openMs += LOOK_INTERVAL_MS
     asking.shownMs = situation === this.#shown ? asking.shownMs + LOOK_INTERVAL_MS : 0
+    if (asking.shownMs === SILENT_WAIT_MS && !this.#needsAnswer(self, situation))
+      this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), atMs, this.#avoidedCodes)
     const delay = asking.shownMs > DECISION_TIMEOUT_MS ? 'shown' : 'queued'
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
     asking.delay = delay
     const n = this.#events.get(eventKeyOf(event))?.fact ?? this.#lastEventFact
     const decision = this.#toDecision('late', { atMs, n }, { self, situation, event, mistake }, null)
-    if (delay === 'shown') this.decisions.push(decision)
-    else this.excusedMistakes.push(decision)
+    if (delay === 'shown') {
+      this.decisions.push(decision)
+      // The student was not watching, so their silence was no choice.
+      this.#avoidedCodes.clear()
+    } else this.excusedMistakes.push(decision)
+  }
+
+  /** Adds to `codes` those of the mistakes that would have been held against the student. */
+  #meet(mistakes: readonly Mistake[], atMs: SimMs, codes = this.metCodes): void {
+    for (const mistake of mistakes) if (!this.#isExcused(mistake, atMs)) codes.add(mistake.code)
   }
 
   #toDecision(
@@ -302,8 +324,11 @@ export class SeatDecisions {
     const isCalledFor = this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
     if (spec?.currentValues !== undefined) this.attendance.onSetting()
-    if (isSetting) this.#supersede(decision)
-    else if (!isCalledFor) this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
+    if (isSetting) {
+      this.#supersede(decision)
+      this.#meet(possibleMistakesInSetting(this.#mission, self, action), atMs)
+    } else if (!isCalledFor)
+      this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
     // The action of a rule can be judged only against an event of that rule.
     if (hasNoEvent && protocol.rules[kind] !== undefined) decision.mistake = null
     decision.isCounted = !this.#excuse(decision) && decision.mistake !== null
@@ -323,13 +348,17 @@ export class SeatDecisions {
   }
 
   /**
-   * Sets a decision's mistake aside if the student is not to blame, and returns whether it did. A delayed press was
-   * queued behind messages that they could not see. In a challenge, only the outcome tells what was wasteful.
+   * Returns whether the student is not to blame for a mistake. A delayed press was queued behind messages that they
+   * could not see. In a challenge, only the outcome tells what was wasteful.
    */
-  #excuse(decision: NodeDecision): boolean {
-    const { mistake, atMs } = decision
+  #isExcused({ severity }: Mistake, atMs: SimMs): boolean {
     const wasDelayed = this.#responsiveSinceMs === null || this.#responsiveSinceMs === atMs
-    if (mistake === null || !(wasDelayed || (this.#isChallenge && mistake.severity === 'wasteful'))) return false
+    return wasDelayed || (this.#isChallenge && severity === 'wasteful')
+  }
+
+  /** Sets a decision's mistake aside if it is excused, and returns whether it did. */
+  #excuse(decision: NodeDecision): boolean {
+    if (decision.mistake === null || !this.#isExcused(decision.mistake, decision.atMs)) return false
     this.excusedMistakes.push({ ...decision })
     decision.mistake = null
     return true
@@ -347,6 +376,8 @@ export class SeatDecisions {
     card.asking = null
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
+    for (const code of this.#avoidedCodes) this.metCodes.add(code)
+    this.#avoidedCodes.clear()
 
     if (warned !== undefined) {
       if (decision.kind === 'warned') return
@@ -356,6 +387,7 @@ export class SeatDecisions {
       decision.isCounted = warned.isCounted
       return this.#withdraw(warned)
     }
+    this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
     if (isExcused) return
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.

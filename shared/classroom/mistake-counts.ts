@@ -1,0 +1,9 @@
+/** How common one kind of mistake was in one round. Both numbers count distinct students of the whole class. */
+export interface MistakeCount {
+  /** The id of a kind in `lesson/mistakes/kinds.ts`. A stored one may no longer exist. */
+  code: string
+  /** The students who faced a decision in which they could have made the mistake. At least 1. */
+  met: number
+  /** Those of them who made it at least once. */
+  made: number
+}
