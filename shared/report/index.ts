@@ -2,6 +2,7 @@ import { displayedRound } from '../recording/format.ts'
 import { describeViolation } from '../describe/facts.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../analysis/mission-metrics.ts'
 import { summarizeQuality } from '../analysis/decisions/decision-quality.ts'
+import type { NodeDecision } from '../analysis/decisions/decision.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { ReplayResult } from '../recording/replay.ts'
 import { computeResultInSteps } from '../analysis/stars.ts'
@@ -13,7 +14,7 @@ import { describeCause, sortByCause } from './causes.ts'
 import { watchLoad } from './load.ts'
 import { watchUptime } from './uptime.ts'
 import { REPORT_FORMAT } from './report.ts'
-import type { ReportedViolation, MissionMetric, Report, SeatReport } from './report.ts'
+import type { ReportedViolation, MissionMetric, Report, SeatReport, WrongAnswer } from './report.ts'
 import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
@@ -21,6 +22,16 @@ import { invariantName } from '../describe/invariant-name.ts'
 
 /** Number of facts processed between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
+
+/** Returns the wrong answers among the decisions at a seat. `own` are the decisions of its last student. */
+const wrongAnswersOf = (mission: Mission, decisions: readonly NodeDecision[], own: readonly NodeDecision[]): WrongAnswer[] =>
+  decisions.flatMap(decision => {
+    const { fact, atMs, node, kind, mistake, isCounted } = decision
+    if (!isCounted || mistake === null) return []
+    const { sentence } = mission.view.describeMistake(node, mistake)
+    const isByEarlierStudent = !own.includes(decision)
+    return [{ fact, atMs, code: mistake.code, sentence, wasWithdrawn: kind === 'warned', isByEarlierStudent }]
+  })
 
 /**
  * Builds the report of a replayed round incrementally. A replay from cached facts (`fromCache`) has no result,
@@ -126,6 +137,7 @@ export function* buildReportInSteps(
       const load = loadMetrics.byNode[node]
       const nodeUptime = uptimeMetrics.byNode[node]
       const own = quality.find(candidate => candidate.seat === seat)
+      const decisions = watcher?.quality.decisions().filter(decision => decision.node === node) ?? []
       return seatActivity === undefined || at === undefined || load === undefined || nodeUptime === undefined
         ? []
         : [
@@ -134,6 +146,7 @@ export function* buildReportInSteps(
               seat,
               ...seatActivity,
               quality: own === undefined ? null : summarizeQuality(own),
+              wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
               ...at,
               ...nodeUptime,
               ...load,

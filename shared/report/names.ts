@@ -47,7 +47,13 @@ export function visibleSeats(named: ReportWithViewerInfo): VisibleSeat[] {
     name: visibleNameOf(recordingInfo, seat.node),
     isOwn: isOwn(seat.node),
   }))
-  return isStudentViewer(named) ? seats.filter(({ isOwn }) => isOwn) : seats
+  if (!isStudentViewer(named)) return seats
+  return seats
+    .filter(({ isOwn }) => isOwn)
+    .map(({ seat, ...own }) => ({
+      ...own,
+      seat: { ...seat, wrongAnswers: seat.wrongAnswers.filter(({ isByEarlierStudent }) => !isByEarlierStudent) },
+    }))
 }
 
 /** Serialises a report as single-line JSON, with only the seats and names that the viewer may see. */

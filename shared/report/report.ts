@@ -126,6 +126,19 @@ export interface ReportedViolation {
   witness: readonly FactNo[]
 }
 
+/** An answer that counted as wrong. */
+export interface WrongAnswer {
+  fact: FactNo
+  atMs: SimMs
+  /** The code of the mistake, from the mission's `judge`. */
+  code: string
+  sentence: string
+  /** Whether the student drew back after a warning, so that the node did not act. */
+  wasWithdrawn: boolean
+  /** Whether the seat later went to another student. */
+  isByEarlierStudent: boolean
+}
+
 export interface SeatReport {
   node: NodeId
   seat: number
@@ -145,6 +158,8 @@ export interface SeatReport {
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
   quality: QualitySummary | null
+  /** In time order. Empty if the report is based on cached facts. */
+  wrongAnswers: readonly WrongAnswer[]
   messages: { received: number; handled: number }
   /** Requests to this node and their outcomes here. `unreachable` counts those that found it crashed or full. */
   requests: {

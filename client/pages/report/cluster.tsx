@@ -14,6 +14,7 @@ import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
 import { CauseList, ViolationList } from './causes.tsx'
 import { MetricCards, MissionMetrics } from './metrics.tsx'
+import { MistakeList } from './mistakes.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './latency-strip.tsx'
@@ -62,6 +63,7 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
           ))}
         </div>
       </section>
+      <MistakeList loaded={loaded} />
       {report.metrics.clients !== null && <LatencyStrip clients={report.metrics.clients} />}
       <section>
         <h2>{texts.mission}</h2>
