@@ -171,7 +171,11 @@ export class RoundLifecycle {
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'Round ended.')
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
-    const details = { endedAtMs: this.#class.recordStore.wallMs(), firstViolation: firstViolationOf(this.current) }
+    const details = {
+      endedAtMs: this.#class.recordStore.wallMs(),
+      firstViolation: firstViolationOf(this.current),
+      mistakes: this.#class.scores.mistakeCounts(),
+    }
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(record => startDebrief(withResults(record, results, details)))
     // Update the lobby first: storing the facts of a large class takes seconds.

@@ -2,6 +2,7 @@
 // of the class record, which is rewritten on each change, so they hold only numbers and codes.
 
 import type { SimMs, Stage } from '../sim/model/types.ts'
+import type { MistakeCount } from './mistake-counts.ts'
 import type { SessionPlan } from './session/plan.ts'
 
 /**
@@ -32,6 +33,7 @@ export interface RoundSummary {
   /** The indices of the clusters that violated safety. */
   unsafeClusters: readonly number[]
   firstViolation?: FirstViolation | undefined
+  mistakes?: readonly MistakeCount[]
 }
 
 export interface LessonSummary extends Pick<SessionPlan, 'ready' | 'title'> {

@@ -7,3 +7,12 @@ export interface MistakeCount {
   /** Those of them who made it at least once. */
   made: number
 }
+
+/** One kind of mistake over several rounds. */
+export interface MistakeTrend<Code extends string = string> {
+  code: Code
+  /** The mission of the latest of these rounds. */
+  missionId: string
+  /** Oldest first, and numbered as on screen. `met` is 0 if the situation did not come up again. */
+  rounds: readonly { round: number; met: number; made: number }[]
+}

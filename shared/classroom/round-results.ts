@@ -57,7 +57,7 @@ export const summariesOf = ({ summaries, results = [] }: ClassRecord): readonly 
 export function withResults(
   record: ClassRecord,
   clusters: readonly ClusterResult[],
-  details: Pick<RoundSummary, 'endedAtMs' | 'firstViolation'> = {},
+  details: Pick<RoundSummary, 'endedAtMs' | 'firstViolation' | 'mistakes'> = {},
 ): ClassRecord {
   const { playing, results = [] } = record
   if (playing === null || clusters.length === 0 || isPracticeRound(record, playing.round)) return record

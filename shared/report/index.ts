@@ -24,7 +24,11 @@ import { invariantName } from '../describe/invariant-name.ts'
 const FACTS_PER_SLICE = 2_000
 
 /** Returns the wrong answers among the decisions at a seat. `own` are the decisions of its last student. */
-const wrongAnswersOf = (mission: Mission, decisions: readonly NodeDecision[], own: readonly NodeDecision[]): WrongAnswer[] =>
+const wrongAnswersOf = (
+  mission: Mission,
+  decisions: readonly NodeDecision[],
+  own: readonly NodeDecision[],
+): WrongAnswer[] =>
   decisions.flatMap(decision => {
     const { fact, atMs, node, kind, mistake, isCounted } = decision
     if (!isCounted || mistake === null) return []

@@ -89,6 +89,8 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
       )
     case 'sentences':
       return <SentencesSlide count={slide.count} />
+    case 'mistakes':
+      return <LazyMistakesSlide {...slide} />
     case 'terms':
       return <KeyTermsSlide />
     case 'home':
@@ -152,6 +154,12 @@ function SheetSlide({ slide: { sheet, question }, remainingMs, submissionCount }
       </p>
     </div>
   )
+}
+
+/** Loads the names of all mistakes only when their slide is shown. */
+export function LazyMistakesSlide({ trends }: Extract<Slide, { kind: 'mistakes' }>) {
+  const parts = useLoaded(() => import('./mistakes.tsx'), [])
+  return parts && <parts.MistakesSlide trends={trends} />
 }
 
 /** Loads the simulation and the stage only when a demo slide is shown. */

@@ -29,7 +29,8 @@ export function MistakeList({ loaded }: { loaded: LoadedReport }) {
       {groups.map(({ title, answers }) => (
         <details key={title}>
           <summary>
-            <b>{title}</b> {t.summary({ count: answers.length, who: [...new Set(answers.map(({ who }) => who))].toSorted() })}
+            <b>{title}</b>{' '}
+            {t.summary({ count: answers.length, who: [...new Set(answers.map(({ who }) => who))].toSorted() })}
           </summary>
           <ul>
             {answers.map(({ fact, atMs, sentence, wasWithdrawn }) => (

@@ -67,11 +67,11 @@ export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
  * that is not a slide, the projector view shows the usual screen for the class's phase.
  */
 export type Cue = { late?: LateCuePolicy } & (
-  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'result' }>
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' }>
   | { kind: 'result'; part: ResultPart }
   /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
-  | { kind: 'demo' | 'sentences' }
+  | { kind: 'demo' | 'sentences' | 'mistakes' }
   /** Sets up the mission and starts its briefing. */
   | { kind: 'rules' }
   /**
@@ -97,6 +97,7 @@ export const CUE_KINDS = [
   'code',
   'blank',
   'sentences',
+  'mistakes',
   'terms',
   'home',
 ] as const satisfies readonly Cue['kind'][]

@@ -3,6 +3,8 @@
  * by id.
  */
 
+import type { MistakeTrend } from '../mistake-counts.ts'
+
 /**
  * The result slides after a round, in their usual order: the chart of safety against availability, the question of
  * which node caused a violation, its answer, and the story. A start position has its own question and answer.
@@ -37,6 +39,8 @@ export type Slide =
   | { kind: 'sheet'; sheet: string; minutes: number; question?: number }
   /** The first `count` sentences of the lesson's summary. */
   | { kind: 'sentences'; count: number }
+  /** What the class learnt in the lesson's rounds. The server computes it, so a `show` command cannot hold it. */
+  | { kind: 'mistakes'; trends: readonly MistakeTrend[] }
   | { kind: 'terms' }
   /** The worksheets assigned as homework. */
   | { kind: 'home'; sheets: readonly string[] }

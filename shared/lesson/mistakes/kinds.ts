@@ -190,8 +190,8 @@ export type MistakeKindId = keyof typeof mistakeKinds
 /** Returns whether a stored id is still that of a kind. */
 export const isMistakeKindId = (id: string): id is MistakeKindId => Object.hasOwn(mistakeKinds, id)
 
-const KIND_IDS = Object.keys(mistakeKinds).filter(isMistakeKindId)
-const KIND_BY_CODE = new Map(KIND_IDS.flatMap(id => mistakeKinds[id].codes.map(code => [code, id] as const)))
+export const MISTAKE_KIND_IDS = Object.keys(mistakeKinds).filter(isMistakeKindId)
+const KIND_BY_CODE = new Map(MISTAKE_KIND_IDS.flatMap(id => mistakeKinds[id].codes.map(code => [code, id] as const)))
 
 /** Returns the kind of a code from a mission's `judge`. The contract tests require every code to have one. */
 export const kindOfMistake = (missionId: string, code: string): MistakeKindId | undefined =>
@@ -214,5 +214,5 @@ export function countMistakes(missionId: string, students: readonly StudentMista
       counts.set(code, { code, met: met + 1, made: made + Number(madeKinds.has(code)) })
     }
   }
-  return KIND_IDS.flatMap(id => counts.get(id) ?? [])
+  return MISTAKE_KIND_IDS.flatMap(id => counts.get(id) ?? [])
 }

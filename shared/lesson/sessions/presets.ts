@@ -56,7 +56,7 @@ export const firstLesson: SessionPlan = {
     step('compare', 7, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
     challengeStep('chart', 'story'),
-    step('slack', 3, home('reflection')),
+    step('slack', 3, { kind: 'mistakes' }, home('reflection')),
   ],
 }
 
@@ -113,7 +113,7 @@ export function missionLesson(missionId: string): SessionPlan {
       step('compare', 5, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(contents.sheet, 6, contents.question))),
       hasClosingQuestion ? challengeStep(...RESULT_PARTS) : challengeStep('chart', 'story'),
-      step('slack', 3, ...cards.slice(2).map(optionalCard), home()),
+      step('slack', 3, ...cards.slice(2).map(optionalCard), { kind: 'mistakes' }, home()),
     ],
   }
 }
@@ -151,6 +151,12 @@ export const conceptsLecture: SessionPlan = {
     ),
     step('discuss', 8, card('cap'), optionalCard('degrade'), { kind: 'blank' }),
     step('close', 5, whenLate('short', { kind: 'sentences' }), sheet('reflection', 3)),
-    step('slack', 4, whenLate('skip', { kind: 'terms' }), home('time-budget', 'explain', 'reflection')),
+    step(
+      'slack',
+      4,
+      whenLate('skip', { kind: 'terms' }),
+      { kind: 'mistakes' },
+      home('time-budget', 'explain', 'reflection'),
+    ),
   ],
 }

@@ -17,8 +17,11 @@ import type {
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
+import { summariesOf } from '../../classroom/round-results.ts'
+import { lessonTrends } from '../mistakes/trends.ts'
 import {
   cueAt,
+  earlierRoundsOf,
   isSameCue,
   isSkipped,
   cuePositionsFrom,
@@ -197,10 +200,10 @@ export function goToCue(
       : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
   return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
     ? briefRound(missions, moved, session, round, connected)
-    : showSlide(moved, slideOf(session, cue), nowMs)
+    : showSlide(moved, slideOf(record, session, cue), nowMs)
 }
 
-function slideOf(running: RunningSession, cue: Cue): Slide | null {
+function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide | null {
   const { late, ...slide } = cue
   const isShort = late === 'short' && running.shortened.includes(running.at.step)
   switch (slide.kind) {
@@ -218,6 +221,13 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
       return isShort ? { ...slide, minutes: shortenedCueMinutes(slide) } : slide
+    case 'mistakes': {
+      const earlierRounds = earlierRoundsOf(running, roundNumberOf(record, record.round))
+      return {
+        kind: 'mistakes',
+        trends: lessonTrends(summariesOf(record).filter(({ round }) => round > earlierRounds)),
+      }
+    }
     case 'home':
       return { kind: 'home', sheets: [...new Set([...slide.sheets, ...homeworkSheetIds(running)])] }
     default:

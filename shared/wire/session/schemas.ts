@@ -54,7 +54,10 @@ const slide = z.discriminatedUnion('kind', [
 
 const late = { late: z.enum(LATE_CUE_POLICIES).exactOptional() }
 const cue = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'lab']), ...late }),
+  z.strictObject({
+    kind: z.enum(['code', 'blank', 'terms', 'sentences', 'mistakes', 'demo', 'rules', 'lab']),
+    ...late,
+  }),
   card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
   sheet.extend(late),
   home.extend(late),

@@ -207,6 +207,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await next('The terms')
     await expect.poll(() => projector.locator('.slide-terms dt').count()).toBe(6)
     await shoot('terms')
+    await next('What the class learnt')
     await next('Homework')
     await projector.getByText(sheetTitle('time-budget')).waitFor()
     await shoot('home')

@@ -4,7 +4,7 @@ import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
 import { Button } from '../../../components/controls.tsx'
-import { SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import { LazyMistakesSlide, SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
@@ -78,6 +78,12 @@ function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView):
       return (
         <SlideBox>
           <SentencesSlide count={slide.count} />
+        </SlideBox>
+      )
+    case 'mistakes':
+      return (
+        <SlideBox>
+          <LazyMistakesSlide {...slide} />
         </SlideBox>
       )
     case 'terms':

@@ -131,7 +131,7 @@ test('shortening updates the slide at once, and assigns a shortened worksheet as
   })
   const short = commit(shortenStep(go(begun(lesson), 4, 0, 20), 4, true, atMinute(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
-  expect(go(short, 8, 1).shown?.slide).toEqual({
+  expect(go(short, 8, 2).shown?.slide).toEqual({
     kind: 'home',
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
@@ -308,6 +308,6 @@ describe('the first lesson', () => {
     }
     expect(stepToShorten(sessionOf(record))).toBeNull()
     expect(cuePositionsFrom(sessionOf(record), { step: 4, cue: 3 }, 1)[0]).toEqual({ step: 5, cue: 1 })
-    expect(go(record, 10).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
+    expect(go(record, 10, 1).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
   })
 })
