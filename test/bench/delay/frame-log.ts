@@ -1,5 +1,13 @@
+import { unpackFacts } from '#shared/recording/packed-facts.ts'
+import type { PackedFact } from '#shared/recording/packed-facts.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import type { InstructorCluster } from '#shared/wire/messages.ts'
+import { decodeFrame } from './load-client.ts'
 import type { Frame } from './load-client.ts'
+import type { ClusterObservation, PageEvent } from './match.ts'
 
+/** Page number of the instructor in the frame log. Students are numbered from 1. */
+export const INSTRUCTOR_PAGE = 0
 const CHUNK_BYTES = 64 * 1024 * 1024
 /** Header of each frame: page number, length, arrival time and timestamp uncertainty. */
 const HEADER_BYTES = 20
@@ -43,5 +51,36 @@ export class FrameLog {
         offset += HEADER_BYTES + length
       }
     }
+  }
+
+  /** Returns the observations of each cluster. `clusterOf` gives the cluster of a student's page. */
+  observe(clusterOf: (page: number) => number | null | undefined): ClusterObservation[] {
+    const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; pageEvents: PageEvent[] }[] = []
+    const nodes = new Map<number, NodeId>()
+    const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: InstructorCluster): void => {
+      clusters[cluster] = {
+        facts: [...facts],
+        clockOffsetsMs: Object.fromEntries(ids.map((node, seat) => [node, clockOffsetsMs[seat] ?? 0])),
+        pageEvents: [],
+      }
+    }
+    const allEvents: { page: number; pageEvents: PageEvent }[] = []
+    for (const { page, frame } of this.frames()) {
+      const message = decodeFrame(frame)
+      if (message.type === 'instructorView') message.body.clusters.forEach(open)
+      if (message.type === 'facts') clusters[message.body.cluster]?.facts.push(...message.body.facts)
+      if (message.type === 'self') nodes.set(page, message.body.self.id)
+      if (message.type !== 'step') continue
+      const node = nodes.get(page)
+      if (node === undefined) throw new Error('a page was told of a step before it was told of its node')
+      for (const fact of message.body.visibleFacts)
+        if (fact.kind === 'sent' || fact.kind === 'delivered')
+          allEvents.push({
+            page,
+            pageEvents: { node, visibleFact: fact, atMs: frame.atMs, uncertaintyMs: frame.uncertaintyMs },
+          })
+    }
+    for (const { page, pageEvents } of allEvents) clusters[clusterOf(page) ?? -1]?.pageEvents.push(pageEvents)
+    return clusters.map(item => ({ ...item, facts: unpackFacts(item.facts) }))
   }
 }

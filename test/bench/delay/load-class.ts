@@ -1,13 +1,13 @@
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import type { Json, NodeId } from '#shared/sim/model/types.ts'
-import { unpackFacts } from '#shared/recording/packed-facts.ts'
-import type { PackedFact } from '#shared/recording/packed-facts.ts'
-import type { InstructorCluster, InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { openClassAt, until } from '../../server/harness/classroom.ts'
 import { sleep } from '../server-process.ts'
-import { LoadClient, decodeFrame, frameTypeOf } from './load-client.ts'
+import { LoadClient, decodeFrame, deferRead, PING_EVERY_MS } from './load-client.ts'
 import type { Frame } from './load-client.ts'
-import type { ClusterObservation, PageEvent } from './match.ts'
+import { joinAsInstructor } from './load-instructor.ts'
+import type { LoadInstructor } from './load-instructor.ts'
+import type { ClusterObservation } from './match.ts'
 import { ScriptedStudent } from './scripted-student.ts'
 import { FrameLog } from './frame-log.ts'
 
@@ -33,12 +33,8 @@ interface Student {
   page: LoadClient
   cluster: number | null
 }
-/** Page number of the instructor in the frame log. Students are numbered from 1. */
-export const INSTRUCTOR_PAGE = 0
 const ROUND_OVER_MS_MAX = 20_000
 const RETRY_DELAY_MS = 200
-/** Matches the ping interval of the real client. */
-const PING_EVERY_MS = 2_000
 
 /** Time and size of one frame to or from a page. */
 export interface FrameSize {
@@ -47,36 +43,18 @@ export interface FrameSize {
   bytes: number
 }
 
-/**
- * Frames of all pages that are waiting to be decoded. Decoding is deferred to the end of the event loop turn, so that
- * it does not delay the timestamps of other frames.
- */
-const unread: { frame: Frame; read(frame: Frame): void }[] = []
-let isReading = false
 /** Numbers the instructors' addresses, because the server limits the new classes of one address. */
 let classCount = 0
-
-function deferRead(frame: Frame, read: (frame: Frame) => void): void {
-  unread.push({ frame, read })
-  if (isReading) return
-  isReading = true
-  setImmediate(() => {
-    isReading = false
-    for (const item of unread.splice(0)) item.read(item.frame)
-  })
-}
 
 /** One class under load, with a `LoadClient` for its instructor and for each student. */
 export class LoadClass {
   readonly plan: LoadPlan
   readonly #students: Student[] = []
   readonly #frameLog = new FrameLog()
-  readonly #answers = new Map<number, MessagesToClient['nack'] | null>()
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #pingTimers: NodeJS.Timeout[] = []
-  #instructor: LoadClient | null = null
+  #instructor: LoadInstructor | null = null
   #playing = false
-  #commandSeq = 0
   /** Number of student actions that the server refused. */
   refused = 0
   acts = 0
@@ -92,11 +70,9 @@ export class LoadClass {
   /** Opens the class, joins the students and starts a round. */
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
-    const { code, secret } = await openClassAt(url, title, { 'x-forwarded-for': `192.0.2.${++classCount}` })
-    this.#instructor = await LoadClient.join(url, code, { role: 'instructor', secret }, frame =>
-      this.#handleInstructorFrame(frame),
-    )
-    for (let n = 0; n < students; n++) await this.#enrol(url, code, `Student ${n + 1}`)
+    const opened = await openClassAt(url, title, { 'x-forwarded-for': `192.0.2.${++classCount}` })
+    this.#instructor = await joinAsInstructor(url, opened, this.#frameLog)
+    for (let n = 0; n < students; n++) await this.#enrol(url, opened.code, `Student ${n + 1}`)
     await this.beginRound()
   }
 
@@ -138,34 +114,7 @@ export class LoadClass {
 
   /** Returns the observations of each cluster. */
   observed(): ClusterObservation[] {
-    const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; pageEvents: PageEvent[] }[] = []
-    const nodes = new Map<number, NodeId>()
-    const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: InstructorCluster): void => {
-      clusters[cluster] = {
-        facts: [...facts],
-        clockOffsetsMs: Object.fromEntries(ids.map((node, seat) => [node, clockOffsetsMs[seat] ?? 0])),
-        pageEvents: [],
-      }
-    }
-    const allEvents: { page: number; pageEvents: PageEvent }[] = []
-    for (const { page, frame } of this.#frameLog.frames()) {
-      const message = decodeFrame(frame)
-      if (message.type === 'instructorView') message.body.clusters.forEach(open)
-      if (message.type === 'facts') clusters[message.body.cluster]?.facts.push(...message.body.facts)
-      if (message.type === 'self') nodes.set(page, message.body.self.id)
-      if (message.type !== 'step') continue
-      const node = nodes.get(page)
-      if (node === undefined) throw new Error('a page was told of a step before it was told of its node')
-      for (const fact of message.body.visibleFacts)
-        if (fact.kind === 'sent' || fact.kind === 'delivered')
-          allEvents.push({
-            page,
-            pageEvents: { node, visibleFact: fact, atMs: frame.atMs, uncertaintyMs: frame.uncertaintyMs },
-          })
-    }
-    for (const { page, pageEvents } of allEvents)
-      clusters[this.#students[page - 1]?.cluster ?? -1]?.pageEvents.push(pageEvents)
-    return clusters.map(item => ({ ...item, facts: unpackFacts(item.facts) }))
+    return this.#frameLog.observe(page => this.#students[page - 1]?.cluster)
   }
 
   /** Returns all logged frames with their page numbers. */
@@ -175,7 +124,7 @@ export class LoadClass {
 
   /** Returns the room-state patches, which `traffic` does not include. */
   patches(): FrameSize[] {
-    return [this.#instructor, ...this.#students.map(({ page }) => page)].flatMap((client, page) =>
+    return [this.#instructor?.page, ...this.#students.map(({ page }) => page)].flatMap((client, page) =>
       (client?.patches ?? []).map(item => ({ page, ...item })),
     )
   }
@@ -187,7 +136,7 @@ export class LoadClass {
 
   leave(): void {
     for (const timer of this.#pingTimers) clearInterval(timer)
-    this.#instructor?.leave()
+    this.#instructor?.page.leave()
     for (const { page } of this.#students) page.leave()
   }
 
@@ -235,15 +184,6 @@ export class LoadClass {
     }
   }
 
-  #handleInstructorFrame(frame: Frame): void {
-    const type = frameTypeOf(frame)
-    if (type === 'instructorView' || type === 'facts') this.#frameLog.add(INSTRUCTOR_PAGE, frame)
-    if (type !== 'ack' && type !== 'nack') return
-    const message = decodeFrame(frame)
-    if (message.type === 'ack') this.#answers.set(message.body.seq, null)
-    if (message.type === 'nack') this.#answers.set(message.body.seq, message.body)
-  }
-
   /**
    * Sends a command, retrying if it is refused. Students receive their recordings shortly before the class is ready for
    * the next round.
@@ -261,10 +201,6 @@ export class LoadClass {
   }
 
   async #command(command: InstructorCommand): Promise<void> {
-    const seq = ++this.#commandSeq
-    this.#instructor?.send('command', { seq, command })
-    await until(`an answer to ${command.kind}`, () => this.#answers.has(seq), 60_000)
-    const reason = this.#answers.get(seq) ?? null
-    if (reason !== null) throw new Error(`${command.kind} was refused: ${JSON.stringify(reason)}`)
+    await this.#instructor?.command(command)
   }
 }

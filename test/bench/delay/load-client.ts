@@ -6,6 +6,8 @@ import { timestampUncertaintyMs } from './stall-detector.ts'
 
 /** First byte of an empty MessagePack fixstr (a string of up to 31 bytes). */
 const FIXSTR_BASE = 0xa0
+/** Matches the ping interval of the real client. */
+export const PING_EVERY_MS = 2_000
 
 /**
  * A received, undecoded message, with its `performance.now()` timestamp and an upper bound on how late that timestamp
@@ -105,4 +107,21 @@ export function frameTypeOf({ bytes }: Frame): string {
 export function decodeFrame(frame: Frame): ServerMessage {
   const type = frameTypeOf(frame)
   return { type, body: unpack(frame.bytes.subarray(2 + type.length)) as unknown } as ServerMessage
+}
+
+/**
+ * Frames of all pages that are waiting to be decoded. Decoding is deferred to the end of the event loop turn, so that
+ * it does not delay the timestamps of other frames.
+ */
+const unread: { frame: Frame; read(frame: Frame): void }[] = []
+let isReading = false
+
+export function deferRead(frame: Frame, read: (frame: Frame) => void): void {
+  unread.push({ frame, read })
+  if (isReading) return
+  isReading = true
+  setImmediate(() => {
+    isReading = false
+    for (const item of unread.splice(0)) item.read(item.frame)
+  })
 }

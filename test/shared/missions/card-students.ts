@@ -49,7 +49,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 /** How often a student looks at the screen: in simulated time, or on the wall clock if that is slower. */
 export const LOOK_INTERVAL_MS = 500
 /** The range of the time for one card, on the wall clock. */
-const THINK_MS = [2_000, 5_000] as const
+export const THINK_MS = [2_000, 5_000] as const
 
 /** A card at the moment when the student answers it. */
 export interface Turn {
@@ -170,7 +170,7 @@ export function judgeOption(
 }
 
 /** Returns the ids of the options to press for an answer, outermost first. Empty if the card does not offer it. */
-function pathTo(options: readonly DecisionOption[], answer: PartialAction): string[] {
+export function pathTo(options: readonly DecisionOption[], answer: PartialAction): string[] {
   for (const { id, choice } of options) {
     if (choice === 'wait' ? isWait(answer) : 'kind' in choice && includesFields(answer, choice)) return [id]
     const rest = choice === 'wait' || 'kind' in choice ? [] : pathTo(choice.options, answer)
