@@ -1,5 +1,6 @@
 import { deriveKeys, hashSecret, logger, newSeed, sleep } from '#platform'
 import { isListed, seatOf, takeSeat, withSeat } from '#shared/classroom/seats.ts'
+import { clearExpiredTables } from '#shared/classroom/tables.ts'
 import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
@@ -299,6 +300,9 @@ export class ClassSession implements CommandContext {
   async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
     if (isFirstLinkUse(this.record, id)) await this.recordStore.change(record => recordLinkUse(record, id))
+    const nowMs = this.recordStore.wallMs()
+    if (clearExpiredTables(this.record, nowMs) !== this.record)
+      await this.recordStore.change(record => acceptChange(clearExpiredTables(record, nowMs)))
     const hadSeat = seatOf(this.record, id) !== null
     const isOnList = this.record.students.some(student => student.id === id && isListed(student))
     if (!hadSeat && this.record.clusters.length > 0) await this.#seatStudent(id, isOnList)

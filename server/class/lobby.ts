@@ -1,9 +1,12 @@
 import { missions } from '#platform'
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { findWaitingStudents, formClusters, studentsToSeat } from '#shared/classroom/seats.ts'
+import { formClusters } from '#shared/classroom/form-clusters.ts'
+import { findWaitingStudents, studentsToSeat } from '#shared/classroom/seats.ts'
+import { tablesOf } from '#shared/classroom/tables.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
-import { CLUSTER_SIZE_MAX, STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
+import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
@@ -85,10 +88,16 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
     advancedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
   assign(lobby, isOnlyTimeChanged && !forceTime ? others : { ...others, elapsedMs })
-  const waiting = findWaitingStudents(record, connectedIds).map(({ name }) => nameInGame(name))
+  const waiting = findWaitingStudents(record, connectedIds).map(({ id, name }) => ({
+    student: id,
+    name: nameInGame(name),
+  }))
   assign(lobby, { waiting: JSON.stringify(waiting) })
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
+  const tables = tablesOf(record)
+  const seated = clusters.flatMap(({ seats }) => seats.filter(student => student !== null))
+  const studentsByTable = groupBy(seated, student => tables.get(student))
   while (lobby.clusters.length > clusters.length) lobby.clusters.pop()
   for (const [index, { name, seats }] of clusters.entries()) {
     let cluster = lobby.clusters[index]
@@ -106,11 +115,14 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
         cluster.seats.push(seat)
       }
       const isHere = student !== null && connectedIds.has(student)
+      const table = tables.get(student ?? '') ?? 0
       assign(seat, {
         node: NODE_IDS[seatIndex] ?? '',
         student: student ?? '',
         name: nameInGame(names.get(student ?? '') ?? ''),
         here: isHere,
+        table,
+        tableSize: studentsByTable.get(table)?.length ?? 0,
         role: roles[NODE_IDS[seatIndex] ?? ''] ?? '',
         playedBy:
           record.phase === 'round' && round !== null ? round.playedBy(index, seatIndex) : isHere ? 'student' : 'bot',
@@ -136,9 +148,7 @@ export function lobbyClusters({
   connectedIds,
 }: Pick<Dependencies, 'record' | 'connectedIds'>): readonly SeatedCluster[] {
   if (record.clusters.length > 0) return record.clusters
-  const waiting = studentsToSeat(record, connectedIds)
-  // Use the largest cluster size if the students do not fit: the instructor can only remove students who are shown.
-  return formClusters(waiting, record.setup.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
+  return formClusters(studentsToSeat(record, connectedIds), record.setup.clusterSize, [], tablesOf(record)) ?? []
 }
 
 function assign<T extends object>(target: T, values: Partial<T>): void {

@@ -1,7 +1,7 @@
 import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import {
-  answerOutsideRound,
+  answerWithoutSeat,
   openQuestion,
   closeQuestion,
   dismissQuestion,
@@ -23,7 +23,7 @@ import type { IdempotencyKey, ClusterLog } from '../round/round-log.ts'
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */
 const TALLY_WALL_MS = 500
 
-/** An answer given outside a round, queued for writing to the class record. */
+/** The answer of a student who is not playing, queued for writing to the class record. */
 interface QueuedAnswer {
   response: { question: number } & Answer
   readonly result: Promise<ChangeResult>
@@ -33,8 +33,8 @@ type Viewer = { role: 'instructor' } | { role: 'projector' } | { role: 'student'
 /**
  * Multiple-choice questions that the instructor puts to the whole class, pausing the round if one is running. The
  * question is stored in the class record. During a round, answers are inputs in the recordings, so they survive a
- * restart and the replay can show each student's prediction. Outside a round they are stored in the class record. Bots
- * do not answer.
+ * restart and the replay can show each student's prediction. Outside a round, and for students who wait for a node,
+ * they are stored in the class record. Bots do not answer.
  */
 export class Questions {
   readonly #context: ClassContext
@@ -134,15 +134,15 @@ export class Questions {
     const before = context.log.priorAppend(requestId.author, requestId.seq)
     if (before !== undefined) return before.then(() => null)
     if (response.question === null) return this.#recordCrashPrediction(id, requestId, response)
-    if (context.record.question?.answers !== undefined)
-      return this.#answerOutsideRound(id, { ...response, question: response.question })
-    const { question } = context.record
+    const { question, phase } = context.record
     const place = seatOf(context.record, id)
-    const cluster = context.round?.clusters[place?.cluster ?? -1]
+    // A student who answered while waiting, and has got a seat since, must not count twice.
+    if (phase !== 'round' || place === null || question?.answers?.[id] !== undefined)
+      return this.#answerWithoutSeat(id, { ...response, question: response.question })
+    const cluster = context.round?.clusters[place.cluster]
     if (question === undefined || question.n !== response.question || !question.open) return { code: 'question-closed' }
     const answer = question.options[response.option]
-    if (place === null || context.round === null || cluster === undefined || cluster.ended)
-      return { code: 'not-seated' }
+    if (context.round === null || cluster === undefined || cluster.ended) return { code: 'not-seated' }
     if (answer === undefined) return { code: 'answer-not-found' }
     await context.round.submit(
       [cluster],
@@ -164,8 +164,8 @@ export class Questions {
     return null
   }
 
-  /** Records an answer outside a round, where a student needs no seat to answer. */
-  async #answerOutsideRound(id: string, response: { question: number } & Answer): Promise<ServerError | null> {
+  /** Stores an answer in the class record. */
+  async #answerWithoutSeat(id: string, response: { question: number } & Answer): Promise<ServerError | null> {
     const queuedAnswers = this.#queuedAnswers.get(id)
     const queued = queuedAnswers ?? this.#enqueueAnswer(id, response)
     queued.response = response
@@ -182,7 +182,7 @@ export class Questions {
       result: this.#context.recordStore.change(record => {
         this.#queuedAnswers.delete(id)
         const { question, option, confidence } = queued.response
-        return answerOutsideRound(record, id, question, { option, confidence })
+        return answerWithoutSeat(record, id, question, { option, confidence })
       }),
     }
     this.#queuedAnswers.set(id, queued)
@@ -241,13 +241,9 @@ export class Questions {
         (place === null ? undefined : answers[`${place.cluster}.${place.seat}`]) ??
         null,
     })
-    const response = question.answers ?? Object.fromEntries(this.#answers)
+    const response = { ...Object.fromEntries(this.#answers), ...question.answers }
     const answered = Object.keys(response).length
     const { tally, ownAnswer } = vote(response)
-    const present =
-      question.answers !== undefined
-        ? connectedIds.size
-        : record.clusters.flatMap(({ seats }) => seats).filter(who => who !== null && connectedIds.has(who)).length
     return {
       n,
       text,
@@ -259,7 +255,7 @@ export class Questions {
       firstVote: first === undefined ? null : vote(first),
       correctAnswer: disclosure === 'answer' ? right : null,
       // Includes students who answered and then disconnected.
-      participantCount: Math.max(present, answered),
+      participantCount: Math.max(connectedIds.size, answered),
       answerCount: viewer.role === 'student' && open ? (ownAnswer === null ? 0 : 1) : answered,
     }
   }

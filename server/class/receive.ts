@@ -1,10 +1,12 @@
-import { seatOf } from '#shared/classroom/seats.ts'
+import { missions } from '#platform'
+import { chooseTable, seatOf } from '#shared/classroom/seats.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { Page } from '../round/page.ts'
 import type { Identity } from './attendance/admission.ts'
 import type { CommandDeduplicator } from './commands/command-deduplicator.ts'
 import type { IdleStudents } from './attendance/idle-students.ts'
+import type { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { CommandContext } from './commands/run-command.ts'
 import { instructorAuthor, replyWith, studentAuthor } from './reply.ts'
@@ -49,6 +51,7 @@ async function placeBet(
 interface ReceiveContext extends CommandContext {
   readonly commandDeduplicator: CommandDeduplicator
   readonly idle: IdleStudents
+  readonly rateLimits: UserRateLimits
 }
 
 const UNCHECKED = 'a forbidden message was let through'
@@ -80,6 +83,11 @@ export async function handleMessage(
       session.idle.recordAction(who.id)
       session.seats.returnToStudent(who.id)
       return replyWith(page, seq, () => Promise.resolve(null))
+    }
+    case 'table': {
+      const { seq, table } = message.body
+      assert(who.role === 'student', UNCHECKED)
+      return replyWith(page, seq, () => changeTable(session, who.id, table))
     }
     case 'look': {
       const { cluster, seat } = message.body
@@ -118,6 +126,16 @@ export async function handleMessage(
       )
     }
   }
+}
+
+/** Sets or clears a student's table number. Resolves to null once it is persisted, or to the reason for refusal. */
+async function changeTable(session: ReceiveContext, id: string, number: number | null): Promise<ServerError | null> {
+  if (!(await session.rateLimits.takeTableChange(id))) return { code: 'too-many-requests' }
+  const table = number === null ? undefined : { number, enteredAtMs: session.recordStore.wallMs() }
+  const result = await session.recordStore.change(record => chooseTable(missions, record, id, table))
+  if (!result.ok) return result.reason
+  session.changed()
+  return null
 }
 
 /** Submits a student's action. Resolves to null once it is persisted, or to the reason why it was not submitted. */

@@ -9,7 +9,9 @@ import { CLUSTERS_MAX } from './limits.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
-import { moveToPreferredSeats, formClusters } from './seats.ts'
+import { formClusters } from './form-clusters.ts'
+import { moveToPreferredSeats } from './seats.ts'
+import { tablesOf } from './tables.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -96,7 +98,7 @@ export function setFaultPlan(record: ClassRecord, plan: FaultPlan | null): Class
 export function startBriefing(missions: MissionsById, record: ClassRecord, connected: readonly string[]): ClassChange {
   if (record.phase !== 'lobby' && record.phase !== 'debrief') return rejectChange({ code: 'briefing-not-allowed' })
   const { clusterSize, missionId, position } = record.setup
-  const clusters = formClusters(connected, clusterSize, record.clusters)
+  const clusters = formClusters(connected, clusterSize, record.clusters, tablesOf(record))
   if (clusters === null)
     return rejectChange({ code: 'too-many-students', students: connected.length, clusters: CLUSTERS_MAX, clusterSize })
   const { question: _question, shown: _slide, ...rest } = record

@@ -117,6 +117,8 @@ export interface Student extends RosterEntry, StoredToken {
   otherTokens?: readonly StoredToken[]
   /** How often the student's personal link was renewed. Absent means 0. */
   renewals?: number
+  /** The table number that the student entered, and when, in Unix ms. See `tables.ts`. */
+  table?: { number: number; enteredAtMs: number }
 }
 
 /**

@@ -86,6 +86,7 @@ export type ServerError =
   | { code: 'seat-not-found' }
   | { code: 'clusters-not-formed' }
   | { code: 'not-seated' }
+  | { code: 'table-locked' }
   // Setting up a round
   | { code: 'mission-not-found' }
   | { code: 'mission-locked' }

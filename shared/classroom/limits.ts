@@ -33,6 +33,9 @@ export const CLUSTER_SIZE_MIN = 3
 
 export const CLUSTER_SIZE_MAX = 7
 
+/** Table numbers run from 1 to this. */
+export const TABLE_NUMBER_MAX = 999
+
 /** Enough for a full class in the smallest clusters. */
 export const CLUSTERS_MAX = STUDENTS_MAX / CLUSTER_SIZE_MIN
 

@@ -2,9 +2,12 @@
 // disconnected, so that they can return to it and are credited with what they played.
 
 import { rejectChange, acceptChange } from './class-record.ts'
-import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster } from './class-record.ts'
-import { CLUSTERS_MAX, STUDENTS_MAX } from './limits.ts'
-import { CLUSTER_NAMES } from './cluster-names.ts'
+import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster, Student } from './class-record.ts'
+import { formClusters } from './form-clusters.ts'
+import { STUDENTS_MAX } from './limits.ts'
+import { clearTables, tablesOf } from './tables.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 import { recordSeating } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'
@@ -44,9 +47,20 @@ export function findFreeSeat({ clusters }: ClassRecord): SeatLocation | null {
   return seat < 0 ? null : { cluster, seat }
 }
 
-/** Returns the connected students who have no seat in the current briefing or round, in roster order. */
+/** Picks a bot's seat in a cluster with somebody from the student's table. Returns null if there is none. */
+function findSeatAtTable(record: ClassRecord, student: string): SeatLocation | null {
+  const tables = tablesOf(record)
+  if (!tables.has(student)) return null
+  const cluster = record.clusters.findIndex(
+    ({ seats }) => seats.includes(null) && seats.some(id => id !== null && tables.get(id) === tables.get(student)),
+  )
+  const seat = record.clusters[cluster]?.seats.indexOf(null)
+  return seat === undefined ? null : { cluster, seat }
+}
+
+/** Returns the connected students who have no seat although clusters have been formed, in roster order. */
 export function findWaitingStudents(record: ClassRecord, connectedIds: ReadonlySet<string>): RosterEntry[] {
-  if (record.phase !== 'briefing' && record.phase !== 'round') return []
+  if (record.clusters.length === 0) return []
   const seated = new Set(record.clusters.flatMap(({ seats }) => seats))
   return record.students.filter(({ id }) => connectedIds.has(id) && !seated.has(id))
 }
@@ -64,15 +78,46 @@ export function withSeat(record: ClassRecord, location: SeatLocation, student: s
 
 /**
  * Seats a student who has no seat, or returns null if there is no room. During a briefing, adds a cluster if all are
- * full.
+ * full, and makes room at the student's table.
  */
 function trySeat(record: ClassRecord, student: string): ClassRecord | null {
-  const free = findFreeSeat(record)
-  if (free !== null) return withSeat(record, free, student)
-  if (record.phase !== 'briefing') return null
-  const students = record.clusters.flatMap(({ seats }) => seats.filter(occupant => occupant !== null))
-  const clusters = formClusters([...students, student], record.setup.clusterSize, record.clusters)
+  const free = findSeatAtTable(record, student) ?? findFreeSeat(record)
+  if (record.phase === 'briefing' && (free === null || tablesOf(record).has(student))) return regroup(record, student)
+  return free === null ? null : withSeat(record, free, student)
+}
+
+/** Forms the clusters again from the seated students and `student`. Returns null if there is no room. */
+function regroup(record: ClassRecord, student: string): ClassRecord | null {
+  const students = new Set([...record.clusters.flatMap(({ seats }) => seats.filter(id => id !== null)), student])
+  const clusters = formClusters([...students], record.setup.clusterSize, record.clusters, tablesOf(record))
   return clusters === null ? null : { ...record, clusters }
+}
+
+/**
+ * Sets a student's table, or clears it if `table` is undefined, and seats them with their neighbours at once. Fails
+ * outside the lobby and the briefing: during a round and its debrief, the seats say who played which node.
+ */
+export function chooseTable(
+  missions: MissionsById,
+  record: ClassRecord,
+  student: string,
+  table: Student['table'],
+): ClassChange {
+  if (record.phase !== 'lobby' && record.phase !== 'briefing') return rejectChange({ code: 'table-locked' })
+  if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
+  const updated =
+    table === undefined
+      ? clearTables(record, ({ id }) => id === student)
+      : { ...record, students: record.students.map(entry => (entry.id === student ? { ...entry, table } : entry)) }
+  const regrouped = record.clusters.length === 0 ? null : regroup(updated, student)
+  if (regrouped === null) return acceptChange(updated)
+  const preferred = findStartPosition(missions[record.setup.missionId], record.setup.position)?.seats ?? []
+  // A cluster that is not affected stays as the instructor may have arranged it.
+  const earlier = new Set(record.clusters.map(({ seats }) => seats.join()))
+  const clusters = regrouped.clusters.map(cluster =>
+    earlier.has(cluster.seats.join()) ? cluster : moveToPreferredSeats(cluster, preferred),
+  )
+  return acceptChange({ ...regrouped, clusters })
 }
 
 /** Returns whether a briefing has as many clusters as a class can have, and all of them are full. */
@@ -91,7 +136,10 @@ export function takeSeat(record: ClassRecord, student: string): ClassChange {
   return record.phase === 'briefing' ? rejectChange({ code: 'no-free-seat' }) : acceptChange(record)
 }
 
-/** Moves a student to another seat, swapping with its occupant. */
+/**
+ * Moves a student to another seat, swapping with its occupant. Whoever changes cluster loses their table number, or the
+ * next briefing would move them back.
+ */
 export function moveStudent(record: ClassRecord, student: string, to: SeatLocation): ClassChange {
   if (record.clusters.length === 0) return rejectChange({ code: 'clusters-not-formed' })
   const occupant = record.clusters[to.cluster]?.seats[to.seat]
@@ -101,47 +149,9 @@ export function moveStudent(record: ClassRecord, student: string, to: SeatLocati
   if (from === null && !record.students.some(entry => entry.id === student))
     return rejectChange({ code: 'student-not-found' })
   if (occupant === student) return acceptChange(record)
-  return acceptChange(withSeat(from === null ? record : withSeat(record, from, occupant), to, student))
-}
-
-/**
- * Distributes students over clusters of `size`, with bots in the remaining seats. Students keep their seats from
- * `before` if the size is unchanged. The others go to the cluster with the fewest students. Returns null if more than
- * `CLUSTERS_MAX` clusters would be needed.
- */
-export function formClusters(
-  students: readonly string[],
-  size: number,
-  before: readonly SeatedCluster[],
-): SeatedCluster[] | null {
-  const needed = Math.max(1, Math.ceil(students.length / size))
-  if (needed > CLUSTERS_MAX) return null
-  const retained = before
-    .filter(cluster => cluster.seats.length === size)
-    .map(({ name, seats }) => ({
-      name,
-      seats: seats.map(occupant => (occupant !== null && students.includes(occupant) ? occupant : null)),
-    }))
-    .filter(({ seats }) => seats.some(occupant => occupant !== null))
-  const clusters = [...retained]
-  const names = CLUSTER_NAMES.filter(name => !retained.some(cluster => cluster.name === name))
-  while (clusters.length < needed)
-    clusters.push({
-      name: names.shift() ?? `Cluster ${clusters.length + 1}`,
-      seats: Array.from({ length: size }, () => null),
-    })
-  const seated = new Set(clusters.flatMap(({ seats }) => seats))
-  for (const student of students) {
-    if (seated.has(student)) continue
-    const humans = (seats: readonly (string | null)[]): number => seats.filter(occupant => occupant !== null).length
-    const open = clusters.filter(({ seats }) => seats.includes(null))
-    const emptiest = open.reduce(
-      (best, cluster) => (humans(cluster.seats) < humans(best.seats) ? cluster : best),
-      open[0] as (typeof clusters)[number],
-    )
-    emptiest.seats[emptiest.seats.indexOf(null)] = student
-  }
-  return clusters
+  const moved = withSeat(from === null ? record : withSeat(record, from, occupant), to, student)
+  if (from?.cluster === to.cluster) return acceptChange(moved)
+  return acceptChange(clearTables(moved, ({ id }) => id === student || id === occupant))
 }
 
 /**

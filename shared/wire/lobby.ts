@@ -16,6 +16,9 @@ export const LobbySeat = schema(
     playedBy: t.string(),
     /** The seat's role in the next round. Empty outside a briefing, and in missions without roles. */
     role: t.string(),
+    /** The student's table number, and how many seated students have entered it. Both are 0 without a number. */
+    table: t.uint16(),
+    tableSize: t.uint16(),
   },
   'LobbySeat',
 )
@@ -76,7 +79,7 @@ export const Lobby = schema(
     shown: t.string(),
     /** Number of connected students. */
     here: t.number(),
-    /** The names of the connected students who have no seat, as a JSON array. */
+    /** The connected students who have no seat, as a JSON array of `{ student, name }`. */
     waiting: t.string(),
     clusters: t.array(LobbyCluster),
   },

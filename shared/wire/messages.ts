@@ -69,6 +69,8 @@ export interface MessagesToServer {
   command: { seq: number; command: InstructorCommand }
   /** A student takes their node back from the stand-in bot. An `act` has the same effect. */
   play: { seq: number }
+  /** A student enters their table number, or clears it with null. Only in the lobby and the briefing. */
+  table: { seq: number; table: number | null }
   /** An instructor requests a node's current view. The reply is `looked`. */
   look: { cluster: number; seat: number }
   /**

@@ -15,6 +15,7 @@ import {
   OPEN_CLASS_KEY_LENGTH_MAX,
   ROUND_MINUTES_MAX,
   STAND_IN_OPTIONS_S,
+  TABLE_NUMBER_MAX,
   TITLE_LENGTH_MAX,
 } from '../classroom/limits.ts'
 import type { InstructorCommand, JoinOptions, MessagesToServer } from './messages.ts'
@@ -184,6 +185,7 @@ const messageSchemas = {
   }),
   act: z.strictObject({ seq, action }),
   play: z.strictObject({ seq }),
+  table: z.strictObject({ seq, table: z.int().min(1).max(TABLE_NUMBER_MAX).nullable() }),
   look: z.strictObject({ cluster, seat: z.int().min(0).max(99) }),
   alike: z.strictObject({ student: id }),
   ping: z.strictObject({ n: z.number() }),
@@ -227,6 +229,8 @@ export function createMessageParser(
         return withType('survey', validate(messageSchemas.survey, body))
       case 'play':
         return withType('play', validate(messageSchemas.play, body))
+      case 'table':
+        return withType('table', validate(messageSchemas.table, body))
       case 'command':
         return withType('command', validate(command, body))
       case 'look':

@@ -19,7 +19,7 @@ export async function tourLargeClass({ url, visit, capture }: TourContext): Prom
   await page.locator('.cluster-row', { hasText: '2 idle' }).waitFor()
   await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
   await page.getByRole('button', { name: /^Partition/ }).click()
-  await page.locator('.mini-partition').nth(7).waitFor()
+  await page.locator('.mini-partition').nth(4).waitFor()
   await leadWithoutMajority(students[1]![1]!)
   await page.locator('.cluster-row', { hasText: 'violation' }).click()
   await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))

@@ -6,10 +6,23 @@ import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
 import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
 import type { SimVersions } from '#shared/recording/format.ts'
 
+export interface LobbySeat {
+  node: string
+  student: string
+  name: string
+  here: boolean
+  playedBy: string
+  /** The seat's role in the mission's briefing. */
+  role?: string
+  /** The student's table. `size` counts its students in all clusters. */
+  table?: { number: number; size: number }
+}
+
+type WaitingStudent = Pick<LobbySeat, 'student' | 'name'>
+
 export interface LobbyCluster {
   name: string
-  /** `role` is the seat's role in the mission's briefing. */
-  seats: { node: string; student: string; name: string; here: boolean; playedBy: string; role?: string }[]
+  seats: LobbySeat[]
 }
 
 /** The public state of a class, as plain values. `readAtMs` is the page's clock at the time `elapsedMs` was read. */
@@ -40,8 +53,8 @@ export interface LobbyView {
   elapsedMs: number
   durationMs: number
   here: number
-  /** The names of the connected students who have no seat. Absent outside a class. */
-  waiting?: readonly string[]
+  /** The connected students who have no seat. Absent outside a class. */
+  waiting?: readonly WaitingStudent[]
   sharedLaptops: boolean
   realNames: boolean
   scoresLive: boolean
@@ -89,7 +102,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,
     here: state.here,
-    waiting: JSON.parse(state.waiting || '[]') as string[],
+    waiting: JSON.parse(state.waiting || '[]') as WaitingStudent[],
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
     scoresLive: state.scoresLive,
@@ -97,13 +110,14 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     ...(state.shown ? { shown: JSON.parse(state.shown) as ActiveSlide } : {}),
     clusters: [...state.clusters].map(cluster => ({
       name: cluster.name,
-      seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role }) => ({
+      seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role, table, tableSize }) => ({
         node,
         student,
         name,
         here,
         playedBy,
         ...(role === '' ? {} : { role }),
+        ...(table > 0 && { table: { number: table, size: tableSize } }),
       })),
     })),
     readAtMs: isTimerUnchanged ? previous.readAtMs : nowMs,

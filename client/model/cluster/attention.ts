@@ -1,5 +1,6 @@
 import { firstViolationOf, isUnsafe } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -64,12 +65,13 @@ export function findAttentionItems(
   position?: StartPosition,
 ): AttentionItem[] {
   const electionDeadlineMs = mission.faults.leaderTracker?.expectedRecoveryMs(mission.setup.timings(level)) ?? Infinity
+  const idleByCluster = groupBy(idle, ({ cluster }) => cluster)
   return clusters
     .flatMap((cluster): AttentionItem[] => {
       const atMs = nowMs(cluster)
       const leaders = cluster.leaders()
       const forMs = atMs - cluster.leadersSinceMs
-      const idleSeats = idle.filter(item => item.cluster === cluster.cluster)
+      const idleSeats = idleByCluster.get(cluster.cluster) ?? []
       const botCoveredSeats = idleSeats.filter(item => item.hasStandIn)
       const base = {
         cluster: cluster.cluster,

@@ -10,6 +10,7 @@ import type { IconName } from '../../components/icon.tsx'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClusterRoster } from './cluster-roster.tsx'
+import { TableForm } from './table-form.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
@@ -115,10 +116,13 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
       <main class="lobby">
         <section class="meet">
           <FogPanel clearings={ownNodeClearings}>
-            <h1>
-              <span>{texts.meet({ name: game.name.value })}</span>
-              {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
-            </h1>
+            <div class="meet-head">
+              <h1>
+                <span>{texts.meet({ name: game.name.value })}</span>
+                {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
+              </h1>
+              <TableForm game={game} />
+            </div>
             <div class="meet-node">
               <NodeGlyph
                 glyph={place?.node ?? '?'}

@@ -98,16 +98,20 @@ export function PlayPage({ game }: { game: StudentSession }) {
   )
 }
 
+/** Returns whether the student is in the lobby or a briefing, or has no node in the running round. */
+function isWaitingToPlay({ link, seating }: StudentSession): boolean {
+  const phase = link.lobby.value?.phase
+  return phase === 'lobby' || phase === 'briefing' || (phase === 'round' && seating.value === null)
+}
+
 /** The coach opens on request, in a briefing or while a student waits. Any other phase closes it. */
 function useClassCoach(game: StudentSession): CoachControl {
   const lobby = game.link.lobby.value
   const place = game.seating.value
-  const phase = lobby?.phase
-  const isWaiting = phase === 'lobby' || phase === 'briefing' || (phase === 'round' && place === null)
   return useCoach(
     lobby && getMissionIfLoaded(lobby.missionId),
     place?.seats.find(({ node }) => node === place.node)?.role,
-    isWaiting ? 'on-request' : 'never',
+    isWaitingToPlay(game) ? 'on-request' : 'never',
   )
 }
 
@@ -126,7 +130,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
   const coach = useClassCoach(game)
   if (game.link.state.value === 'refused') return <JoinRefused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
-  if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)
+  if (isWaitingToPlay(game) && game.student.question.value !== null)
     return (
       <div class="play">
         <PlayTopBar game={game} />

@@ -40,7 +40,11 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
         <p role="status">
           <Emphasis text={here <= seats ? texts.here({ here, seats }) : texts.hereBeyondSeats({ here })} />
         </p>
-        <p>{texts.noAccount}</p>
+        <p>
+          {texts.tables}
+          <br />
+          {texts.noAccount}
+        </p>
       </footer>
     </main>
   )

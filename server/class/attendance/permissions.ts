@@ -16,6 +16,7 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
     alike: INSTRUCTOR_ONLY,
     act: PLAYER_ONLY,
     play: PLAYER_ONLY,
+    table: PLAYER_ONLY,
     answer: RESPONDENT_ONLY,
     bet: RESPONDENT_ONLY,
     survey: RESPONDENT_ONLY,

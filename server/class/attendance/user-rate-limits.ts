@@ -8,6 +8,8 @@ type Rate = readonly [burst: number, perSecond: number]
 const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], instructor: [120, 30] }
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const VIEW_OPENINGS = { points: 30, windowS: 60 }
+/** Rate limit for a student's changes of table. Each one rewrites the class record, and may move other students. */
+const TABLE_CHANGES = { points: 10, windowS: 60 }
 
 /**
  * Per-user rate limits within a class. They are keyed by credential, so reconnecting or changing the device name does
@@ -17,6 +19,7 @@ export class UserRateLimits {
   /** Token buckets by student id or instructor rank. */
   readonly #messages = new Map<string, TokenBucket>()
   readonly #openings = new RateLimiter(VIEW_OPENINGS)
+  readonly #tableChanges = new RateLimiter(TABLE_CHANGES)
 
   /** Counts a message. Returns false if it exceeds the limit. */
   takeMessage(who: Identity, nowMs: number): boolean {
@@ -29,6 +32,11 @@ export class UserRateLimits {
   /** Counts the opening of an instructor view. Resolves to false if it exceeds the limit. */
   takeOpening(rank: 'primary' | 'co'): Promise<boolean> {
     return this.#openings.consume(rank)
+  }
+
+  /** Counts a student's change of table. Resolves to false if it exceeds the limit. */
+  takeTableChange(student: string): Promise<boolean> {
+    return this.#tableChanges.consume(student)
   }
 
   /** Drops the bucket of a student who was removed from the roster. */

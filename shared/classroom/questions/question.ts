@@ -2,7 +2,7 @@
 
 /**
  * `n` numbers the votes of the class, so a second vote on a question has its own number. `open` means that answers are
- * accepted. During a round, answers are recorded as inputs. At other times they are stored in `answers`.
+ * accepted. The answers of those who play a round are recorded as its inputs. All others are stored in `answers`.
  */
 export interface Question {
   n: number
@@ -24,7 +24,7 @@ export interface Answer {
   confidence: number | null
 }
 
-/** Answers keyed by student id or, during a round, by `CLUSTER.SEAT`. */
+/** Answers keyed by student id or, for those who play a round, by `CLUSTER.SEAT`. */
 export interface Answers {
   readonly [who: string]: Answer
 }

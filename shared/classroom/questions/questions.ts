@@ -24,14 +24,13 @@ const isValidOption = (correctAnswer: CorrectAnswer | undefined, options: readon
 const withOpenQuestion = (record: ClassRecord, question: Omit<Question, 'open'>): ClassRecord => ({
   ...record,
   questions: question.n,
-  question: { ...question, open: true, ...(record.phase === 'round' ? {} : { answers: {} }) },
+  question: { ...question, open: true, answers: {} },
 })
 
-/** Records a student's answer outside a round, replacing any earlier one. */
-export function answerOutsideRound(record: ClassRecord, student: string, n: number, answer: Answer): ClassChange {
+/** Records the answer of a student who is not playing a round, replacing any earlier one. */
+export function answerWithoutSeat(record: ClassRecord, student: string, n: number, answer: Answer): ClassChange {
   const { question } = record
-  if (question?.answers === undefined || question.n !== n || !question.open)
-    return rejectChange({ code: 'question-closed' })
+  if (question === undefined || question.n !== n || !question.open) return rejectChange({ code: 'question-closed' })
   if (question.options[answer.option] === undefined) return rejectChange({ code: 'answer-not-found' })
   if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
   return acceptChange({ ...record, question: { ...question, answers: { ...question.answers, [student]: answer } } })
@@ -39,7 +38,7 @@ export function answerOutsideRound(record: ClassRecord, student: string, n: numb
 
 /**
  * Returns `record` without the answers, in either vote, of students who were on the roster `before` and no longer are.
- * Answers given during a round need no such care, because they count once per seat.
+ * Answers from the seats of a round need no such care, because they count once per seat.
  */
 export function withoutRemovedVoters(before: ClassRecord, record: ClassRecord): ClassRecord {
   const { question, students } = record
@@ -66,15 +65,17 @@ export function closeQuestion(record: ClassRecord, disclosure: Disclosure = 'vot
 }
 
 /**
- * Reopens the question for a second vote. `roundAnswers` supplies the first vote's answers if they were recorded as
+ * Reopens the question for a second vote. `roundAnswers` supplies the first vote's answers that were recorded as
  * inputs of a round.
  */
 export function voteAgain(record: ClassRecord, roundAnswers: Answers): ClassChange {
   if (record.question === undefined) return rejectChange({ code: 'no-open-question' })
   if (record.question.first !== undefined) return rejectChange({ code: 'already-voted-twice' })
   if (disclosureOf(record.question) === 'answer') return rejectChange({ code: 'answer-already-shown' })
-  const { shows: _disclosure, answers = roundAnswers, ...question } = record.question
-  return acceptChange(withOpenQuestion(record, { ...question, n: question.n + 1, first: answers }))
+  const { shows: _disclosure, answers, ...question } = record.question
+  return acceptChange(
+    withOpenQuestion(record, { ...question, n: question.n + 1, first: { ...roundAnswers, ...answers } }),
+  )
 }
 
 /**

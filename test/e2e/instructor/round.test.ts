@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await joinAt(app.served.url, opened.code, { role: 'student', name: 'Late' })
     await expect
       .poll(() => page.locator('.missing-students p').allTextContents())
-      .toEqual(['Away: Student 1.', 'Waiting for a seat: Late.'])
+      .toEqual(['Away: Student 1.', 'Waiting for a node: Late.'])
   })
 
   test('shows at most 20 controls in a class of 40, with a fault and a violation', async () => {
@@ -44,7 +44,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await leadWithoutMajority(largeClass.students[0]![1]!)
     await page.getByRole('button', { name: /^Replay from \d:\d\d$/ }).waitFor()
     await page.getByRole('button', { name: 'Stop all faults' }).waitFor()
-    expect(await page.locator('.cluster-row').count()).toBe(8)
+    expect(await page.locator('.cluster-row').count()).toBe(5)
     const controls = await visibleControls(page)
     expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(CONTROLS_MAX)
     await expectOk(largeClass.instructor.command({ kind: 'end' }))

@@ -118,6 +118,11 @@ export class TestPage {
     return this.answer(seq)
   }
 
+  async chooseTable(table: number | null): Promise<Reply> {
+    this.room.send('table', { seq: ++this.#seq, table })
+    return this.answer(this.#seq)
+  }
+
   /** Continues the sequence numbers at `nextSeq`, as a returning page does. */
   countFrom(nextSeq: number): void {
     this.#seq = nextSeq - 1

@@ -94,6 +94,12 @@ export class FakePage implements Page {
   async act(action: { kind: string; [field: string]: string | number }): Promise<unknown> {
     return this.#request(seq => ({ type: 'act', body: { seq, action } }))
   }
+  async chooseTable(table: number | null): Promise<unknown> {
+    return this.#request(seq => ({ type: 'table', body: { seq, table } }))
+  }
+  async vote(question: number, option: number): Promise<unknown> {
+    return this.#request(seq => ({ type: 'answer', body: { seq, question, option, confidence: null } }))
+  }
   async play(): Promise<unknown> {
     return this.#request(seq => ({ type: 'play', body: { seq } }))
   }

@@ -11,10 +11,11 @@ import {
   configureRound,
   startRound,
 } from '#shared/classroom/class-phases.ts'
-import { formClusters, findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { formClusters } from '#shared/classroom/form-clusters.ts'
+import { findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
+import { answerWithoutSeat, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
@@ -224,30 +225,26 @@ describe('ClassRecord', () => {
       unwrap(startRound(missions, unwrap(openQuestion(briefing, question)), recordingsFor(briefing), true, new Set()))
         .question,
     ).toBeUndefined()
-    // During a round, answers go into the recordings.
-    expect(unwrap(openQuestion(round, question)).question).toEqual({ ...question, open: true })
-    expect(
-      rejectionOf(answerOutsideRound(unwrap(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 })),
-    ).toEqual({ code: 'question-closed' })
+    expect(unwrap(openQuestion(round, question)).question).toEqual({ ...question, open: true, answers: {} })
     let withQuestion = unwrap(openQuestion(over, question))
     for (const [student, option] of [
       ['s0', 0],
       ['s1', 1],
       ['s0', 1],
     ] as const)
-      withQuestion = unwrap(answerOutsideRound(withQuestion, student, 1, { option, confidence: 75 }))
+      withQuestion = unwrap(answerWithoutSeat(withQuestion, student, 1, { option, confidence: 75 }))
     expect(withQuestion.question?.answers).toEqual({
       s0: { option: 1, confidence: 75 },
       s1: { option: 1, confidence: 75 },
     })
-    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toEqual({
+    expect(rejectionOf(answerWithoutSeat(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toEqual({
       code: 'question-closed',
     })
-    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toEqual({
+    expect(rejectionOf(answerWithoutSeat(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toEqual({
       code: 'answer-not-found',
     })
     const closed = unwrap(closeQuestion(withQuestion))
-    expect(rejectionOf(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toEqual({
+    expect(rejectionOf(answerWithoutSeat(closed, 's2', 1, { option: 0, confidence: 50 }))).toEqual({
       code: 'question-closed',
     })
     expect(unwrap(startBriefing(missions, closed, ['s0'])).question).toBeUndefined()

@@ -15,7 +15,7 @@ import { texts } from '#text/between-rounds'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
-import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
+import { ClusterList } from '../frame/cluster-list.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToFacts } from '../state/session.ts'
@@ -36,37 +36,43 @@ interface ResultListProps extends SessionProps {
   onSelect(cluster: number): void
 }
 
-export function ResultList({ session, lobby, selected, onSelect }: ResultListProps) {
+/** A class of 40 sees all its clusters. */
+const RESULT_ROWS_MAX = 8
+
+/** Lists the clusters with a violation, which the debrief is about, and then the others. Each part is by stars. */
+export function ResultList(props: ResultListProps) {
+  const { session, lobby } = props
   subscribeToFacts(session)
   // While the server is reloading the round, this page's copy of the round's facts (its event log) may be incomplete.
   const isLoaded = lobby.loadState === '' && session.classView.value !== null
+  const clusters = isLoaded ? clustersByStars(session) : []
+  const violatedFirst = new Set([...clusters.filter(({ result }) => result.safety.violations > 0), ...clusters])
   return (
-    <ClusterList title={texts.resultsOf({ round: lobby.roundNumber })}>
-      {isLoaded ? (
-        clustersByStars(session).map(({ cluster, name, result }) => {
-          const { causes, brokenAssumption, isLucky } = result.safety
-          // A row has no room for both.
-          const percent = causes === 0 && (isLucky || brokenAssumption !== undefined) ? null : servedPercent(result)
-          return (
-            <ClusterRow
-              key={cluster}
-              name={name}
-              status={<Stars stars={result.stars} />}
-              isSelected={cluster === selected}
-              onSelect={() => onSelect(cluster)}
-            >
-              <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
-                <InvariantStatusIcon state={safetyIconOf(result.safety)} sizePx={16} />
-                {capitalize(formatSafety(result.safety, 'short'))}
-              </span>
-              <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
-            </ClusterRow>
-          )
-        })
-      ) : (
-        <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>
-      )}
+    <ClusterList
+      {...props}
+      title={texts.resultsOf({ round: lobby.roundNumber })}
+      ranked={[...violatedFirst].map(({ cluster }) => cluster)}
+      rowsMax={RESULT_ROWS_MAX}
+      renderStatus={({ result }) => <Stars stars={result.stars} />}
+      renderDetails={renderResult}
+    >
+      {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}
     </ClusterList>
+  )
+}
+
+function renderResult({ result }: ObservedCluster) {
+  const { causes, brokenAssumption, isLucky } = result.safety
+  // A row has no room for both.
+  const percent = causes === 0 && (isLucky || brokenAssumption !== undefined) ? null : servedPercent(result)
+  return (
+    <>
+      <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
+        <InvariantStatusIcon state={safetyIconOf(result.safety)} sizePx={16} />
+        {capitalize(formatSafety(result.safety, 'short'))}
+      </span>
+      <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
+    </>
   )
 }
 

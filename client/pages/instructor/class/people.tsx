@@ -5,17 +5,52 @@ import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { Button, NodeGlyph, SegmentedControl, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
+import type { LobbySeat } from '../../../link/room/lobby-view.ts'
 import { texts } from '#text/lesson-controls'
+import { formatTables } from './seat-text.ts'
 import { RemoveSameAddressButton } from './seat-editor.tsx'
 import type { InstructorSession } from '../state/session.ts'
 
 const t = texts.people
-type Seat = LobbyView['clusters'][number]['seats'][number]
-interface LocatedSeat {
-  seat: Seat
-  cluster: number
-  seatIndex: number
+
+/** A student of the list. `place` is null while they wait for a node. */
+interface Person {
+  seat: LobbySeat
+  place: { cluster: number; seat: number } | null
+  /** The student's cluster and table. */
+  where: string
+  presence: 'waiting' | 'away' | 'idle' | 'bot' | 'here'
 }
+
+/** Returns the students who wait for a node, and then the others by cluster. */
+function listPeople(session: InstructorSession, { clusters, waiting = [] }: LobbyView): Person[] {
+  const idleIds = new Set(session.idle.value.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.student))
+  const seated = clusters.flatMap(({ name, seats }, cluster) =>
+    seats.map((seat, index): Person => ({
+      seat,
+      place: { cluster, seat: index },
+      where: seat.table === undefined ? name : `${name}, ${formatTables([seat])}`,
+      presence: !seat.here ? 'away' : idleIds.has(seat.student) ? 'idle' : seat.playedBy === 'bot' ? 'bot' : 'here',
+    })),
+  )
+  const unseated = waiting.map((student): Person => ({
+    seat: { ...student, node: '?', here: true, playedBy: 'student' },
+    place: null,
+    where: '',
+    presence: 'waiting',
+  }))
+  return [...unseated, ...seated.filter(({ seat }) => seat.student !== '')]
+}
+
+/** Folds case, accents and decorative letters, so that a name is found however it was typed. */
+const fold = (text: string): string => text.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().trim()
+
+const Whereabouts = ({ where, presence }: Person) => (
+  <>
+    {where !== '' && `${where}, `}
+    {presence === 'here' || presence === 'bot' ? t[presence] : <strong>{t[presence]}</strong>}
+  </>
+)
 
 /** The student on whom the dialog opens, or null for the list. */
 const initialStudent = signal<string | null>(null)
@@ -31,14 +66,13 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
   const [filter, setFilter] = useState('')
   const [selectedId, setSelectedId] = useState<string | null>(initialStudent.peek())
   useEffect(() => void (initialStudent.value = null), [])
-  const allSeats = lobby.clusters.flatMap(({ seats }, cluster) =>
-    seats.map((seat, seatIndex): LocatedSeat => ({ seat, cluster, seatIndex })),
-  )
-  const students = allSeats.filter(({ seat }) => seat.student !== '')
+  const students = listPeople(session, lobby)
   const selected = students.find(({ seat }) => seat.student === selectedId)
-  const matches = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase()))
-  const isIdle = (cluster: number, seat: number): boolean =>
-    session.idle.value.some(idleSeat => idleSeat.cluster === cluster && idleSeat.seat === seat)
+  const query = fold(filter)
+  const matches = students.filter(
+    ({ seat, where, presence }) =>
+      fold(seat.name).includes(query) || [...where.split(', '), t[presence]].some(text => fold(text) === query),
+  )
   return (
     <Dialog
       name="people"
@@ -101,7 +135,13 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
           </div>
           <label>
             <span>{t.filter}</span>
-            <input class="field" type="search" value={filter} onInput={event => setFilter(event.currentTarget.value)} />
+            <input
+              class="field"
+              type="search"
+              autoFocus
+              value={filter}
+              onInput={event => setFilter(event.currentTarget.value)}
+            />
           </label>
           {students.length === 0 ? (
             <p class="quiet">{t.empty}</p>
@@ -109,19 +149,18 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
             matches.length === 0 && <p class="quiet">{t.none}</p>
           )}
           <ul class="people">
-            {matches.map(({ seat, cluster, seatIndex }) => (
-              <li key={seat.student}>
-                <button type="button" class="seat" onClick={() => setSelectedId(seat.student)}>
+            {matches.map(person => (
+              <li key={person.seat.student}>
+                <button type="button" class="seat" onClick={() => setSelectedId(person.seat.student)}>
                   <NodeGlyph
-                    glyph={seat.node}
-                    shape={seat.playedBy === 'student' ? 'circle' : 'square'}
-                    state={seat.here ? 'ok' : 'silent'}
+                    glyph={person.seat.node}
+                    shape={person.seat.playedBy === 'student' ? 'circle' : 'square'}
+                    state={person.seat.here ? 'ok' : 'silent'}
                     sizePx={26}
                   />
-                  <b>{seat.name}</b>
+                  <b>{person.seat.name}</b>
                   <small>
-                    {lobby.clusters[cluster]?.name},{' '}
-                    {isIdle(cluster, seatIndex) ? <strong>{t.idle}</strong> : formatPresence(seat)}
+                    <Whereabouts {...person} />
                   </small>
                 </button>
               </li>
@@ -133,19 +172,18 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
   )
 }
 
-const formatPresence = (seat: Seat): string => (!seat.here ? t.away : seat.playedBy === 'bot' ? t.bot : t.here)
-
 function StudentDetails({
   session,
   lobby,
-  selected: { seat, cluster, seatIndex },
+  selected,
   onBack,
 }: {
   session: InstructorSession
   lobby: LobbyView
-  selected: LocatedSeat
+  selected: Person
   onBack: () => void
 }) {
+  const { seat, place } = selected
   const containerRef = useRef<HTMLDivElement>(null)
   // The list that had the focus has been unmounted.
   useEffect(() => {
@@ -153,16 +191,6 @@ function StudentDetails({
   }, [])
   const [name, setName] = useState(seat.name)
   const [isConfirming, setIsConfirming] = useState(false)
-  const seatOptions = lobby.clusters.flatMap(({ name: title, seats }, index) =>
-    seats.map((other, targetSeat) => ({
-      value: `${index}.${targetSeat}`,
-      label: t.moveTo({
-        cluster: title,
-        node: other.node,
-        who: other.name === '' || other.student === seat.student ? null : other.name,
-      }),
-    })),
-  )
   const remove = async (): Promise<void> => {
     if (!isConfirming) setIsConfirming(true)
     else if (await session.command({ kind: 'remove', student: seat.student })) onBack()
@@ -173,7 +201,7 @@ function StudentDetails({
         {t.back}
       </Button>
       <p class="quiet">
-        {lobby.clusters[cluster]?.name} {seat.node}, {formatPresence(seat)}
+        <Whereabouts {...selected} />
       </p>
       <NoticeForm session={session} student={seat.student} label={t.messageTo({ name: seat.name })} />
       <form
@@ -197,25 +225,37 @@ function StudentDetails({
           {t.rename}
         </Button>
       </form>
-      <label>
-        <span>{t.move}</span>
-        <select
-          class="field"
-          value={`${cluster}.${seatIndex}`}
-          onChange={event => {
-            const [targetCluster = 0, targetSeat = 0] = event.currentTarget.value.split('.').map(Number)
-            void session.command({ kind: 'move', student: seat.student, cluster: targetCluster, seat: targetSeat })
-          }}
-        >
-          {seatOptions.map(({ value, label }) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </label>
+      {place !== null && (
+        <label>
+          <span>{t.move}</span>
+          <select
+            class="field"
+            value={`${place.cluster}.${place.seat}`}
+            onChange={event => {
+              const [targetCluster = 0, targetSeat = 0] = event.currentTarget.value.split('.').map(Number)
+              void session.command({ kind: 'move', student: seat.student, cluster: targetCluster, seat: targetSeat })
+            }}
+          >
+            {[...lobby.clusters.entries()]
+              .toSorted(([, a], [, b]) => a.name.localeCompare(b.name))
+              .map(([index, { name: cluster, seats }]) => (
+                <optgroup key={cluster} label={`${cluster} ${formatTables(seats)}`}>
+                  {seats.map((other, targetSeat) => (
+                    <option key={other.node} value={`${index}.${targetSeat}`}>
+                      {t.moveTo({
+                        cluster,
+                        node: other.node,
+                        who: other.name === '' || other === seat ? null : other.name,
+                      })}
+                    </option>
+                  ))}
+                </optgroup>
+              ))}
+          </select>
+        </label>
+      )}
       <div class="instructor-row">
-        {lobby.phase === 'round' && seat.here && (
+        {lobby.phase === 'round' && place !== null && seat.here && (
           <Button
             icon="bot"
             onClick={() => {

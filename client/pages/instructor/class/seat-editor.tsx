@@ -1,16 +1,22 @@
 import { useState } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
+import type { LobbySeat } from '../../../link/room/lobby-view.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 
 const t = directTexts.people
 
-export type Seat = LobbyView['clusters'][number]['seats'][number]
-
 /** Renames or removes one student. */
-export function SeatEditor({ session, seat, onDone }: { session: InstructorSession; seat: Seat; onDone: () => void }) {
+export function SeatEditor({
+  session,
+  seat,
+  onDone,
+}: {
+  session: InstructorSession
+  seat: LobbySeat
+  onDone: () => void
+}) {
   const [name, setName] = useState(seat.name)
   const [isConfirming, setIsConfirming] = useState(false)
   const rename = async (): Promise<void> => {

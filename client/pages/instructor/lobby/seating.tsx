@@ -1,6 +1,7 @@
 import { NodeGlyph } from '../../../components/index.ts'
 import { texts } from '#text/instructor'
 import { manageStudent } from '../class/people.tsx'
+import { formatTables } from '../class/seat-text.ts'
 import type { SessionProps } from '../state/session.ts'
 
 /** Shows who plays which node in every cluster. A click on a name is a shortcut to Manage students. */
@@ -9,7 +10,9 @@ export function Seating({ session, lobby }: SessionProps) {
     <div class="seating">
       {lobby.clusters.map(cluster => (
         <div key={cluster.name}>
-          <h3>{cluster.name}</h3>
+          <h3>
+            {cluster.name} <small>{formatTables(cluster.seats)}</small>
+          </h3>
           {cluster.seats.map(({ node, student, name, here, playedBy }) => (
             <p
               key={node}

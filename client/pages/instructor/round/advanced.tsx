@@ -25,7 +25,7 @@ const FEED_ITEMS_MAX = 8
 const SHORTCUTS = [
   [frameTexts.space, 'next'],
   ['→', 'step'],
-  ['1–0', 'select'],
+  ['1–6', 'select'],
   ['N, P', 'cycle'],
   ['C', 'partition'],
   ['M', 'intercept'],

@@ -1,4 +1,5 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -7,7 +8,9 @@ import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { MetricReading, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
-import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
+import type { ClusterOrder } from '../../../model/cluster/cluster-order.ts'
+import { formatNames } from '../class/seat-text.ts'
+import { ClusterList } from '../frame/cluster-list.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentAlerts, isAway } from './headline.tsx'
@@ -15,63 +18,84 @@ import { servedPercent } from './safety-panel.tsx'
 
 const texts = all.clusters
 
-/** Maximum number of names in one list of missing students. The rest are counted. */
-const NAMES_MAX = 4
+const ROWS_MAX = 6
 
-/** Lists the clusters with their nodes, safety and availability. They keep their places for the whole round. */
-export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { onSelect: (index: number) => void }) {
+interface LiveClusterListProps extends SessionProps {
+  orderRef: { current: ClusterOrder }
+  onSelect(index: number): void
+}
+
+/**
+ * Lists the clusters with their nodes, safety and availability. Those of the headline come first, then those with an
+ * earlier violation, then those in which one student is not playing.
+ */
+export function LiveClusterList(props: LiveClusterListProps) {
+  const { session, lobby } = props
   subscribeToTicks(session)
   const clusters = session.classView.value?.clusters ?? []
-  const alerts = currentAlerts({ session, lobby })
+  const alerts = new Map(currentAlerts(props).map(alert => [alert.cluster, alert]))
+  const idleByCluster = groupBy(session.idle.value, ({ cluster }) => cluster)
+  const idleOf = ({ cluster }: ObservedCluster) => idleByCluster.get(cluster) ?? []
+  const seatsOf = ({ cluster }: ObservedCluster) => lobby.clusters[cluster]?.seats ?? []
+  const needOf = (cluster: ObservedCluster): string | null =>
+    describeNeed(alerts.get(cluster.cluster), idleOf(cluster).length, seatsOf(cluster).filter(isAway).length)
+  // A student who only hesitates does not count, or the rows would change places all the time.
+  const lacksStudent = (cluster: ObservedCluster): boolean =>
+    seatsOf(cluster).some(isAway) || idleOf(cluster).some(({ hasStandIn }) => hasStandIn)
+  const byUrgency = [...alerts.values(), ...clusters.filter(isViolated), ...clusters.filter(lacksStudent), ...clusters]
+
+  function renderDetails(cluster: ObservedCluster) {
+    const nowMs = cluster.clock.at(performance.now())
+    const nodes = cluster.observer.nodesAt(nowMs, cluster.badges, {
+      students: seat => seatsOf(cluster)[seat]?.playedBy === 'student',
+      idleText: seat => (idleOf(cluster).some(item => item.seat === seat) ? '' : null),
+    })
+    const side = isolatedSide(cluster, nowMs)
+    const percent = servedPercent(cluster.result)
+    // The violations take the place of the need in the first line.
+    const need = isViolated(cluster) ? needOf(cluster) : null
+    return (
+      <>
+        <MiniTopology
+          nodes={nodes.toSorted((a, b) => Number(side.includes(b.id)) - Number(side.includes(a.id)))}
+          partitionIndex={side.length}
+        />
+        <span class="cluster-status">
+          <MissedObjectiveIcon metrics={cluster.missionMetrics(nowMs)} />
+          {need === null ? percent !== null && texts.served({ percent }) : <b class="needs-help">{need}</b>}
+        </span>
+      </>
+    )
+  }
   return (
-    <ClusterList title={texts.count({ count: clusters.length })}>
+    <ClusterList
+      {...props}
+      title={texts.count({ count: clusters.length })}
+      ranked={[...new Set(byUrgency.map(({ cluster }) => cluster))]}
+      rowsMax={ROWS_MAX}
+      selected={session.selected.value}
+      needsHelp={cluster => lacksStudent(cluster) || (alerts.has(cluster.cluster) && needOf(cluster) !== null)}
+      renderStatus={cluster => (
+        <span class="cluster-status">
+          <ClusterStatus cluster={cluster} need={needOf(cluster)} />
+        </span>
+      )}
+      renderDetails={renderDetails}
+    >
       <MissingStudents lobby={lobby} />
-      {clusters.map((cluster, index) => {
-        const nowMs = cluster.clock.at(performance.now())
-        const seats = lobby.clusters[cluster.cluster]?.seats ?? []
-        const idle = session.idle.value.filter(item => item.cluster === cluster.cluster)
-        const nodes = cluster.observer.nodesAt(nowMs, cluster.badges, {
-          students: seat => seats[seat]?.playedBy === 'student',
-          idleText: seat => (idle.some(item => item.seat === seat) ? '' : null),
-        })
-        const side = isolatedSide(cluster, nowMs)
-        const alert = alerts.find(item => item.cluster === cluster.cluster)
-        const percent = servedPercent(cluster.result)
-        return (
-          <ClusterRow
-            key={cluster.cluster}
-            name={cluster.name}
-            status={
-              <span class="cluster-status">
-                <MissedObjectiveIcon metrics={cluster.missionMetrics(nowMs)} />
-                <ClusterStatus cluster={cluster} need={describeNeed(alert, idle.length, seats.filter(isAway).length)} />
-              </span>
-            }
-            isSelected={index === session.selected.value}
-            onSelect={() => onSelect(index)}
-          >
-            <MiniTopology
-              nodes={nodes.toSorted((a, b) => Number(side.includes(b.id)) - Number(side.includes(a.id)))}
-              partitionIndex={side.length}
-            />
-            <span>{percent !== null && texts.served({ percent })}</span>
-          </ClusterRow>
-        )
-      })}
     </ClusterList>
   )
 }
 
-/** Names the students who are disconnected, and those who wait for a seat. */
+const isViolated = ({ result }: ObservedCluster): boolean => result.safety.violations > 0
+
+/** Names the students who are disconnected, and those who wait for a node. The Students dialog has them all. */
 function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProps, 'lobby'>) {
-  const away = clusters.flatMap(({ seats }) => seats.filter(isAway).map(({ name }) => name))
-  const listNames = (names: readonly string[]): string =>
-    names.slice(0, NAMES_MAX).join(', ') +
-    (names.length > NAMES_MAX ? ` ${all.attention.andMore({ count: names.length - NAMES_MAX })}` : '')
+  const away = clusters.flatMap(({ seats }) => seats.filter(isAway))
   return (
     <div class="missing-students" aria-live="polite">
-      {away.length > 0 && <p>{all.attention.awayWho({ students: listNames(away) })}</p>}
-      {waiting.length > 0 && <p>{all.attention.waitingWho({ students: listNames(waiting) })}</p>}
+      {away.length > 0 && <p>{all.attention.awayWho({ students: formatNames(away) })}</p>}
+      {waiting.length > 0 && <p>{all.attention.waitingWho({ students: formatNames(waiting) })}</p>}
     </div>
   )
 }
@@ -88,6 +112,7 @@ function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: stri
 /** Returns two words on why a cluster needs help, or null if it needs none. */
 function describeNeed(alert: AttentionItem | undefined, idleCount: number, awayCount: number): string | null {
   if (alert?.kind === 'stuck') return texts.noLeader
+  if (alert?.kind === 'awaits') return texts.planWaits
   if (alert?.kind === 'leaders') return texts.leaders({ count: alert.leaders.length })
   if (awayCount > 0 && awayCount >= idleCount) return texts.away({ count: awayCount })
   return idleCount > 0 ? texts.idle({ count: idleCount }) : null

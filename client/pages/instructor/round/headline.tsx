@@ -9,6 +9,7 @@ import { describeCause } from '../../../localized/cause-text.ts'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { texts as all } from '#text/instructor-view'
+import { formatNames, formatTables } from '../class/seat-text.ts'
 import { selectedCluster, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 
@@ -61,7 +62,7 @@ export function Headline({ session, lobby }: SessionProps) {
       ? describeClassStatus({ session, lobby })
       : {
           title: formatHeadline(first, mission),
-          details: isExplained ? texts.saved : formatAdvice(first, mission, lobby),
+          details: isExplained ? texts.saved : formatAdviceWithTables(first, mission, lobby),
         }
   return (
     <section class="round-headline" aria-label={texts.label}>
@@ -69,7 +70,7 @@ export function Headline({ session, lobby }: SessionProps) {
       <p>{details}</p>
       {second !== undefined && (
         <p>
-          <b>{formatHeadline(second, mission)}.</b> {formatAdvice(second, mission, lobby)}
+          <b>{formatHeadline(second, mission)}.</b> {formatAdviceWithTables(second, mission, lobby)}
         </p>
       )}
       {/* The advice counts waiting messages and clients, so only the headlines are announced. */}
@@ -95,7 +96,7 @@ function describeClassStatus({ session, lobby }: SessionProps) {
     title: violatedCount > 0 ? texts.violatedCount({ count: violatedCount, all: clusters.length }) : studentStatus,
     details: (
       <>
-        {safetyNote} {idle.length > 0 && texts.heldUp({ students: idle.map(({ name }) => name) })}
+        {safetyNote} {idle.length > 0 && texts.heldUp({ students: [formatNames(idle)] })}
       </>
     ),
   }
@@ -122,6 +123,15 @@ function formatHeadline(alert: AttentionItem, mission: Mission): string {
         invariant: invariantName(mission, firstViolationOf(alert.cause).invariant),
       })
   }
+}
+
+/** Returns the advice, after the tables of the students whom it concerns. */
+function formatAdviceWithTables(alert: AttentionItem, mission: Mission, lobby: SessionProps['lobby']): string {
+  const seats = lobby.clusters[alert.cluster]?.seats ?? []
+  const idleSeats = alert.idle.flatMap(({ seat }) => seats[seat] ?? [])
+  const tables = formatTables(alert.kind === 'away' ? seats.filter(isAway) : idleSeats.length > 0 ? idleSeats : seats)
+  const advice = formatAdvice(alert, mission, lobby)
+  return tables === '' || alert.kind === 'violation' ? advice : `${tables}. ${advice}`
 }
 
 /** Returns what the instructor should say or do. */

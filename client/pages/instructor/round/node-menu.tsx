@@ -10,7 +10,7 @@ import { stageHighlight, selectedDurationMs, faults } from '../faults/fault-comm
 import { FaultButton } from '../faults/fault-button.tsx'
 import { groupByFaultGroup } from '../../../model/faults/groups.ts'
 import { SeatEditor } from '../class/seat-editor.tsx'
-import type { Seat } from '../class/seat-editor.tsx'
+import type { LobbySeat } from '../../../link/room/lobby-view.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { arrowDirectionOf } from '../../../model/read-key.ts'
 
@@ -57,7 +57,7 @@ export function NodeMenu({
   session: InstructorSession
   cluster: ObservedCluster
   anchor: MenuAnchor
-  seat: Seat | null
+  seat: LobbySeat | null
   onViewNode: () => void
   onDone: () => void
 }) {

@@ -2,6 +2,8 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
+import { adjacentCluster } from '../../../model/cluster/cluster-order.ts'
+import type { ClusterOrder } from '../../../model/cluster/cluster-order.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
@@ -47,11 +49,11 @@ export function RoundView({ session, lobby }: SessionProps) {
   const [tool, setTool] = useState<Tool | null>(null)
   const [hasSelected, setHasSelected] = useState(false)
   const mission = session.mission()
-  const clusters = session.classView.value?.clusters ?? []
+  const order = useRef<ClusterOrder>({ ranked: [], listed: [] })
   const cluster = selectedCluster(session)
   const viewedNode = tool?.kind === 'node-view' ? tool.node : null
-  const select = (index: number): void => {
-    if (index >= clusters.length) return
+  const select = (index: number | undefined): void => {
+    if (index === undefined) return
     session.selected.value = index
     setHasSelected(true)
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
@@ -70,10 +72,8 @@ export function RoundView({ session, lobby }: SessionProps) {
       if (lobby.paused) stepToNextEvent(session)
     },
     extend: () => extendRound(session),
-    select,
-    cycleCluster: direction => {
-      if (clusters.length > 0) select((session.selected.value + direction + clusters.length) % clusters.length)
-    },
+    select: row => select(order.current.listed[row]),
+    cycleCluster: direction => select(adjacentCluster(order.current, session.selected.value, direction)),
     openRoster: () => (session.sheet.value = 'people'),
     openPoll: () => (session.sheet.value = 'ask'),
     togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition', byKeyboard: true }),
@@ -101,7 +101,7 @@ export function RoundView({ session, lobby }: SessionProps) {
             ? texts.bar.practice
             : texts.bar.round({ mission: mission?.title ?? '', round: lobby.roundNumber })}
         </h1>
-        <LiveClusterList session={session} lobby={lobby} onSelect={select} />
+        <LiveClusterList session={session} lobby={lobby} orderRef={order} onSelect={select} />
         {props && <CentreColumn {...props} />}
         {props && viewedNode === null && <SideColumn {...props} />}
       </main>

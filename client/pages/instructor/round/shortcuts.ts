@@ -4,7 +4,8 @@ import { readKey } from '../../../model/read-key.ts'
 export interface ShortcutHandlers {
   step(): void
   extend(): void
-  select(index: number): void
+  /** Selects the cluster in a row of the list, counted from 0. */
+  select(row: number): void
   /** Selects the next (1) or previous (-1) cluster. */
   cycleCluster(direction: 1 | -1): void
   openRoster(): void
@@ -41,7 +42,7 @@ export function useRoundShortcuts(handlers: ShortcutHandlers): void {
       const char = key.toLowerCase()
       if (key === 'ArrowRight') latest.current.step()
       else if (key === '+' && !event.repeat) latest.current.extend()
-      else if (/^[0-9]$/.test(key)) latest.current.select((Number(key) + 9) % 10)
+      else if (/^[1-9]$/.test(key)) latest.current.select(Number(key) - 1)
       else if (char === 'n') latest.current.cycleCluster(1)
       else if (char === 'p') latest.current.cycleCluster(-1)
       else if (char === 'c') latest.current.togglePartitionMode()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
-  answerOutsideRound,
+  answerWithoutSeat,
   openQuestion,
   closeQuestion,
   setCorrectAnswer,
@@ -48,11 +48,11 @@ describe('a question with a correct answer', () => {
   test('allows one second vote, which starts empty and rejects late answers to the first', () => {
     const answer = { option: 0, confidence: 75 }
     const second = unwrap(
-      voteAgain(unwrap(closeQuestion(unwrap(answerOutsideRound(withQuestion, 'ann', 1, answer)))), {}),
+      voteAgain(unwrap(closeQuestion(unwrap(answerWithoutSeat(withQuestion, 'ann', 1, answer)))), {}),
     )
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
     expect(second.questions).toBe(2)
-    expect(rejectionOf(answerOutsideRound(second, 'bob', 1, answer))).toBe('question-closed')
+    expect(rejectionOf(answerWithoutSeat(second, 'bob', 1, answer))).toBe('question-closed')
     expect(rejectionOf(voteAgain(second, {}))).toBe('already-voted-twice')
   })
 

@@ -1,0 +1,147 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { createClassRecord, startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
+import type { ClassChange, ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
+import { formClusters } from '#shared/classroom/form-clusters.ts'
+import { CLUSTERS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { chooseTable, moveStudent, seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
+import { firstMission, missions } from '#shared/missions/index.ts'
+import { sampleSize } from '../../sample-sizes.ts'
+
+const RUNS = { seed: 1, numRuns: sampleSize({ test: 200, soak: 20_000 }) }
+
+const idsOf = (count: number): string[] => Array.from({ length: count }, (_, n) => `s${n}`)
+const studentsIn = ({ seats }: SeatedCluster): string[] => seats.filter(student => student !== null)
+const sizes = fc.integer({ min: 3, max: 7 })
+
+/** Who is present, and at which table. */
+const attendances = (count: number) =>
+  fc.integer({ min: 1, max: count / 2 }).chain(max =>
+    fc.array(fc.option(fc.integer({ min: 1, max })), { minLength: count, maxLength: count }).chain(numbers =>
+      fc.record({
+        students: fc.oneof(fc.subarray(idsOf(count), { minLength: 1 }), fc.constant(idsOf(count))),
+        tables: fc.constant(new Map(numbers.flatMap((table, n) => (table === null ? [] : [[`s${n}`, table]])))),
+      }),
+    ),
+  )
+
+/** A seating that follows an earlier one, with other students and tables, and sometimes another size. */
+const seatings = (count: number) =>
+  fc.tuple(attendances(count), attendances(count), sizes, fc.boolean()).map(([earlier, now, size, isResized]) => {
+    const before = formClusters(earlier.students, isResized ? 4 : size, [], earlier.tables)!
+    return { ...now, size, before, clusters: formClusters(now.students, size, before, now.tables)! }
+  })
+
+describe('formClusters', () => {
+  test('seats everybody once, in clusters with distinct names of which none is empty', () => {
+    const property = fc.property(seatings(STUDENTS_MAX), ({ students, size, clusters }) => {
+      expect(clusters.flatMap(studentsIn).toSorted()).toEqual(students.toSorted())
+      expect(clusters.every(cluster => cluster.seats.length === size && studentsIn(cluster).length > 0)).toBe(true)
+      expect(new Set(clusters.map(({ name }) => name)).size).toBe(clusters.length)
+      expect(clusters.length).toBeLessThanOrEqual(CLUSTERS_MAX)
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test('spreads each table evenly over as few clusters as possible', () => {
+    const property = fc.property(seatings(60), ({ students, tables, size, clusters }) => {
+      for (const [table, neighbours] of groupBy(students, id => tables.get(id))) {
+        if (table === undefined) continue
+        const parts = groupBy(neighbours, id => clusters.find(({ seats }) => seats.includes(id)))
+        const counts = [...parts.values()].map(({ length }) => length)
+        expect(parts.size).toBe(Math.ceil(neighbours.length / size))
+        expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
+      }
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test('moves nobody if nothing has changed', () => {
+    const property = fc.property(seatings(60), ({ students, tables, size, clusters }) => {
+      expect(formClusters(students.toReversed(), size, clusters, tables)).toEqual(clusters)
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test('without tables, gives each new student the first free seat of the emptiest cluster', () => {
+    const property = fc.property(seatings(60), ({ students, size, before }) => {
+      const expected = before
+        .map(({ seats }) => seats.map(occupant => students.find(id => id === occupant) ?? null))
+        .filter(seats => seats.length === size && seats.some(Boolean))
+      while (expected.length * size < students.length) expected.push(Array.from({ length: size }, () => null))
+      for (const student of students.filter(id => !expected.flat().includes(id))) {
+        const emptiest = expected.toSorted((a, b) => a.filter(Boolean).length - b.filter(Boolean).length)[0]!
+        emptiest[emptiest.indexOf(null)] = student
+      }
+      expect(formClusters(students, size, before)?.map(({ seats }) => seats)).toEqual(expected)
+    })
+    fc.assert(property, RUNS)
+  })
+
+  const hall = idsOf(STUDENTS_MAX)
+  const tablesOfSize = (size: number) => new Map(hall.map((id, n) => [id, 1 + Math.floor(n / size)]))
+
+  test('seats a hall in which everybody has another number as if nobody had one', () => {
+    expect(formClusters(hall, 5, [], tablesOfSize(1))).toEqual(formClusters(hall, 5, []))
+  })
+
+  test('splits pairs only when the class can have no more clusters', () => {
+    const tables = tablesOfSize(2)
+    const clusters = formClusters(hall, 3, [], tables)!
+    expect(clusters.flatMap(studentsIn)).toHaveLength(STUDENTS_MAX)
+    expect(clusters.every(cluster => groupBy(studentsIn(cluster), id => tables.get(id)).size === 2)).toBe(true)
+  })
+})
+
+describe('tables in a class', () => {
+  const unwrap = (change: ClassChange): ClassRecord => {
+    if (!change.ok) throw new Error(change.reason.code)
+    return change.record
+  }
+  const lobbyOf = (count: number): ClassRecord => ({
+    ...createClassRecord(firstMission, ''),
+    setup: { missionId: 'election', level: 'L2', clusterSize: 5 },
+    students: idsOf(count).map(id => ({ id, name: id, tokenHash: '' })),
+  })
+  const brief = (record: ClassRecord, count = record.students.length) =>
+    unwrap(startBriefing(missions, record, idsOf(count)))
+  const play = (record: ClassRecord) =>
+    unwrap(
+      startRound(
+        missions,
+        record,
+        record.clusters.map(({ name }) => ({ recordingId: name, seed: 1 })),
+        false,
+        new Set(),
+      ),
+    )
+  const sit = (record: ClassRecord, number: number, ...ids: string[]) =>
+    ids.reduce((next, id) => unwrap(chooseTable(missions, next, id, { number, enteredAtMs: 0 })), record)
+
+  test('gives full tables a cluster each, in whatever order they enter their numbers in the briefing', () => {
+    const tableOf = (id: string): number => 1 + Math.floor(Number(id.slice(1)) / 5)
+    const property = fc.property(fc.shuffledSubarray(idsOf(20), { minLength: 20 }), order => {
+      const { clusters } = order.reduce((record, id) => sit(record, tableOf(id), id), brief(lobbyOf(20)))
+      expect(clusters.map(cluster => groupBy(studentsIn(cluster), tableOf).size)).toEqual([1, 1, 1, 1])
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test("keeps the instructor's move in the next round", () => {
+    const briefing = brief(sit(sit(lobbyOf(10), 1, 's0', 's1', 's2'), 2, 's3', 's4', 's5'))
+    const moved = unwrap(moveStudent(briefing, 's0', seatOf(briefing, 's3')!))
+    expect(brief(unwrap(startDebrief(play(moved)))).clusters).toEqual(moved.clusters)
+  })
+
+  test('seats a latecomer at their table, although another cluster is emptier', () => {
+    const round = play(brief(sit(lobbyOf(7), 1, 's0', 's1', 's2', 's3', 's6'), 6))
+    expect(seatOf(unwrap(takeSeat(round, 's6')), 's6')?.cluster).toBe(seatOf(round, 's0')?.cluster)
+  })
+
+  test('refuses a change during a round and its debrief', () => {
+    const round = play(brief(lobbyOf(7)))
+    for (const record of [round, unwrap(startDebrief(round))])
+      expect(() => sit(record, 1, 's0')).toThrow('table-locked')
+  })
+})
