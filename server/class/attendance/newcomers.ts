@@ -117,15 +117,12 @@ export class Newcomers {
 
   /**
    * Returns the id of the student whose seat a listed student takes when none is free, or null. It is the latest typed
-   * name with a seat. During a round that happens only if the typed names are full, which suggests fake names, and
-   * never to a student who has played: the seat's moves would be credited to the latecomer.
+   * name with a seat. During a round that happens only if the typed names are full, which suggests fake names.
    */
   findDisplaceable(record: ClassRecord): string | null {
     const isCrowdedRound = record.phase === 'round' && areTypedNamesFull(record) && findFreeSeat(record) === null
     if (!isCrowdedRound && !isBriefingFull(record)) return null
-    const mayLoseSeat = (student: Student): boolean =>
-      isCrowdedRound ? this.#attendanceIfUnproven(student) !== undefined : !isListed(student)
-    return record.students.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
+    return record.students.findLast(student => !isListed(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 
   /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */

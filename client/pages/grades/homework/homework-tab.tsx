@@ -7,6 +7,7 @@ import { exerciseTitle, formatDateTime } from '../../../components/homework/exer
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
+import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import { texts } from '#text/homework-tab'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
@@ -65,12 +66,7 @@ function Exercises(props: GradesTabProps) {
           >
             <b>{exerciseTitle(exercise)}</b>
             <small>{formatDateTime(exercise.dueAtMs)}</small>
-            <small>
-              {texts.submittedOf({
-                submitted: work.pieces.filter(({ item }) => itemKey(item) === itemKey(roundItemOf(exercise))).length,
-                all: work.students.length,
-              })}
-            </small>
+            <small>{formatSubmitted(work, itemKey(roundItemOf(exercise)))}</small>
           </button>
         ))}
       </nav>
@@ -83,4 +79,13 @@ function Exercises(props: GradesTabProps) {
       )}
     </div>
   )
+}
+
+/** Says how many have handed in the item with this key, and how large the class is. */
+function formatSubmitted({ pieces, students }: GradesTabProps['work'], key: string): string {
+  const submitted = pieces.filter(({ item }) => itemKey(item) === key).length
+  const mixed = countMixedRoster(students)
+  return mixed === null
+    ? texts.submittedOf({ submitted, all: students.length })
+    : texts.submittedAndListed({ submitted, ...mixed })
 }

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import { needsGrading } from '../../../model/grading/grading-queues.ts'
+import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
 
@@ -28,12 +29,18 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))
   const missing = students.filter(({ id }) => !pieces.some(({ student }) => student === id))
+  const count = pieces.length
+  const mixed = countMixedRoster(students)
   useEffect(() => {
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
   }, [openStudent])
   return (
     <nav class="marking-list" ref={list} aria-label={all.tabs.students}>
-      <h2>{texts.submittedOf({ count: pieces.length, of: students.length })}</h2>
+      <h2>
+        {mixed === null
+          ? texts.submittedOf({ count, of: students.length })
+          : texts.submittedAndListed({ count, ...mixed })}
+      </h2>
       <ul>
         {pieces.map(piece => (
           <li key={piece.student}>
@@ -49,7 +56,9 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
           </li>
         ))}
       </ul>
-      {missing.length > 0 && <h2>{texts.missing({ count: missing.length })}</h2>}
+      {missing.length > 0 && (
+        <h2>{(mixed === null ? texts.missing : texts.missingNames)({ count: missing.length })}</h2>
+      )}
       <ul class="quiet">
         {missing
           .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))

@@ -17,6 +17,7 @@ import { ConfirmDialog, MergeDialog } from './confirm-dialog.tsx'
 import { LinkButtons, PersonalLinkDialog, PrintedLinks } from './personal-links.tsx'
 import type { LinkRow } from './personal-links.tsx'
 import { describeOrigin, nameWithKey } from './student-name.tsx'
+import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import { SuggestionTable } from './suggestion-table.tsx'
 import './students.css'
 
@@ -77,6 +78,7 @@ export function StudentsTab(props: GradesTabProps) {
   })
 
   const verified = students.filter(isListed)
+  const mixed = countMixedRoster(students)
   // In joining order.
   const ticked = students.filter(({ id }) => tickedIds.includes(id))
   const [older, newer] = ticked
@@ -103,7 +105,7 @@ export function StudentsTab(props: GradesTabProps) {
     <>
       {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
       <div class="grades-plain students-tab">
-        <h2>{texts.title({ count: students.length })}</h2>
+        <h2>{mixed === null ? texts.title({ count: students.length }) : texts.titleWithUnverified(mixed)}</h2>
         <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
         <div class="list-line">
           {students.some(hasPersonalLink) && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
