@@ -98,11 +98,10 @@ export interface FaultChipProps {
   detail: string
   secondsLeft: number | null
   secondsTotal: number | null
-  onStop?: () => void
 }
 
 /** An active fault, with a countdown and a bar of the remaining time. */
-export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onStop }: FaultChipProps) {
+export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal }: FaultChipProps) {
   const share = secondsLeft !== null && secondsTotal ? Math.max(0, Math.min(1, secondsLeft / secondsTotal)) : 1
   return (
     <div class="fault-chip">
@@ -115,11 +114,6 @@ export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onSt
           <i style={{ width: `${share * 100}%` }} />
         </span>
       </div>
-      {onStop && (
-        <button type="button" class="chip-stop" aria-label={texts.stop({ title })} onClick={onStop}>
-          <Icon name="cross" sizePx={14} />
-        </button>
-      )}
     </div>
   )
 }

@@ -2,7 +2,7 @@
 // class runs in real time, and a jump runs the same ticks as fast as possible. The simulated students and the rounds
 // draw from one seed, so every cluster but the visitor's takes the same course on every visit.
 
-import { nextTurn } from '#platform'
+import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
@@ -56,6 +56,9 @@ const VOTING_MS = 13_000
 const JUMP_MS_MAX = 20 * 60_000
 /** Moments that are so close to the previous one that the views can follow a jump. */
 const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer', 'story', 'whatIf']
+
+/** Tells the Partition button from a partition whose sides the visitor chose. */
+const PARTITION_BUTTON_PARAMS = { side: ['leaders-minority'] }
 
 /** The commands of a debrief, after which the tour can continue. */
 const DISCUSSION_COMMANDS: readonly InstructorCommand['kind'][] = [
@@ -190,7 +193,7 @@ export class Tour {
   }
 
   /**
-   * Notes what the visitor does. Their first partition releases the one in the lesson plan, so that the round stays the
+   * Notes what the visitor does. The Partition button releases the lesson's partition, so that the round stays the
    * same. Other commands take effect as usual, and most of them make the class leave the script.
    */
   async #intercept(message: BrowserMessage, deliver: () => Promise<void>): Promise<'delivered' | 'taken'> {
@@ -198,7 +201,10 @@ export class Tour {
     if (message.type === 'act' && message.body.action.kind.startsWith('reply-'))
       this.#update({ hasVisitorReplied: true })
     const command = message.type === 'command' ? message.body.command : null
-    const isPartition = command?.kind === 'fault' && command.type === 'partition'
+    const isPartition =
+      command?.kind === 'fault' &&
+      command.cluster === null &&
+      isDeepStrictEqual(command.params, PARTITION_BUTTON_PARAMS)
     if (isPartition && this.#status.isOnScript && this.#isBefore('split')) {
       this.goTo('split')
       return 'taken'

@@ -4,7 +4,7 @@
 
 import { recordDuration, createHistogram, percentileMs } from '../sim/model/histogram.ts'
 import type { Histogram } from '../sim/model/histogram.ts'
-import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState, PERCENTILES } from './load.ts'
+import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState } from './load.ts'
 import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
@@ -14,6 +14,8 @@ export const BUCKET_MS = 5_000
 export const BUCKETS_MAX = 60
 /** Percentiles use a one-minute sliding window, because a shorter one would hold too few requests. */
 export const WINDOW_BUCKETS = 12
+/** The median and the maximum. A window often has under ten requests, too few for any percentile in between. */
+export const LIVE_PERCENTILES = [50, 100] as const
 /** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */
 const RECENT_REPLIES_MAX = 64
 
@@ -88,7 +90,7 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): LoadTi
   return {
     timesMs: buckets.map(({ fromMs }) => fromMs),
     latencyMs: Object.fromEntries(
-      PERCENTILES.map(percent => [String(percent), windows.map(steps => percentileMs(steps, percent))]),
+      LIVE_PERCENTILES.map(percent => [String(percent), windows.map(steps => percentileMs(steps, percent))]),
     ),
     errors: Object.fromEntries(
       ERROR_CAUSES.map(cause => [cause, buckets.map(({ errors }) => errors[cause])]),

@@ -1,9 +1,10 @@
 // Node selectors such as `leader`, `minority` or `any`, which presets and fault plans use in place of node ids. A
 // selector is resolved when its fault starts, so one plan works for any leader and cluster size.
 
+import { drawBetween } from '../sim/engine/random.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { Json, NodeId, Roles } from '../sim/model/types.ts'
+import type { Json, NodeId, Roles, Seed } from '../sim/model/types.ts'
 
 /** The cluster state and random source needed to resolve selectors. */
 export interface SelectorContext {
@@ -22,6 +23,23 @@ export interface SelectorContext {
   botOnlyNodes?: number | undefined
   /** Returns an integer from `min` to `max` inclusive. The same `purpose` gives the same number. */
   pick(purpose: string, min: number, max: number): number
+}
+
+/**
+ * Creates the context of a fault that the instructor starts. The same seed and cluster pick the same nodes, so a page
+ * can preview what the server will do. While nobody leads, the first node counts as the leader. In a mission without
+ * leaders, `leaders` is null and a random node does.
+ */
+export function createTargetContext(
+  ids: readonly NodeId[],
+  leaders: readonly NodeId[] | null,
+  seed: Seed,
+  cluster = 0,
+): SelectorContext {
+  const pick: SelectorContext['pick'] = (purpose, min, max) =>
+    drawBetween(seed, `target ${purpose}`, cluster, 0, min, max)
+  const leader = leaders === null ? ids[pick('stand-in', 0, ids.length - 1)] : (leaders[0] ?? ids[0])
+  return { ids, leader: leader ?? '', pick }
 }
 
 /** Draws `count` nodes from `from` without replacement, and returns them in seat order. */
@@ -142,7 +160,7 @@ export function resolveSelectors(
       const type = fault.fields[name]?.type
       if (type === 'node') return [name, nodesOf(value)[0] ?? value]
       if (type !== 'nodes' || !Array.isArray(value)) return [name, value]
-      const chosen = new Set(value.flatMap(nodesOf))
+      const chosen = new Set([...new Set<Json>(value)].flatMap(nodesOf))
       const known = context.ids.filter(id => chosen.has(id))
       return [name, [...known, ...[...chosen].filter(node => !known.includes(node as NodeId))]]
     }),

@@ -124,7 +124,6 @@ export type ServerError =
   | { code: 'too-many-active-faults'; max: number }
   | { code: 'too-many-active-plans'; max: number }
   | { code: 'message-not-in-flight' }
-  | { code: 'already-duplicated' }
   // Questions and surveys
   | { code: 'question-closed' }
   | { code: 'question-already-open' }

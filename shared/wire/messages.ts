@@ -11,7 +11,7 @@ import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
-import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'
+import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -117,11 +117,15 @@ export type InstructorCommand =
   /** Extends the running round by one wall-clock minute at the current speed. */
   | { kind: 'extend' }
   | { kind: 'end' }
-  /** Injects a fault. A null `cluster` means all clusters. */
-  | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null }
-  | { kind: 'heal'; cluster: number; id: string }
-  /** Intercepts one message in flight. */
-  | { kind: 'catch'; cluster: number; message: MessageId; duplicateIndex: number; how: InterceptMode }
+  /**
+   * Injects a fault, with the same id in each cluster. A null `cluster` means all clusters. With `seed`, the parameters
+   * may contain node selectors, which are resolved for each cluster.
+   */
+  | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null; seed?: Seed }
+  /** Ends one fault, and leaves the fault plans as they are. A null `cluster` means wherever it is active. */
+  | { kind: 'heal'; cluster: number | null; id: string }
+  /** Drops one copy of a message in flight. */
+  | { kind: 'drop-message'; cluster: number; message: MessageId; copy: number }
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
   /**

@@ -25,7 +25,6 @@ import { RETENTION_OPTIONS } from './retention.ts'
 import type { RetentionOption } from './retention.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { ShareRequest } from './share.ts'
-import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { LEVELS, STAGES } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
@@ -106,14 +105,14 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       type: id,
       params: json,
       durationMs: z.int().min(1).nullable(),
+      seed: z.uint32().exactOptional(),
     }),
-    z.strictObject({ kind: z.literal('heal'), cluster, id }),
+    z.strictObject({ kind: z.literal('heal'), cluster: cluster.nullable(), id }),
     z.strictObject({
-      kind: z.literal('catch'),
+      kind: z.literal('drop-message'),
       cluster,
       message: z.string().min(1).max(TEXT_LENGTH_MAX),
-      duplicateIndex: z.int().min(0).max(99),
-      how: z.enum(INTERCEPT_MODES),
+      copy: z.int().min(0).max(99),
     }),
     z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
     z.strictObject({

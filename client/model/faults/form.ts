@@ -1,8 +1,7 @@
-import { isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
+import { createTargetContext, isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
 import type { SelectorContext, NodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/describe/faults.ts'
-import { drawBetween } from '#shared/sim/engine/random.ts'
-import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
+import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor-view'
@@ -28,12 +27,6 @@ export function allowedDurations(fault: Fault): (number | null)[] {
   const minMs = fault.durationMsMax > LONG_FAULT_MS_MIN ? LONG_FAULT_MS_MIN : 0
   const allowed: (number | null)[] = DURATIONS_MS.filter(ms => ms >= minMs && ms <= fault.durationMsMax)
   return fault.canLastUntilHealed ? [...allowed, null] : allowed
-}
-
-/** Returns the allowed duration nearest to `wantedMs`. */
-export function clampDuration(fault: Fault, wantedMs: number | null): number | null {
-  if (wantedMs === null) return fault.canLastUntilHealed ? null : fault.durationMsMax
-  return Math.min(wantedMs, fault.durationMsMax)
 }
 
 /** Returns the form's initial values: the nodes of the fault's first preset and its default numbers. */
@@ -69,33 +62,21 @@ const LEADER_ONLY_SELECTORS: readonly NodeSelector[] = ['any', 'leaders-minority
 export const targetSelectorsFor = (isLeaderless: boolean): readonly NodeSelector[] =>
   isLeaderless ? allTargetSelectors.filter(item => !LEADER_ONLY_SELECTORS.includes(item)) : allTargetSelectors
 
-/** Creates the context for resolving selectors in a cluster. The same seed picks the same nodes. */
-export const createTargetContext = (
-  ids: readonly NodeId[],
-  leader: NodeId,
-  seed: Seed,
-  cluster = 0,
-): SelectorContext => ({
-  ids,
-  leader,
-  pick: (purpose, min, max) => drawBetween(seed, `target ${purpose}`, cluster, 0, min, max),
-})
-
-/** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
-export function resolveFormValues(
-  fault: Fault,
-  values: { readonly [name: string]: Json | FormValue },
-  context: SelectorContext,
-): FaultParams {
-  const isValidTarget = (item: Json): boolean => isNodeSelector(item) || context.ids.some(id => id === item)
+/** Returns form values without the nodes that a cluster does not have. Selectors are kept. */
+export function keepValidTargets(fault: Fault, values: FaultParams, ids: readonly NodeId[]): FaultParams {
+  const isValidTarget = (item: Json): boolean => isNodeSelector(item) || ids.some(id => id === item)
   const entries = Object.entries(fault.fields).map(([name, field]): [string, Json] => {
     const value = values[name]
     if (field.type === 'nodes') return [name, Array.isArray(value) ? value.filter(isValidTarget) : []]
     if (field.type === 'node') return [name, typeof value === 'string' && isValidTarget(value) ? value : '']
     return [name, typeof value === 'number' || typeof value === 'string' ? value : null]
   })
-  return resolveSelectors(fault, Object.fromEntries(entries), context)
+  return Object.fromEntries(entries)
 }
+
+/** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
+export const resolveFormValues = (fault: Fault, values: FaultParams, context: SelectorContext): FaultParams =>
+  resolveSelectors(fault, keepValidTargets(fault, values, context.ids), context)
 
 /** Returns whether the values resolve to different nodes depending on which node is the leader. */
 export function dependsOnLeader(
@@ -104,7 +85,7 @@ export function dependsOnLeader(
   ids: readonly NodeId[],
 ): boolean {
   return (
-    new Set(ids.map(leader => JSON.stringify(resolveFormValues(fault, values, createTargetContext(ids, leader, 0)))))
+    new Set(ids.map(leader => JSON.stringify(resolveFormValues(fault, values, createTargetContext(ids, [leader], 0)))))
       .size > 1
   )
 }
@@ -114,48 +95,6 @@ export const presetsFor = ({ presets }: LabelledFault, isLeaderless: boolean): r
   isLeaderless
     ? presets.flatMap(preset => (preset.needsLeader === true ? [] : [{ ...preset, title: preset.leaderlessTitle }]))
     : presets
-
-export interface NodeFaultOption {
-  key: string
-  title: string
-  params: { [name: string]: Json }
-}
-
-/** Returns the menu entries for one node: one per fault that targets nodes, or two if the direction matters. */
-export function nodeFaultOptions(
-  registry: { readonly [type: string]: LabelledFault },
-  node: NodeId,
-  nodes: readonly NodeId[],
-): (NodeFaultOption & { type: string; field: string })[] {
-  const others = nodes.filter(id => id !== node)
-  return Object.entries(registry).flatMap(([type, fault]) => {
-    const nodeFields = Object.entries(fault.fields).filter(([, field]) => isNodeField(field))
-    const defaultParams = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(nodes, node, 0))
-    const paramsTargeting = (fieldIndex: number): { [name: string]: Json } => ({
-      ...defaultParams,
-      ...Object.fromEntries(
-        nodeFields.map(([name, field], index): [string, Json] =>
-          index === fieldIndex
-            ? [name, field.type === 'node' ? node : [node]]
-            : field.type === 'node'
-              ? [name, others[0] ?? node]
-              : [name, nodeFields[fieldIndex]?.[1].type === 'node' ? (defaultParams[name] ?? []) : others],
-        ),
-      ),
-    })
-    // The menu targets the node's outgoing messages. Only a one-way partition also has an entry for incoming ones.
-    const offeredFields = nodeFields.filter(
-      ([, field], fieldIndex) => fieldIndex === 0 || (type === 'one-way' && field.type === 'nodes'),
-    )
-    return offeredFields.map(([name, field]) => ({
-      type,
-      field: name,
-      key: `${type} ${name}`,
-      title: nodeFields.length < 2 ? fault.title : `${fault.title}, ${field.label.toLowerCase()} ${node}`,
-      params: paramsTargeting(nodeFields.findIndex(([item]) => item === name)),
-    }))
-  })
-}
 
 /**
  * Summarises the targets and the first numeric parameter for a chip, e.g. `A to B C, 20%`. A target that covers all of

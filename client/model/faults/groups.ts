@@ -1,16 +1,15 @@
-import { isNodeSelector } from '#shared/chaos/selectors.ts'
+import { createTargetContext, isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/instructor-view'
-import { createTargetContext, resolveFormValues, defaultFormValues } from './form.ts'
+import { resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
 export type FaultGroup = keyof typeof texts.groups
 
-/** Returns a fault's short name, or null if it has only its title. */
-export function shortFaultName(type: string): string | null {
-  const names: { readonly [type: string]: string } = texts.faultNames
-  return names[type] ?? null
-}
+/** Returns the fault types that "More faults" offers first. */
+export const suggestedFaultsOf = ({ faults }: Pick<Mission, 'faults'>): readonly string[] =>
+  faults.suggested ?? ['one-way', 'duplicate', 'pause']
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
 export const targetName = (target: string, isLeaderless = false): string =>
@@ -23,7 +22,7 @@ const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']
 export function faultGroupOf(fault: Fault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
-  const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, 'A', 0))
+  const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, [], 0))
   const isPartition = SAMPLE_NODES.some(from =>
     SAMPLE_NODES.some(
       to => to !== from && fault.link?.(params, from, to, { ids: SAMPLE_NODES, phase: 0 })?.partitioned === true,

@@ -11,7 +11,7 @@ import { texts } from '#text/instructor-view'
 /** What a fault would do if started, or why it cannot be started. */
 export type FaultEffectPreview =
   | { refusal: string }
-  | { refusal: null; aim: FaultPreview; touches: string; sentence: string; composes: string }
+  | { refusal: null; aim: FaultPreview; sentence: string; composes: string }
 
 /** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
 export function previewFault(
@@ -27,7 +27,6 @@ export function previewFault(
   return {
     refusal: null,
     aim,
-    touches: describeReach(aim, nodes.length),
     sentence: describeFault(fault.type, params),
     composes: fault.compositionHelp,
   }
@@ -60,26 +59,6 @@ export const previewPartition = (side: readonly NodeId[], nodes: readonly NodeId
   ...computeFaultScope(partition, { side: [...side] }, nodes),
   sides: [side, nodes.filter(node => !side.includes(node))],
 })
-
-const nodesOf = ({ nodes, links }: FaultPreview): Set<NodeId> => new Set([...nodes, ...links.flat()])
-
-/** Returns the nodes that a fault affects, directly or at either end of a link. */
-export const affectedNodes = (fault: Fault, params: FaultParams, nodes: readonly NodeId[]): ReadonlySet<NodeId> =>
-  nodesOf(computeFaultScope(fault, params, nodes))
-
-/** Returns e.g. `Touches 4 of 20 directions, 5 of 5 nodes.` Both ends of an affected link count. */
-function describeReach(target: FaultPreview, nodeCount: number): string {
-  const touched = nodesOf(target)
-  const { links } = target
-  return texts.faults.affects({
-    parts: [
-      ...(links.length === 0
-        ? []
-        : [texts.faults.directions({ links: links.length, of: nodeCount * (nodeCount - 1) })]),
-      texts.faults.touches({ nodes: touched.size, of: nodeCount }),
-    ].join(', '),
-  })
-}
 
 /** Returns why the mission allows none of the fault's presets, or null if it allows one. */
 export function disallowedReason(fault: Fault, mission: FaultPermissions): string | null {

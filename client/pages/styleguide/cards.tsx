@@ -8,8 +8,6 @@ import {
   TallyChart,
 } from '../../components/index.ts'
 
-const noop = () => undefined
-
 /** Samples of inbox cards, faults and violations. */
 export function CardSamples() {
   return (
@@ -35,7 +33,6 @@ export function CardSamples() {
           detail="asked 2,500 ms, got 2,504"
           secondsLeft={26}
           secondsTotal={45}
-          onStop={noop}
         />
         <ViolationItem
           invariant="No stale leader"

@@ -1,7 +1,10 @@
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
+import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.ts'
+import type { FaultParams } from '#shared/sim/model/fault.ts'
+import type { Json } from '#shared/sim/model/types.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart } from '#shared/sim/validate-fault.ts'
-import { canDuplicate, findInFlight } from '#shared/sim/network/intercept.ts'
+import { findInFlight } from '#shared/sim/network/intercept.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import { allowedSpeeds, BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
@@ -50,7 +53,7 @@ const HIDDEN_COMMANDS: ReadonlySet<InstructorCommand['kind']> = new Set([
   'run-plan',
   'set-clocks',
   'bookmark',
-  'catch',
+  'drop-message',
 ])
 
 type RoundCommand = Exclude<
@@ -143,30 +146,21 @@ async function dispatchRoundCommand(
     case 'set-clocks':
       await round.submit(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
       return null
-    case 'heal':
-      if (!targets.every(item => item.sim.world.faults.some(({ id }) => id === command.id)))
-        return { code: 'fault-ended' }
-      await round.submit(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
-      return null
-    case 'catch': {
-      const { message, duplicateIndex, how } = command
-      const inFlight = targets.map(({ sim }) => findInFlight(sim.world, message, duplicateIndex))[0]
-      if (inFlight === undefined) return { code: 'message-not-in-flight' }
-      if (how === 'double' && !canDuplicate(inFlight.event)) return { code: 'already-duplicated' }
-      await round.submit(targets, atMs => ({ kind: 'catch', atMs, message, copy: duplicateIndex, how }), commandId)
+    case 'heal': {
+      const affected = targets.filter(({ sim }) => sim.world.faults.some(({ id }) => id === command.id))
+      if (affected.length === 0) return { code: 'fault-ended' }
+      await round.submit(affected, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     }
-    case 'fault': {
-      const problem = targets.map(item => validateFault(item, command)).find(item => item !== null)
-      if (problem !== undefined) return problem
-      const { type, params, durationMs } = command
-      await round.submit(
-        targets,
-        atMs => ({ kind: 'fault', atMs, id: `h${faultIdSuffix(commandId)}`, type, params, durationMs }),
-        commandId,
-      )
+    case 'drop-message': {
+      const { message, copy } = command
+      if (targets.some(({ sim }) => findInFlight(sim.world, message, copy) === undefined))
+        return { code: 'message-not-in-flight' }
+      await round.submit(targets, atMs => ({ kind: 'catch', atMs, message, copy, how: 'lose' }), commandId)
       return null
     }
+    case 'fault':
+      return startFault(round, targets, command, commandId)
   }
 }
 
@@ -176,14 +170,33 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
   return target === undefined ? null : [target]
 }
 
-/** Returns the reason why a fault cannot be injected into this cluster, or null if it can. */
-function validateFault(
-  cluster: Cluster,
-  { type, params, durationMs }: Extract<InstructorCommand, { kind: 'fault' }>,
-): ServerError | Rejection | null {
+const isObject = (params: Json): params is FaultParams =>
+  typeof params === 'object' && params !== null && !Array.isArray(params)
+
+/** Starts a fault in all the given clusters, or in none. Resolves to null, or to the first reason for refusal. */
+async function startFault(
+  round: Round,
+  clusters: readonly Cluster[],
+  { type, params, durationMs, seed }: Extract<InstructorCommand, { kind: 'fault' }>,
+  commandId: CommandOrigin,
+): Promise<ServerError | Rejection | null> {
   const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   if (fault === undefined) return { code: 'fault-not-found' }
-  if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
-  if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
-  return validateFaultStart(fault, params, durationMs, cluster.sim.ids, cluster.mission)
+  const paramsIn = ({ sim, leaders, index }: Cluster): Json =>
+    seed !== undefined && isObject(params)
+      ? resolveSelectors(fault, params, createTargetContext(sim.ids, leaders, seed, index))
+      : params
+  for (const cluster of clusters) {
+    if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
+    if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
+    const refusal = validateFaultStart(fault, paramsIn(cluster), durationMs, cluster.sim.ids, cluster.mission)
+    if (refusal !== null) return refusal
+  }
+  const id = `h${faultIdSuffix(commandId)}`
+  await round.submit(
+    clusters,
+    (atMs, cluster) => ({ kind: 'fault', atMs, id, type, params: paramsIn(cluster), durationMs }),
+    commandId,
+  )
+  return null
 }

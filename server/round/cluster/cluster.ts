@@ -16,7 +16,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan, ClusterSummary } from '#shared/wire/messages.ts'
 import type { InitialFaultPlan } from './cluster-plans.ts'
 import { LoggedDigests } from './digests.ts'
@@ -196,6 +196,11 @@ export class Cluster {
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly ActivePlan[] {
     return this.#planned.plans.started
+  }
+
+  /** The current leaders, or null in a mission without leaders. */
+  get leaders(): readonly NodeId[] | null {
+    return this.mission.faults.leaderTracker === undefined ? null : this.#leaders.current()
   }
 
   /** The number of unfinished fault plans, including those whose start is still queued. */

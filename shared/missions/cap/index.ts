@@ -70,7 +70,13 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     workload,
     stages,
     // Only a node's clock decides when it gossips, so a clock fault could delay convergence.
-    faults: { plan: faultPlan, adversary, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: false },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: DEFAULT_FAULT_LIMITS,
+      allowsClockFaults: false,
+      suggested: ['one-way', 'flapping', 'bridge'],
+    },
     scoring: {
       invariants,
       metrics,

@@ -39,7 +39,13 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     workload,
     stages,
     // A correct merge never reads a clock.
-    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: FAULT_LIMITS_WITH_CLOCKS,
+      allowsClockFaults: true,
+      suggested: ['duplicate', 'reorder', 'flapping', 'clock-bump'],
+    },
     scoring: {
       invariants,
       metrics,

@@ -122,7 +122,13 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     workload,
     stages,
     // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
-    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: false },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits,
+      allowsClockFaults: false,
+      suggested: ['pause', 'slow-node', 'burst-loss', 'one-way'],
+    },
     scoring: {
       invariants,
       metrics,

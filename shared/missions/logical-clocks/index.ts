@@ -60,7 +60,13 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     protocol,
     workload,
     stages,
-    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: true },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits,
+      allowsClockFaults: true,
+      suggested: ['reorder', 'duplicate', 'hold', 'clock-bump'],
+    },
     scoring: {
       invariants,
       metrics,

@@ -58,7 +58,13 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     workload,
     stages,
     // The safety of Paxos does not depend on clocks.
-    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: FAULT_LIMITS_WITH_CLOCKS,
+      allowsClockFaults: true,
+      suggested: ['power-cut', 'hold', 'duplicate', 'one-way'],
+    },
     scoring: {
       invariants,
       metrics,

@@ -80,7 +80,13 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     workload,
     stages,
     // The safety of the correct protocol does not depend on clocks.
-    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits: FAULT_LIMITS_WITH_CLOCKS,
+      allowsClockFaults: true,
+      suggested: ['one-way', 'bridge', 'slow-node', 'power-cut'],
+    },
     scoring: {
       invariants,
       metrics,

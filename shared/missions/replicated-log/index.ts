@@ -82,6 +82,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
+      suggested: ['power-cut', 'one-way', 'reorder', 'flapping'],
       leaderTracker,
     },
     scoring: {

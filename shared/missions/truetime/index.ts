@@ -74,7 +74,13 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     workload,
     stages,
     // An instructor may break the assumptions about clocks. The invariants blame nobody for what follows from that.
-    faults: { plan: faultPlan, adversary, randomLimits, allowsClockFaults: true },
+    faults: {
+      plan: faultPlan,
+      adversary,
+      randomLimits,
+      allowsClockFaults: true,
+      suggested: ['clock-drift', 'clock-bump', 'one-way', 'pause'],
+    },
     scoring: {
       invariants,
       metrics,

@@ -315,6 +315,8 @@ interface MissionFaults<S extends MissionTypes> {
   randomLimits: RandomFaultLimits
   /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
   allowsClockFaults: boolean
+  /** The three to five fault types that "More faults" offers first. Default: some that suit any protocol. */
+  suggested?: readonly string[]
   /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
   leaderTracker?: LeaderTracker
   /** Lock holder tracking. Absent in a mission without a lock. */

@@ -74,8 +74,9 @@ const PARTITION: InstructorCommand = {
   kind: 'fault',
   cluster: null,
   type: 'partition',
-  params: { side: ['A', 'B'] },
+  params: { side: ['leaders-minority'] },
   durationMs: 60_000,
+  seed: 1,
 }
 
 describe('the tour of the demo class', () => {

@@ -2,11 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { ERROR_CAUSES, PERCENTILES } from '#shared/analysis/load.ts'
+import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import {
   BUCKET_MS,
   BUCKETS_MAX,
   foldMetrics,
+  LIVE_PERCENTILES,
   metricsOf,
   createMetricsState,
   WINDOW_BUCKETS,
@@ -65,7 +66,7 @@ describe('time series metrics', () => {
     for (const [index, fromMs] of metrics.timesMs.entries()) {
       const within = (fact: Fact, buckets: number): boolean =>
         fact.atMs < fromMs + BUCKET_MS && fact.atMs >= fromMs + BUCKET_MS - buckets * BUCKET_MS
-      for (const percent of PERCENTILES)
+      for (const percent of LIVE_PERCENTILES)
         expect(metrics.latencyMs[String(percent)]?.[index]).toBe(
           slowPercentile(
             replied.filter(fact => within(fact, WINDOW_BUCKETS)).map(({ tookMs }) => tookMs),

@@ -3,7 +3,7 @@ import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/descr
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
-import { nodeFaultOptions, defaultFormValues } from '#client/model/faults/form.ts'
+import { defaultFormValues } from '#client/model/faults/form.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inLanguage } from '../../in-language.ts'
 import { definitions } from './definitions/index.ts'
@@ -77,11 +77,7 @@ describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => 
   })
 
   test('gives the same form values in both languages', () => {
-    const formValues = (variant: LabelledFault): unknown[] => [
-      defaultFormValues(variant),
-      ...nodeFaultOptions({ [type]: variant }, 'B', selectorContext.ids).map(({ title: _title, ...rest }) => rest),
-    ]
-    expect(formValues(spanish)).toEqual(formValues(fault))
+    expect(defaultFormValues(spanish)).toEqual(defaultFormValues(fault))
   })
 
   test('rejects the same parameters', () => {

@@ -1,94 +1,77 @@
 import { formatDuration } from '#shared/i18n/format.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
+import { ALL_LINKS } from '#shared/faults/common.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import { Icon } from '../../../components/index.ts'
+import { Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import type { FormValues } from '../../../model/faults/form.ts'
-import { faultRefusalText } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { faultName, faults, resolveParams, startFaultWithSelectors } from './fault-commands.ts'
+import {
+  DELAY_MS,
+  delayOn,
+  dropOn,
+  faultName,
+  nodeFault,
+  PARTITION_MS,
+  partitionOf,
+  QUICK_FAULT_MS,
+  startFault,
+  targetsAllClusters,
+} from './fault-commands.ts'
 import { upcomingSteps } from './plan-draft.ts'
 import { describeCondition } from './timeline.tsx'
 
 const texts = all.faults
 
-const PARTITION_MS = 60_000
-const CRASH_MS = 30_000
-const DELAY_MS = 5_000
-const DELAY_DURATION_MS = 30_000
+const DROP_PERCENT = 30
 
 /** The faults that take one click. In a mission without a leader, a random node takes the leader's place. */
-const QUICK_FAULTS: readonly { type: string; values: FormValues; durationMs: SimMs; description: string }[] = [
-  {
-    type: 'partition',
-    values: { side: ['leaders-minority'] },
-    durationMs: PARTITION_MS,
-    description: texts.quick.partition({ seconds: PARTITION_MS / 1_000 }),
-  },
-  {
-    type: 'crash',
-    values: { nodes: ['leader'] },
-    durationMs: CRASH_MS,
-    description: texts.quick.crash({ seconds: CRASH_MS / 1_000 }),
-  },
-  {
-    type: 'latency',
-    values: {
-      from: ['all'],
-      to: ['all'],
-      extraMs: DELAY_MS,
-      spreadMs: 0,
-      share: 100,
-      shape: 'log-normal',
-      correlation: 0,
-    },
-    durationMs: DELAY_DURATION_MS,
-    description: texts.quick.delay({ seconds: DELAY_MS / 1_000 }),
-  },
+const QUICK_FAULTS = [
+  { ...partitionOf(['leaders-minority']), description: texts.quick.partition({ ms: PARTITION_MS }) },
+  { ...dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
+  { ...delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
+  { ...nodeFault('crash', 'leader'), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
 ]
 
 interface FaultBarProps extends SessionProps {
-  mission: Mission
   cluster: ObservedCluster
   /** Whether More faults is open. */
   isExpanded: boolean
   onToggle: () => void
 }
 
-/** Offers Partition, Crash and Delay for all clusters, and announces the next preset fault. */
-export function FaultBar({ session, lobby, mission, cluster, isExpanded, onToggle }: FaultBarProps) {
-  const clusters = session.classView.value?.clusters ?? []
+/** Offers Partition, Drop, Delay and Crash, chooses where faults apply, and announces the next planned one. */
+export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
+  const hasChoice = lobby.clusters.length > 1
   return (
     <section class="fault-bar" aria-label={texts.head}>
-      <h2 class="frame-label">{texts.addToAll}</h2>
-      <NextPresetFault session={session} lobby={lobby} cluster={cluster} />
+      <div class="fault-bar-head">
+        <h2 class="frame-label">{hasChoice ? texts.addTo : texts.add}</h2>
+        {hasChoice && (
+          <SegmentedControl
+            label={texts.addTo}
+            value={targetsAllClusters.value ? 'all' : 'selected'}
+            onChange={value => (targetsAllClusters.value = value === 'all')}
+            options={[
+              { value: 'all', label: texts.allOf({ count: lobby.clusters.length }) },
+              { value: 'selected', label: texts.only({ cluster: cluster.name }) },
+            ]}
+          />
+        )}
+        <NextPresetFault session={session} lobby={lobby} cluster={cluster} />
+      </div>
       <div class="fault-bar-buttons">
-        {QUICK_FAULTS.map(({ type, values, durationMs, description }) => {
-          const fault = faults[type]
-          if (fault === undefined) return null
-          const refusal = faultRefusalText(fault, resolveParams(cluster, fault, values), cluster.nodes, mission)
-          return (
-            <button
-              type="button"
-              key={type}
-              class="quick-fault"
-              aria-disabled={refusal === null ? undefined : true}
-              title={refusal ?? description}
-              onClick={() => {
-                if (refusal === null) void startFaultWithSelectors(session, clusters, type, values, durationMs)
-                else session.showNotice(refusal)
-              }}
-            >
-              <Icon name={faultIcon(type)} sizePx={28} />
-              <span>
-                <b>{faultName(type)}</b> <small>{description}</small>
-              </span>
-            </button>
-          )
-        })}
+        {QUICK_FAULTS.map(({ description, ...request }) => (
+          <button
+            type="button"
+            key={request.type}
+            class="quick-fault"
+            onClick={() => void startFault(session, cluster, request)}
+          >
+            <Icon name={faultIcon(request.type)} sizePx={22} />
+            <b>{faultName(request.type)}</b> <small>{description}</small>
+          </button>
+        ))}
         <button
           type="button"
           class="button button-quiet more-faults-toggle"

@@ -1,131 +1,108 @@
+// The commands that start and heal faults. Each click sends one command, however many clusters it concerns.
+
 import { signal } from '@preact/signals'
+import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
-import type { Json } from '#shared/sim/model/types.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { createTargetContext, clampDuration, resolveFormValues, defaultFormValues } from '../../../model/faults/form.ts'
-import type { FormValue, FormValues } from '../../../model/faults/form.ts'
-import { shortFaultName } from '../../../model/faults/groups.ts'
+import { resolveFormValues } from '../../../model/faults/form.ts'
 import type { FaultPreview } from '../../../stage/scene.ts'
-import { leaderOrFirstNode, selectedCluster } from '../state/session.ts'
+import { texts } from '#text/instructor-view'
 import type { InstructorSession } from '../state/session.ts'
 
 export { faults }
-/** Whether More faults, Undo last and changes to the fault plan apply to all clusters or only to the selected one. */
+/** Whether new faults and changes to the fault plan apply to all clusters or only to the selected one. */
 export const targetsAllClusters = signal(true)
-/** The duration last chosen for all fault types. Null means until healed, and undefined each type's default. */
-export const commonDurationMs = signal<number | null | undefined>(undefined)
-/**
- * The nodes and links to highlight on the stage (the animated drawing of the cluster), such as the targets of a
- * previewed fault.
- */
+/** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
 export const stageHighlight = signal<FaultPreview | null>(null)
-const durations = signal<{ readonly [type: string]: number | null }>({})
-const forms = signal<{ readonly [type: string]: FormValues }>({})
+
+const randomSeed = (): number => Math.floor(Math.random() * 4_294_967_296)
 /**
  * Seed for selectors that pick a node at random. It is fixed in advance so that the preview matches the outcome, and
  * redrawn after each use.
  */
 const selectorSeed = signal(randomSeed())
 
-function randomSeed(): number {
-  return Math.floor(Math.random() * 4_294_967_296)
+export const faultName = (type: string): string => faults[type]?.title ?? type
+
+/** Returns the `cluster` of a command that follows `targetsAllClusters`. */
+export const targetOf = (selected: ObservedCluster): number | null =>
+  targetsAllClusters.value ? null : selected.cluster
+
+/** Names the clusters that a new fault applies to: the selected one, or for example "all 8 clusters". */
+export function describeTarget(session: InstructorSession, selected: ObservedCluster): string {
+  const count = session.link.lobby.value?.clusters.length ?? 1
+  return targetsAllClusters.value && count > 1 ? texts.faults.allOf({ count }) : selected.name
 }
 
-/** Returns the name of a fault type in the instructor view. */
-export const faultName = (type: string): string => shortFaultName(type) ?? faults[type]?.title ?? type
-
-/** Returns the clusters that `targetsAllClusters` selects. */
-export const targetClusters = (session: InstructorSession): readonly ObservedCluster[] =>
-  (session.classView.value?.clusters ?? []).filter(
-    cluster => targetsAllClusters.value || cluster === selectedCluster(session),
-  )
-
-export const formValuesOf = (type: string, fault: Fault): FormValues => forms.value[type] ?? defaultFormValues(fault)
-export function setFormValue(type: string, fault: Fault, name: string, value: FormValue): void {
-  forms.value = { ...forms.value, [type]: { ...formValuesOf(type, fault), [name]: value } }
+/** Resolves the node selectors in a fault's parameters, as the server would if the fault started now. */
+export function resolveParams(cluster: ObservedCluster, fault: Fault, params: FaultParams): FaultParams {
+  const leaders = cluster.hasLeaderRole ? cluster.leaders() : null
+  const context = createTargetContext(cluster.nodes, leaders, selectorSeed.value, cluster.cluster)
+  return resolveFormValues(fault, params, context)
 }
 
-/** Returns the duration selected for a fault type, or null for "until healed". */
-export function selectedDurationMs(type: string, fault: Fault): number | null {
-  const storedMs = type in durations.value ? durations.value[type] : commonDurationMs.value
-  return storedMs === undefined ? fault.defaultDurationMs : clampDuration(fault, storedMs)
-}
-export function setCommonDuration(ms: number | null | undefined): void {
-  commonDurationMs.value = ms
-  durations.value = {}
-}
-export const setDuration = (type: string, ms: number | null): void => {
-  durations.value = { ...durations.value, [type]: ms }
+/** A fault to start. Its parameters may contain node selectors, and a null duration means until healed. */
+export interface FaultRequest {
+  type: string
+  params: FaultParams
+  durationMs: SimMs | null
 }
 
-/**
- * Resolves the node selectors in a fault's parameters against a cluster's current state. In a mission without leaders,
- * a random node is used as the leader.
- */
-export function resolveParams(
-  cluster: ObservedCluster,
-  fault: Fault,
-  values: { readonly [name: string]: Json | FormValue },
-): FaultParams {
-  const targetContext = createTargetContext(
-    cluster.nodes,
-    leaderOrFirstNode(cluster),
-    selectorSeed.value,
-    cluster.cluster,
-  )
-  return resolveFormValues(
-    fault,
-    values,
-    cluster.hasLeaderRole
-      ? targetContext
-      : {
-          ...targetContext,
-          leader:
-            targetContext.ids[targetContext.pick('stand-in', 0, targetContext.ids.length - 1)] ?? targetContext.leader,
-        },
-  )
-}
-
-/**
- * Starts a fault with concrete parameters on the selected cluster or on all. Resolves to whether the server accepted
- * it.
- */
-export async function startFault(session: InstructorSession, type: string, params: Json): Promise<boolean> {
-  const fault = faults[type]
-  const cluster = selectedCluster(session)
-  if (fault === undefined || cluster === null) return false
-  return session.command({
-    kind: 'fault',
-    cluster: targetsAllClusters.value ? null : cluster.cluster,
-    type,
-    params,
-    durationMs: selectedDurationMs(type, fault),
-  })
-}
-
-/**
- * Starts a fault whose parameters may contain node selectors, such as the leader. Selectors are resolved separately for
- * each cluster.
- */
-export async function startFaultWithSelectors(
+/** Starts a fault in the selected cluster or in all. Resolves to whether the server accepted it. */
+export function startFault(
   session: InstructorSession,
-  clusters: readonly ObservedCluster[],
-  type: string,
-  values: { readonly [name: string]: Json | FormValue },
-  durationMs: number | null,
+  selected: ObservedCluster,
+  request: FaultRequest,
 ): Promise<boolean> {
-  const fault = faults[type]
-  if (fault === undefined) return false
-  const requests = clusters.map(target =>
-    session.command({
-      kind: 'fault',
-      cluster: target.cluster,
-      type,
-      params: { ...resolveParams(target, fault, values) },
-      durationMs,
-    }),
-  )
+  const seed = selectorSeed.value
   selectorSeed.value = randomSeed()
-  return (await Promise.all(requests)).every(succeeded => succeeded)
+  return session.command({ kind: 'fault', cluster: targetOf(selected), ...request, seed })
 }
+
+/** Heals a fault in every cluster in which the same command or planned step has started it. */
+export function healFault(session: InstructorSession, id: string): void {
+  void session.command({ kind: 'heal', cluster: null, id })
+}
+
+/** Drops the message that a packet on the stage represents, and confirms it. */
+export async function dropMessage(session: InstructorSession, cluster: ObservedCluster, key: string): Promise<void> {
+  const [n = '', copy = '0'] = key.split('/', 1)[0]?.split('.') ?? []
+  const sent = cluster.fact(Number(n))
+  if (sent?.kind !== 'sent') return
+  const { message, node: from, to } = sent
+  if (await session.command({ kind: 'drop-message', cluster: cluster.cluster, message, copy: Number(copy) }))
+    session.showNotice(texts.stage.dropped({ from, to, cluster: cluster.name }))
+}
+
+// The faults of the four buttons and of the stage, which have no settings. Nodes are ids or selectors.
+
+export const PARTITION_MS = 60_000
+/** The duration of all of them but a partition. */
+export const QUICK_FAULT_MS = 30_000
+export const DELAY_MS = 5_000
+
+type Nodes = readonly string[]
+type Links = { from: Nodes; to: Nodes }
+
+export const partitionOf = (side: Nodes): FaultRequest => ({
+  type: 'partition',
+  params: { side },
+  durationMs: PARTITION_MS,
+})
+export const dropOn = (links: Links, percent: number): FaultRequest => ({
+  type: 'loss',
+  params: { ...links, share: percent },
+  durationMs: QUICK_FAULT_MS,
+})
+export const delayOn = (links: Links): FaultRequest => ({
+  type: 'latency',
+  params: { ...links, extraMs: DELAY_MS, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
+  durationMs: QUICK_FAULT_MS,
+})
+export const nodeFault = (type: 'crash' | 'pause', node: string): FaultRequest => ({
+  type,
+  params: { nodes: [node] },
+  durationMs: QUICK_FAULT_MS,
+})

@@ -1,34 +1,23 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { LabelledFault } from '#shared/describe/faults.ts'
-import type { Fault } from '#shared/sim/model/fault.ts'
+import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button, Icon } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   dependsOnLeader,
-  clampDuration,
+  defaultFormValues,
   allowedDurations,
+  keepValidTargets,
   presetsFor,
   formatFaultDuration,
 } from '../../../model/faults/form.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
-import { previewFault, faultRefusalText, affectedNodes } from '../../../model/faults/preview.ts'
+import { previewFault, faultRefusalText } from '../../../model/faults/preview.ts'
 import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import {
-  stageHighlight,
-  selectedDurationMs,
-  faultName,
-  faults,
-  targetClusters,
-  setFormValue,
-  formValuesOf,
-  resolveParams,
-  setDuration,
-  startFaultWithSelectors,
-} from './fault-commands.ts'
+import { stageHighlight, describeTarget, faultName, faults, resolveParams, startFault } from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -36,11 +25,13 @@ import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 import { scheduleFault } from './plan-draft.ts'
-import { formatDuration, uncapitalize } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
 const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
 const startDelayMs = signal(0)
+/** The settings last chosen, by fault type. A null duration means until healed. */
+const settings = signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>({})
 
 interface FaultFormProps {
   session: InstructorSession
@@ -59,14 +50,16 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
   subscribeToTicks(session)
   const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
-  const values = formValuesOf(type, fault)
-  const durationMs = selectedDurationMs(type, fault)
+  const current = settings.value[type] ?? { values: defaultFormValues(fault), durationMs: fault.defaultDurationMs }
+  const { values, durationMs } = current
+  const change = (changes: Partial<typeof current>): void => {
+    settings.value = { ...settings.value, [type]: { ...current, ...changes } }
+  }
   const isLeaderless = mission.faults.leaderTracker === undefined
   const presets = presetsFor(fault, isLeaderless)
   const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
   const preview = previewFault(fault, resolveParams(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
   const refusal = faultRefusalText(fault, resolveParams(cluster, fault, values), cluster.nodes, mission)
-  const clusters = targetClusters(session)
   const key = JSON.stringify(preview.refusal === null ? preview.aim : null)
   useEffect(() => {
     stageHighlight.value = preview.refusal === null ? preview.aim : null
@@ -74,7 +67,8 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
       stageHighlight.value = null
     }
   }, [key])
-  const start = async (params: Fault['presets'][number]['params'] | FormValues, ms: number | null): Promise<void> => {
+  const start = async (chosen: FaultParams, ms: number | null): Promise<void> => {
+    const params = keepValidTargets(fault, chosen, cluster.nodes)
     const lobby = session.link.lobby.value
     const delayMs = startDelayMs.value
     if (delayMs > 0 && lobby !== null) {
@@ -89,7 +83,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
       onDone()
       return
     }
-    if (await startFaultWithSelectors(session, clusters, type, params, ms)) onDone()
+    if (await startFault(session, cluster, { type, params, durationMs: ms })) onDone()
   }
   return (
     <form
@@ -152,7 +146,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
             resolved={[resolveParams(cluster, fault, values)[name] ?? []]
               .flat()
               .filter(item => typeof item === 'string')}
-            onChange={value => setFormValue(type, fault, name, value)}
+            onChange={value => change({ values: { ...values, [name]: value } })}
           />
         ))}
       </div>
@@ -162,10 +156,10 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
           <select
             value={String(durationMs)}
             onChange={event =>
-              setDuration(type, event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value))
+              change({ durationMs: event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value) })
             }
           >
-            {[...new Set([...allowedDurations(fault), clampDuration(fault, durationMs)])].map(ms => (
+            {[...new Set([...allowedDurations(fault), durationMs])].map(ms => (
               <option key={ms} value={String(ms)}>
                 {formatFaultDuration(ms)}
               </option>
@@ -192,11 +186,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
       </div>
       <FaultPreview
         preview={preview}
-        presetTitle={preset?.title ?? null}
-        students={describeAffectedStudents(session, fault, preset?.params ?? values, clusters)}
-        otherClustersText={
-          clusters.length > 1 ? texts.faults.everywhere({ cluster: cluster.name, clusters: clusters.length }) : null
-        }
+        where={describeTarget(session, cluster)}
         fallbackLeader={
           cluster.hasLeaderRole &&
           cluster.leaders().length === 0 &&
@@ -209,20 +199,14 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   )
 }
 
-/**
- * Describes what a fault would do: which nodes it affects, how it is announced, and how it combines with other faults.
- */
+/** Describes what a fault would do, in which clusters, and how it combines with other faults. */
 function FaultPreview({
   preview,
-  presetTitle,
-  students: studentsText,
-  otherClustersText,
+  where,
   fallbackLeader,
 }: {
   preview: FaultEffectPreview
-  presetTitle: string | null
-  students: string
-  otherClustersText: string | null
+  where: string
   fallbackLeader: string | null
 }) {
   return (
@@ -231,45 +215,14 @@ function FaultPreview({
         <b class="preview-refusal">{preview.refusal}</b>
       ) : (
         <>
-          <b>
-            {presetTitle === null ? '' : `${presetTitle}: `}
-            {presetTitle === null ? preview.touches : uncapitalize(preview.touches)} {studentsText}
-          </b>
+          <b>{preview.sentence}</b>
           <span>
-            {[
-              preview.sentence,
-              fallbackLeader === null ? '' : texts.faults.leaderless({ node: fallbackLeader }),
-              otherClustersText ?? '',
-            ]
-              .filter(part => part !== '')
-              .join(' ')}
+            {texts.faults.appliesTo({ where })}{' '}
+            {fallbackLeader !== null && texts.faults.leaderless({ node: fallbackLeader })}
           </span>
           <small>{preview.composes}</small>
         </>
       )}
     </div>
   )
-}
-
-/**
- * Returns a sentence with the number of students that a fault would affect in the given clusters, or '' if only bots
- * play.
- */
-function describeAffectedStudents(
-  session: InstructorSession,
-  fault: LabelledFault,
-  params: Fault['presets'][number]['params'] | FormValues,
-  clusters: readonly ObservedCluster[],
-): string {
-  let affected = 0
-  let students = 0
-  for (const cluster of clusters) {
-    const ids = affectedNodes(fault, resolveParams(cluster, fault, params), cluster.nodes)
-    for (const seat of session.link.lobby.value?.clusters[cluster.cluster]?.seats ?? []) {
-      if (seat.playedBy !== 'student') continue
-      students++
-      if (ids.has(seat.node)) affected++
-    }
-  }
-  return students === 0 ? '' : texts.faults.students({ count: affected, of: students })
 }

@@ -16,7 +16,7 @@ import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import { texts } from '#text/instructor'
-import { targetsAllClusters } from './fault-commands.ts'
+import { targetOf } from './fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
 
 /** Edits within this wall-clock interval are sent as one change. */
@@ -84,12 +84,10 @@ function applyDraft(
       cluster.observer.faults,
       nowOf(cluster),
     )
-    void session
-      .command({ kind: 'run-plan', cluster: targetsAllClusters.value ? null : cluster.cluster, plan, replace: true })
-      .then(accepted => {
-        if (draft.value === ownDraft)
-          draft.value = accepted ? { ...ownDraft, basePlans: cluster.plans, isPending: false } : null
-      })
+    void session.command({ kind: 'run-plan', cluster: targetOf(cluster), plan, replace: true }).then(accepted => {
+      if (draft.value === ownDraft)
+        draft.value = accepted ? { ...ownDraft, basePlans: cluster.plans, isPending: false } : null
+    })
   }, DEBOUNCE_MS)
 }
 

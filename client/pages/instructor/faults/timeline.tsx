@@ -11,7 +11,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/instructor'
-import { faultName, targetsAllClusters, faults } from './fault-commands.ts'
+import { describeTarget, faultName, targetOf, faults } from './fault-commands.ts'
 import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -28,7 +28,7 @@ import { readPlan } from '../../../model/faults/read-plan.ts'
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickIntervalMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
 /** Rows of bands, the bars that represent faults on the timeline. */
-const ROWS_MAX = 3
+const ROWS_MAX = 6
 /** Maximum number of bands for faults that have started. Older ones are in the replay. */
 const BANDS_MAX = 24
 const VIOLATIONS_MAX = 40
@@ -40,8 +40,8 @@ interface FaultTimelineProps {
 }
 
 /**
- * Shows the past and planned faults of the selected cluster on a timeline, with controls to save, share, load and run a
- * plan.
+ * Shows the past and planned faults of the selected cluster on a timeline, with controls to save, share, load, run and
+ * cancel a plan.
  */
 export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   subscribeToTicks(session)
@@ -82,7 +82,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       pending?.plan &&
       (await session.command({
         kind: 'run-plan',
-        cluster: targetsAllClusters.value ? null : cluster.cluster,
+        cluster: targetOf(cluster),
         plan: pending.plan,
       }))
     )
@@ -130,38 +130,40 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   })
   return (
     <section class="script" aria-label={texts.plans.script} ref={sectionRef}>
-      <div class="script-tools">
-        <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
-          {texts.plans.save}
-        </Button>
-        <FilePicker
-          label={texts.plans.load}
-          kind="button"
-          icon="open"
-          accept=".json,application/json"
-          onFile={file => {
-            void load(file)
-          }}
-        />
-        <Button
-          icon="share"
-          label={texts.plans.linkLong}
-          onClick={() => {
-            void share()
-          }}
-        >
-          {texts.plans.link}
-        </Button>
-        <Button
-          icon="flag"
-          label={texts.plans.markLong}
-          onClick={() => {
-            void session.command({ kind: 'bookmark' })
-          }}
-        >
-          {texts.plans.mark}
-        </Button>
-      </div>
+      <h2 class="frame-label">{texts.plans.script}</h2>
+      <Timeline
+        label={texts.plans.faultsOf({ cluster: cluster.name })}
+        durationMs={lobby.durationMs}
+        rowsMax={ROWS_MAX}
+        cursorMs={nowMs}
+        bands={[
+          ...startedFaultBands(cluster, nowMs, lobby.durationMs),
+          ...upcoming.flatMap(({ step, atMs }, index) =>
+            bandOf(step, `to come ${index}`, atMs, lobby.durationMs, editOf(index)),
+          ),
+          ...(pending?.plan?.steps ?? []).flatMap((step, index) =>
+            bandOf(step, `loaded ${index}`, nowMs + step.atMs, lobby.durationMs),
+          ),
+        ]}
+        violations={cluster.observer.violations.slice(-VIOLATIONS_MAX).map(violation => ({
+          key: `${violation.n}`,
+          atMs: violation.atMs,
+          label: texts.plans.broke({
+            invariant: invariantName(mission, violation.invariant),
+            clock: formatClock(violation.atMs),
+          }),
+        }))}
+        bookmarks={cluster.bookmarks.map((atMs, index) => ({
+          key: `mark ${index}`,
+          atMs,
+          label: texts.plans.marked({ clock: formatClock(atMs) }),
+          icon: 'flag',
+        }))}
+        ticks={Array.from({ length: Math.floor(lobby.durationMs / intervalMs) + 1 }, (_, n) => ({
+          atMs: n * intervalMs,
+          label: `${(n * intervalMs) / 60_000}:00`,
+        })).slice(1, -1)}
+      />
       {pending !== null ? (
         <div class="script-loaded" role={pending.error === null ? 'status' : 'alert'}>
           <p title={pending.error ?? undefined}>
@@ -203,39 +205,43 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
           <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultName} focusStep={focusStep} />
         )
       )}
-      <Timeline
-        label={texts.plans.faultsOf({ cluster: cluster.name })}
-        durationMs={lobby.durationMs}
-        rowsMax={ROWS_MAX - (pending === null && !editing ? 0 : 1)}
-        cursorMs={nowMs}
-        bands={[
-          ...startedFaultBands(cluster, nowMs, lobby.durationMs),
-          ...upcoming.flatMap(({ step, atMs }, index) =>
-            bandOf(step, `to come ${index}`, atMs, lobby.durationMs, editOf(index)),
-          ),
-          ...(pending?.plan?.steps ?? []).flatMap((step, index) =>
-            bandOf(step, `loaded ${index}`, nowMs + step.atMs, lobby.durationMs),
-          ),
-        ]}
-        violations={cluster.observer.violations.slice(-VIOLATIONS_MAX).map(violation => ({
-          key: `${violation.n}`,
-          atMs: violation.atMs,
-          label: texts.plans.broke({
-            invariant: invariantName(mission, violation.invariant),
-            clock: formatClock(violation.atMs),
-          }),
-        }))}
-        bookmarks={cluster.bookmarks.map((atMs, index) => ({
-          key: `mark ${index}`,
-          atMs,
-          label: texts.plans.marked({ clock: formatClock(atMs) }),
-          icon: 'flag',
-        }))}
-        ticks={Array.from({ length: Math.floor(lobby.durationMs / intervalMs) + 1 }, (_, n) => ({
-          atMs: n * intervalMs,
-          label: `${(n * intervalMs) / 60_000}:00`,
-        })).slice(1, -1)}
-      />
+      <div class="script-tools">
+        <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
+          {texts.plans.save}
+        </Button>
+        <FilePicker
+          label={texts.plans.load}
+          kind="button"
+          icon="open"
+          accept=".json,application/json"
+          onFile={file => {
+            void load(file)
+          }}
+        />
+        <Button
+          icon="share"
+          label={texts.plans.linkLong}
+          onClick={() => {
+            void share()
+          }}
+        >
+          {texts.plans.link}
+        </Button>
+        <Button
+          icon="flag"
+          label={texts.plans.markLong}
+          onClick={() => {
+            void session.command({ kind: 'bookmark' })
+          }}
+        >
+          {texts.plans.mark}
+        </Button>
+      </div>
+      {upcoming.length > 0 && (
+        <Button icon="halt" onClick={() => void session.command({ kind: 'halt', cluster: targetOf(cluster) })}>
+          {texts.plans.cancel({ where: describeTarget(session, cluster) })}
+        </Button>
+      )}
       {link !== null && (
         <Dialog
           name="fault-plan-link"

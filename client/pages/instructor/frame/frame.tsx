@@ -15,8 +15,8 @@ interface FrameProps extends BottomBarProps {
   topLeft?: ComponentChildren
   /** Shown to the left of the Advanced switch. */
   topRight?: ComponentChildren
-  /** The contents of the drawer, which are mounted only while Advanced is on. */
-  advanced: ComponentChildren
+  /** The contents of the drawer, which are mounted only while Advanced is on. A round has no drawer. */
+  advanced?: ComponentChildren
   /** The page: one `main` element, which fills the space between the bars. */
   children: ComponentChildren
 }
@@ -38,7 +38,7 @@ export function InstructorFrame({ topLeft, topRight, advanced, children, ...bott
         }
       />
       {children}
-      {isAdvanced.value && (
+      {isAdvanced.value && advanced !== undefined && (
         <section class="frame-drawer" aria-label={texts.advanced}>
           {advanced}
         </section>

@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks'
 import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { Button, Icon, SegmentedControl } from '../../../components/index.ts'
+import { SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
 import { ClassSection } from '../class/class-actions.tsx'
-import { ActiveFaults, UndoFaultButton } from '../faults/active-faults.tsx'
+import { ActiveFaults } from '../faults/active-faults.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { SessionStrip, ShortenControls } from '../session/strip.tsx'
@@ -14,11 +14,11 @@ import { subscribeToFacts } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { CauseItem } from './cause-item.tsx'
 import { MetricsPanel } from './metrics-panel.tsx'
-import { stepToNextEvent } from './time-controls.tsx'
+import { SafetyPanel } from './safety-panel.tsx'
 import { witnessFactNumbers } from './witness.tsx'
 import type { ClusterViolation } from './witness.tsx'
 
-const SECTIONS = ['faults', 'metrics', 'invariants', 'lesson', 'class', 'shortcuts'] as const
+const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
 /** Maximum number of causes shown at once. The debrief lists more. */
 const FEED_ITEMS_MAX = 8
@@ -28,7 +28,7 @@ const SHORTCUTS = [
   ['1–6', 'select'],
   ['N, P', 'cycle'],
   ['C', 'partition'],
-  ['M', 'intercept'],
+  ['Tab', 'stage'],
   ['E', 'nodeView'],
   ['F', 'ask'],
   ['R', 'students'],
@@ -40,18 +40,19 @@ const SHORTCUTS = [
 interface RoundAdvancedProps extends SessionProps {
   mission: Mission
   cluster: ObservedCluster
-  /** The node whose screen is shown, or null for the stage. */
-  viewedNode: string | null
-  onViewNode: (node: string | null) => void
+  /** Whether another panel lies on top of this one. */
+  isCovered: boolean
   onReplay: (item: ClusterViolation) => void
 }
 
-/** The contents of the Advanced drawer during a round: a row of tools, and one section at a time. */
+/**
+ * Shows one section of Advanced at a time. It takes the place of the safety panel, which is its first section, so that
+ * the stage keeps its size.
+ */
 export function RoundAdvanced(props: RoundAdvancedProps) {
-  const { session, lobby, cluster, viewedNode, onViewNode } = props
-  const [section, setSection] = useState<Section>('faults')
+  const [section, setSection] = useState<Section>('invariants')
   return (
-    <>
+    <section class="round-advanced" aria-label={frameTexts.advanced} inert={props.isCovered}>
       <div class="advanced-tools">
         <SegmentedControl
           label={texts.advanced.label}
@@ -59,36 +60,17 @@ export function RoundAdvanced(props: RoundAdvancedProps) {
           onChange={setSection}
           options={SECTIONS.map(value => ({ value, label: texts.advanced.sections[value] }))}
         />
-        <UndoFaultButton session={session} />
-        <Button
-          icon="step"
-          disabledReason={lobby.paused ? null : texts.bar.stepRefused}
-          onClick={() => stepToNextEvent(session)}
-        >
-          {texts.bar.step}
-        </Button>
-        <label class="see-as">
-          <Icon name="eye" />
-          <span class="sr-only">{texts.eyes.button}</span>
-          <select value={viewedNode ?? ''} onChange={event => onViewNode(event.currentTarget.value || null)}>
-            <option value="">{viewedNode === null ? texts.eyes.button : texts.eyes.back}</option>
-            {cluster.nodes.map(node => (
-              <option key={node} value={node}>
-                {texts.eyes.as({ node })}
-              </option>
-            ))}
-          </select>
-        </label>
       </div>
       <div
-        class={`advanced-section advanced-${section}`}
+        key={section}
+        class="advanced-section"
         role="group"
         aria-label={texts.advanced.sections[section]}
         tabIndex={0}
       >
         <SectionContent section={section} {...props} />
       </div>
-    </>
+    </section>
   )
 }
 
@@ -99,8 +81,8 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
     case 'faults':
       return (
         <>
-          <ActiveFaults session={session} />
           <FaultTimeline session={session} lobby={lobby} cluster={cluster} />
+          <ActiveFaults session={session} cluster={cluster} />
         </>
       )
     case 'metrics':
@@ -108,6 +90,7 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
     case 'invariants':
       return (
         <>
+          <SafetyPanel {...props} />
           <ViolationFeed {...props} />
           <InvariantStatements mission={props.mission} />
         </>

@@ -9,7 +9,7 @@ import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { FaultBar } from '../faults/fault-bar.tsx'
 import { FaultForm } from '../faults/fault-form.tsx'
-import { findNextPacketKey, interceptPacket } from '../faults/intercept-bar.tsx'
+import { targetsAllClusters } from '../faults/fault-commands.ts'
 import { MoreFaults } from '../faults/more-faults.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
 import { isAdvanced } from '../state/advanced.ts'
@@ -40,7 +40,6 @@ interface ToolProps extends SessionProps {
   cluster: ObservedCluster
   tool: Tool | null
   setTool: (tool: Tool | null) => void
-  onIntercept: (packetKey: string | null) => void
   onReplay: (item: ClusterViolation) => void
 }
 
@@ -59,10 +58,6 @@ export function RoundView({ session, lobby }: SessionProps) {
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
   }
   const viewNode = (node: string | null): void => setTool(node === null ? null : { kind: 'node-view', node })
-  const onIntercept = (key: string | null): void => {
-    if (cluster === null || key === null) return session.showNotice(texts.caught.none)
-    void interceptPacket(session, cluster, key).then(message => setTool(message && { kind: 'intercept', message }))
-  }
   const onReplay = (item: ClusterViolation): void => {
     selectCluster(session, item.cluster)
     setTool({ kind: 'witness', item })
@@ -76,26 +71,23 @@ export function RoundView({ session, lobby }: SessionProps) {
     cycleCluster: direction => select(adjacentCluster(order.current, session.selected.value, direction)),
     openRoster: () => (session.sheet.value = 'people'),
     openPoll: () => (session.sheet.value = 'ask'),
-    togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition', byKeyboard: true }),
+    togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
     bookmark: () => void session.command({ kind: 'bookmark' }),
-    interceptMessage: () => onIntercept(cluster && findNextPacketKey(cluster)),
     toggleNodeView: () => {
-      const node = tool?.kind === 'node-menu' ? tool.anchor.node : cluster?.nodes[0]
+      const node = tool?.kind === 'menu' && tool.target.kind === 'node' ? tool.target.node : cluster?.nodes[0]
       viewNode(viewedNode === null ? (node ?? null) : null)
     },
     escape: () => setTool(null),
   })
-  const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool, onIntercept, onReplay }
+  const hasSide = viewedNode === null || isAdvanced.value
+  const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool, onReplay }
   return (
     <RoundFrame
       session={session}
       lobby={lobby}
-      followsViolations={!hasSelected && tool === null && !isAdvanced.value}
-      advanced={props && <RoundAdvanced {...props} viewedNode={viewedNode} onViewNode={viewNode} />}
+      followsViolations={!hasSelected && tool === null && targetsAllClusters.value && !isAdvanced.value}
     >
-      <main
-        class={viewedNode === null ? 'frame-columns instructor-view' : 'frame-columns instructor-view is-node-view'}
-      >
+      <main class={hasSide ? 'frame-columns instructor-view' : 'frame-columns instructor-view is-node-view'}>
         <h1 class="sr-only">
           {lobby.isPractice
             ? texts.bar.practice
@@ -103,18 +95,18 @@ export function RoundView({ session, lobby }: SessionProps) {
         </h1>
         <LiveClusterList session={session} lobby={lobby} orderRef={order} onSelect={select} />
         {props && <CentreColumn {...props} />}
-        {props && viewedNode === null && <SideColumn {...props} />}
+        {props && hasSide && <SideColumn {...props} />}
       </main>
     </RoundFrame>
   )
 }
 
-interface RoundFrameProps extends SessionProps, Pick<Parameters<typeof InstructorFrame>[0], 'advanced' | 'children'> {
+interface RoundFrameProps extends SessionProps, Pick<Parameters<typeof InstructorFrame>[0], 'children'> {
   /** Whether to select the cluster whose violation is the headline. False while the instructor works with a cluster. */
   followsViolations: boolean
 }
 
-/** The frame of a round. It renders twice a second, but does not render `advanced` and `children` again. */
+/** The frame of a round. It renders twice a second, but does not render `children` again. */
 function RoundFrame({ followsViolations, ...props }: RoundFrameProps) {
   const { session, lobby } = props
   const bottomBar = useRoundPrompt({ session, lobby })
@@ -144,11 +136,11 @@ function useViolationSound(session: InstructorSession): void {
 
 /** The headline, the stage or what replaces it, and the fault buttons. */
 function CentreColumn(props: ToolProps) {
-  const { session, lobby, mission, cluster, tool, setTool, onIntercept } = props
+  const { session, lobby, mission, cluster, tool, setTool } = props
   const question = session.question.value
   const isListingFaults = tool?.kind === 'more-faults'
   const isVoting = question !== null && tool === null
-  const isStageTool = tool?.kind === 'partition' || tool?.kind === 'intercept' || tool?.kind === 'node-menu'
+  const isStageTool = tool?.kind === 'partition' || tool?.kind === 'menu'
   return (
     <div class="round-centre">
       {tool?.kind === 'node-view' ? (
@@ -164,7 +156,6 @@ function CentreColumn(props: ToolProps) {
             isCovered={isListingFaults || isVoting}
             tool={isStageTool ? tool : null}
             setTool={setTool}
-            onIntercept={onIntercept}
             onViewNode={node => setTool({ kind: 'node-view', node })}
           />
         </>
@@ -173,35 +164,23 @@ function CentreColumn(props: ToolProps) {
       <FaultBar
         session={session}
         lobby={lobby}
-        mission={mission}
         cluster={cluster}
         isExpanded={isListingFaults || tool?.kind === 'fault-form'}
         onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
       />
-      {isListingFaults && (
-        <MoreFaults
-          session={session}
-          mission={mission}
-          onChoose={type => setTool({ kind: 'fault-form', type })}
-          onDraw={byKeyboard => setTool({ kind: 'partition', byKeyboard })}
-        />
-      )}
+      {isListingFaults && <MoreFaults mission={mission} onChoose={type => setTool({ kind: 'fault-form', type })} />}
     </div>
   )
 }
 
-/** The safety panel, and the panels that cover it because they mark nodes and links on the stage. */
-function SideColumn({ session, mission, cluster, tool, setTool, onReplay }: ToolProps) {
+/** The safety panel or Advanced, and the panels that cover it because they mark nodes and links on the stage. */
+function SideColumn({ tool, setTool, ...props }: ToolProps) {
+  const { session, mission, cluster } = props
   const close = (): void => setTool(null)
+  const Panel = isAdvanced.value ? RoundAdvanced : SafetyPanel
   return (
     <div class="round-side">
-      <SafetyPanel
-        session={session}
-        cluster={cluster}
-        mission={mission}
-        isCovered={tool?.kind === 'witness' || tool?.kind === 'fault-form'}
-        onReplay={onReplay}
-      />
+      <Panel {...props} isCovered={tool?.kind === 'witness' || tool?.kind === 'fault-form'} />
       {tool?.kind === 'witness' && (
         <WitnessPanel
           key={`${tool.item.cluster} ${tool.item.violation.n}`}

@@ -13,7 +13,6 @@ export interface ShortcutHandlers {
   togglePartitionMode(): void
   bookmark(): void
   toggleNodeView(): void
-  interceptMessage(): void
   escape(): void
 }
 
@@ -47,7 +46,6 @@ export function useRoundShortcuts(handlers: ShortcutHandlers): void {
       else if (char === 'p') latest.current.cycleCluster(-1)
       else if (char === 'c') latest.current.togglePartitionMode()
       else if (char === 'k') latest.current.bookmark()
-      else if (char === 'm') latest.current.interceptMessage()
       else if (char === 'e') latest.current.toggleNodeView()
       else if (char === 'r') latest.current.openRoster()
       else if (char === 'f') latest.current.openPoll()

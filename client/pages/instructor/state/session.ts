@@ -257,5 +257,3 @@ export function subscribeToFacts(session: InstructorSession): void {
 export function selectedCluster(session: InstructorSession): ObservedCluster | null {
   return session.classView.value?.clusters[session.selected.value] ?? null
 }
-
-export const leaderOrFirstNode = (cluster: ObservedCluster): string => cluster.leaders()[0] ?? cluster.nodes[0] ?? 'A'

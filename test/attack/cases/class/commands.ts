@@ -39,7 +39,7 @@ const commandBuilders: {
   survey: () => ({ kind: 'survey', time: 'after', open: true }),
   'discard-survey': () => ({ kind: 'discard-survey', time: 'after' }),
   dismiss: () => ({ kind: 'dismiss' }),
-  catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', duplicateIndex: 0, how: 'lose' }),
+  'drop-message': () => ({ kind: 'drop-message', cluster: 0, message: 'A>B beat 1 #1', copy: 0 }),
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
   'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
   'real-names': () => ({ kind: 'real-names', on: true }),

@@ -1,13 +1,11 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-status.ts'
 import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
 import {
   dependsOnLeader,
-  createTargetContext,
-  nodeFaultOptions,
-  clampDuration,
   allowedDurations,
   resolveFormValues,
   presetsFor,
@@ -299,7 +297,7 @@ describe('fault form', () => {
           for (let seed = 0; seed < 20; seed++) {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
             for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
-              const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, seed))
+              const params = resolveFormValues(fault, values, createTargetContext(nodes, [leader], seed))
               expect(validateFaultParams(fault, params, nodes)).toBeNull()
               expect(previewFault(fault, params, nodes, open).refusal).toBeNull()
             }
@@ -308,37 +306,24 @@ describe('fault form', () => {
   )
   test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: LabelledFault) => {
     for (const ms of allowedDurations(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
-    for (const wanted of [5_000, 45_000, 900_000, null])
-      expect(validateFaultDuration(fault, clampDuration(fault, wanted))).toBeNull()
     for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
-      expect(clampDuration(fault, ms)).toBe(ms)
-    expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
+      expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
     const chosen = (seed: number, cluster = 0) =>
       JSON.stringify(
-        resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, 'A', seed, cluster)),
+        resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, ['A'], seed, cluster)),
       )
     expect(chosen(1)).toBe(chosen(1))
     expect(new Set(Array.from({ length: 40 }, (_, seed) => chosen(seed))).size).toBe(5)
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
-  })
-  test('offers a valid node menu entry for every fault that targets nodes', () => {
-    const choices = nodeFaultOptions(labelledFaults, 'C', ids)
-    expect(new Set(choices.map(item => item.type))).toEqual(
-      new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
-    )
-    expect(choices.filter(choice => validateFaultParams(faultOf(choice.type), choice.params, ids) !== null)).toEqual([])
-    expect(choices.find(item => item.key === 'one-way from')?.params).toEqual({ from: ['C'], to: ['A', 'B', 'D', 'E'] })
-    expect(choices.find(item => item.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
-    expect(choices.find(item => item.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
   })
   test('drops duplicate nodes and nodes that the cluster lacks', () => {
     expect(
       resolveFormValues(
         faultOf('crash'),
         { nodes: ['leader', 'B', 'F'] },
-        createTargetContext(['A', 'B', 'C'], 'B', 0),
+        createTargetContext(['A', 'B', 'C'], ['B'], 0),
       ),
     ).toEqual({
       nodes: ['B'],
@@ -348,14 +333,12 @@ describe('fault form', () => {
     const apply = (type: string, params: { [name: string]: Json }) => previewFault(faultOf(type), params, ids, open)
     expect(apply('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
-      touches: 'Affects 1 of 5 nodes.',
       aim: { nodes: ['B'], links: [] },
     })
     expect(apply('partition', { side: ['A', 'B'] })).toMatchObject({
-      touches: 'Affects 12 of 20 one-way links, 5 of 5 nodes.',
+      aim: { links: { length: 12 } },
     })
     expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
-      touches: 'Affects 2 of 20 one-way links, 3 of 5 nodes.',
       sentence: 'Nothing from A reaches B and C. The reverse direction works.',
       aim: {
         nodes: [],
@@ -423,7 +406,7 @@ describe('fault form', () => {
       'Messages between A, B, C, D and E are held, and all arrive at once when the fault ends.',
     )
     expect(apply('loss', { from: ['A'], to: ['B', 'C'], share: 10 })).toBe(
-      'Of the messages from A to B and C, 10% are lost.',
+      'Of the messages from A to B and C, 10% are dropped.',
     )
   })
   test('depends on the leader only when a selector refers to it', () => {

@@ -1,11 +1,10 @@
-import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ObservedCluster } from '../../../../model/cluster/instructor-model.ts'
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
-import { ErrorsChart, LatencyChart, LegendLine, PERCENTILES } from './clients.tsx'
+import { ErrorsChart, LatencyChart } from './clients.tsx'
 import { LagChart, MissedHeartbeatsChart, QueueChart } from './nodes.tsx'
 
 const skewText = all.metrics
@@ -72,7 +71,7 @@ const texts = all.metrics
 
 /**
  * Charts the selected cluster's last five minutes: latency, errors by cause, replication lag, queue length, missed
- * heartbeats and clock skew. Redrawn twice a second. On narrow screens, one shared legend replaces the individual ones.
+ * heartbeats and clock skew. Redrawn twice a second.
  */
 export function ClusterCharts({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
   subscribeToTicks(session)
@@ -83,38 +82,19 @@ export function ClusterCharts({ session, cluster }: { session: InstructorSession
     .map(({ startedMs }) => startedMs)
     .filter(timeMs => timeMs >= (metrics.timesMs[0] ?? 0))
   return (
-    <>
-      <section class="charts" aria-label={texts.label}>
-        <LatencyChart metrics={metrics} faultTimesMs={faultTimesMs} />
-        <ErrorsChart metrics={metrics} />
-        {metrics.replicationLag !== null && (
-          <LagChart
-            title={texts.behind({ unit: metrics.replicationLag.unit })}
-            nodes={nodes}
-            values={metrics.replicationLag.byNode}
-          />
-        )}
-        <QueueChart metrics={metrics} nodes={nodes} faultTimesMs={faultTimesMs} />
-        {metrics.missedHeartbeats !== null && <MissedHeartbeatsChart nodes={nodes} values={metrics.missedHeartbeats} />}
-        <ClockSkewChart nodes={nodes} offsetsMs={nodes.map(node => cluster.observer.offsetMs(node, nowMs))} />
-      </section>
-      <p class="charts-key" aria-hidden="true">
-        {PERCENTILES.map(percent => (
-          <span key={percent}>
-            <LegendLine percentile={percent} />p{percent.replace('.', '')}
-          </span>
-        ))}
-        <span>
-          <i class="key-fault" />
-          {texts.faultBegan}
-        </span>
-        {ERROR_CAUSES.map(cause => (
-          <span key={cause} class={`key-${cause}`}>
-            <i />
-            {texts.causes[cause]}
-          </span>
-        ))}
-      </p>
-    </>
+    <section aria-label={texts.label}>
+      <LatencyChart metrics={metrics} faultTimesMs={faultTimesMs} />
+      <ErrorsChart metrics={metrics} />
+      {metrics.replicationLag !== null && (
+        <LagChart
+          title={texts.behind({ unit: metrics.replicationLag.unit })}
+          nodes={nodes}
+          values={metrics.replicationLag.byNode}
+        />
+      )}
+      <QueueChart metrics={metrics} nodes={nodes} faultTimesMs={faultTimesMs} />
+      {metrics.missedHeartbeats !== null && <MissedHeartbeatsChart nodes={nodes} values={metrics.missedHeartbeats} />}
+      <ClockSkewChart nodes={nodes} offsetsMs={nodes.map(node => cluster.observer.offsetMs(node, nowMs))} />
+    </section>
   )
 }

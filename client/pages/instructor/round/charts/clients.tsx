@@ -8,9 +8,10 @@ import { texts as all } from '#text/instructor-view'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics
-/** Dash pattern of each latency percentile's line. */
-const DASH_PATTERNS = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
-export const PERCENTILES = ['99.9', '99', '95', '50'] as const
+const LATENCY_LINES = [
+  { percentile: 100, label: texts.slowest, bold: false, dash: [3, 2] },
+  { percentile: 50, label: texts.median, bold: true, dash: [] },
+]
 /** Height of the error chart, in SVG user units. */
 const BARS_HEIGHT = 40
 const BARS_WIDTH = 120
@@ -18,21 +19,7 @@ const BARS_WIDTH = 120
 const formatLatency = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : formattersFor(language).seconds(ms, 'tenths')
 
-/** Draws a sample of a percentile's line for the legend. */
-export function LegendLine({ percentile }: { percentile: keyof typeof DASH_PATTERNS }) {
-  return (
-    <svg width="14" height="6" aria-hidden="true">
-      <path
-        d="M0 3H14"
-        stroke="currentColor"
-        stroke-width={percentile === '99' ? 2.4 : 1.4}
-        stroke-dasharray={DASH_PATTERNS[percentile]?.join(' ')}
-      />
-    </svg>
-  )
-}
-
-/** Charts the percentiles of client latency over time. */
+/** Charts the median and the highest client latency over time. */
 export function LatencyChart({
   metrics: { latencyMs, timesMs },
   faultTimesMs,
@@ -40,33 +27,34 @@ export function LatencyChart({
   metrics: LoadTimeSeries
   faultTimesMs: readonly number[]
 }) {
-  const latestMs = (percentile: string): number | null => latencyMs[percentile]?.findLast(ms => ms !== null) ?? null
-  const hasResponses = latestMs('99') !== null
+  const latestMs = (percentile: number): number | null => latencyMs[percentile]?.findLast(ms => ms !== null) ?? null
+  const hasResponses = latestMs(50) !== null
   return (
-    <div class="chart-cell chart-wide">
+    <div class="chart-cell">
       <h3>
         <span>{texts.latency}</span>
-        {hasResponses && <b>p99 {formatLatency(latestMs('99'))}</b>}
       </h3>
       {hasResponses ? (
         <div class="chart-row">
           <Chart
             theme={theme.value}
-            label={texts.latencySpoken({ p50: formatLatency(latestMs('50')), p99: formatLatency(latestMs('99')) })}
+            label={texts.latencySpoken({ median: formatLatency(latestMs(50)), slowest: formatLatency(latestMs(100)) })}
             times={timesMs}
             violationTimes={faultTimesMs}
-            series={Object.entries(DASH_PATTERNS).map(([percentile, dash]) => ({
-              label: `p${percentile}`,
-              values: latencyMs[percentile] ?? [],
-              bold: percentile === '99',
-              ...(dash === undefined ? {} : { dash }),
-            }))}
+            series={LATENCY_LINES.map(({ percentile, ...line }) => ({ ...line, values: latencyMs[percentile] ?? [] }))}
           />
           <ul aria-hidden="true">
-            {PERCENTILES.map(percentile => (
-              <li key={percentile} class={percentile === '99' ? 'is-bold' : ''}>
-                <LegendLine percentile={percentile} />p{percentile.replace('.', '')}{' '}
-                {formatLatency(latestMs(percentile))}
+            {LATENCY_LINES.map(({ percentile, label, bold, dash }) => (
+              <li key={percentile} class={bold ? 'is-bold' : ''}>
+                <svg width="14" height="6">
+                  <path
+                    d="M0 3H14"
+                    stroke="currentColor"
+                    stroke-width={bold ? 2.4 : 1.4}
+                    stroke-dasharray={dash.join(' ')}
+                  />
+                </svg>
+                {label} {formatLatency(latestMs(percentile))}
               </li>
             ))}
           </ul>
@@ -90,7 +78,7 @@ export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTim
   )
   const width = BARS_WIDTH / Math.max(1, timesMs.length)
   return (
-    <div class="chart-cell chart-errors">
+    <div class="chart-cell">
       <h3>
         <span>{texts.errors}</span>
         <b>{total}</b>
