@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await instructorView.getByRole('button', { name: 'Start', exact: true }).waitFor()
       await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       await instructorView.getByRole('button', { name: 'Start', exact: true }).click()
-      await instructorView.locator('.stage-fault').first().waitFor()
+      await instructorView.locator('.fault-label').first().waitFor()
       await student.locator('.decision-option').first().waitFor()
       await expect.poll(() => findUnreachableControls(student)).toEqual([])
       await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])

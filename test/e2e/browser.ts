@@ -12,7 +12,7 @@ import { browserPath } from '../needs.ts'
 import { drawing, releasePage, newStrictPage, acquirePage } from './page-pool.ts'
 import { findLayoutProblems } from '../shots/layout-problems.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
-import { startDrawing } from './instructor/round-steps.ts'
+import { waitForStage } from './instructor/round-steps.ts'
 
 /**
  * Shared fixtures for browser tests: a browser without background networking, a server per suite, and pages whose
@@ -124,7 +124,7 @@ export async function expectLayoutFits(
 
 /** Draws a partition on the instructor view's stage: a slightly slanted line left of the centre. */
 export async function drawPartition(page: Page): Promise<void> {
-  await startDrawing(page)
+  await waitForStage(page)
   const stage = await page.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('no stage')
   await page.mouse.move(stage.x + stage.width * 0.44, stage.y + 20)

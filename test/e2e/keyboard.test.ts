@@ -159,18 +159,20 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.getByRole('button', { name: 'Start the round' }).waitFor()
       await tabTo(page, 'Start the round')
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: 'Stop all faults' }).waitFor()
+      await page.getByRole('button', { name: 'More faults' }).waitFor()
       if (!(await page.getByRole('switch', { name: 'Advanced' }).isChecked())) {
         await tabTo(page, 'Advanced')
         await page.keyboard.press('Enter')
       }
-      for (const name of ['More faults', 'Loss', 'Start']) {
+      await tabTo(page, 'Safety')
+      await page.keyboard.press('ArrowRight')
+      for (const name of ['More faults', 'One-way partition', 'Start']) {
         await tabTo(page, name)
         await page.keyboard.press('Enter')
       }
       // The mission's plan has started the adversary.
       await page.getByText('2 faults active').waitFor()
-      await tabTo(page, 'Stop: ')
+      await tabTo(page, 'Heal: ')
       await page.keyboard.press('Enter')
       await page.getByText('1 fault active').waitFor()
       await tabTo(page, 'Pause', 200)
@@ -189,7 +191,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.getByRole('dialog').waitFor()
       await page.keyboard.press('Escape')
       await page.getByRole('dialog').waitFor({ state: 'hidden' })
-      await tabTo(page, 'Stop all faults')
+      await tabTo(page, 'Cancel planned')
       await page.keyboard.press('Enter')
       await tabTo(page, 'End round', 200)
       await page.keyboard.press('Enter')

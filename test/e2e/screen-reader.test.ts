@@ -58,20 +58,6 @@ describe.skipIf(isMissing('chromium'))('a screen reader', () => {
     expect(heard.filter(text => text.includes(`${instructor.lobby.clusters[0]?.name}: no leader`))).toHaveLength(1)
   })
 
-  test('hears about an intercepted message once', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 1)
-    await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
-    await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
-    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
-    const intercept = async (): Promise<number> => {
-      await page.keyboard.press('m')
-      return page.locator('.caught-bar').count()
-    }
-    await expect.poll(intercept, { interval: 500 }).toBe(1)
-    const heard = await listenWhileTicking(page, '.caught-bar p', 3)
-    expect(heard.filter(text => text.startsWith('You hold'))).toHaveLength(1)
-  })
-
   test.each([
     ['heartbeat', 'The timeout for all peers', 'Timeout 21 s'],
     ['quorum-store', 'Any write quorum', expect.stringMatching(/^[A-E], [A-E], [A-E]$/)],

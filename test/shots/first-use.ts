@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { skipCoach, waitForRound } from '../e2e/student/steps.ts'
 import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
-import { startDrawing } from '../e2e/instructor/round-steps.ts'
+import { waitForStage } from '../e2e/instructor/round-steps.ts'
 
 /**
  * Records the paths of first-time users who always press the most prominent button: a student from the start page to
@@ -81,16 +81,15 @@ async function recordInstructor(browser: Browser, url: string, outputDir: string
   await page.getByRole('button', { name: 'Start the round' }).waitFor()
   await step('the briefing; presses the yellow button')
   await page.getByRole('button', { name: 'Start the round' }).click()
-  await page.getByRole('button', { name: 'Draw a partition' }).waitFor()
-  await step('the instructor view; presses Draw a partition')
-  await startDrawing(page)
+  await waitForStage(page)
+  await step('the instructor view; draws a line')
   const stage = await page.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('there is no stage')
   await page.mouse.move(stage.x + stage.width * 0.52, stage.y + 20)
   await page.mouse.down()
   await page.mouse.move(stage.x + stage.width * 0.48, stage.y + stage.height - 20, { steps: 8 })
   await page.mouse.up()
-  await page.getByText(/fault(s)? active/).waitFor()
+  await page.locator('.fault-label', { hasText: 'Partition' }).waitFor()
   await step('the first cut')
   await page.context().close()
 }

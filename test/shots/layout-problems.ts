@@ -35,7 +35,7 @@ const OVERLAYS = [
   '.question',
   '.meanings',
   '.menu-items',
-  '.node-menu',
+  '.stage-menu',
   '.more-faults',
   '.instructor-say',
   '.demo-busy',

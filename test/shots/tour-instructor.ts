@@ -1,7 +1,7 @@
 import { expectOk } from '../server/harness/classroom.ts'
 import { drawPartition } from '../e2e/browser.ts'
 import type { ClassTourContext } from './tour-context.ts'
-import { openFault, showSection, startDrawing } from '../e2e/instructor/round-steps.ts'
+import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 
 /**
  * Tours the instructor view during a round: a violation, drawing a partition, configuring and running a fault, and
@@ -23,8 +23,6 @@ export async function tourInstructorRound({
   await capture('instructor-witness', instructorView, true)
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('region', { name: /^Why .* was violated/ }).waitFor({ state: 'hidden' })
-  await startDrawing(instructorView)
-  await capture('instructor-cutting', instructorView, true)
   const stage = await instructorView.locator('.stage-container').boundingBox()
   if (stage === null) throw new Error('no stage')
   await instructorView.mouse.move(stage.x + stage.width * 0.42, stage.y + 60)
@@ -45,10 +43,10 @@ export async function tourInstructorRound({
   await instructorView.locator('.fault-chip').first().waitFor()
   await capture('instructor-faults', instructorView, true)
   await capture('projector-live', projector)
-  await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('B')
+  await instructorView.keyboard.press('e')
   await instructorView.locator('.eyes-screen').waitFor()
   await capture('instructor-see-as', instructorView, true)
-  await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('')
+  await instructorView.keyboard.press('e')
   await expectOk(instructor.command({ kind: 'halt', cluster: null }))
   await instructorView.getByText('No fault is active').waitFor()
 }

@@ -1,4 +1,4 @@
-import { openFault, showSection, startDrawing } from '../e2e/instructor/round-steps.ts'
+import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { expectOk } from '../server/harness/classroom.ts'
 import { leadWithoutMajority, startLargeClass } from '../server/harness/large-class.ts'
@@ -29,8 +29,8 @@ export async function tourLargeClass({ url, visit, capture }: TourContext): Prom
   await page.keyboard.press('Escape')
   await openFault(page, 'latency')
   await capture('large-class-fault-settings', page, true, LAPTOPS)
-  await startDrawing(page)
-  await capture('large-class-drawing', page, true, LAPTOPS)
+  await page.keyboard.press('c')
+  await capture('large-class-partition-sides', page, true, LAPTOPS)
   await page.keyboard.press('e')
   await page.locator('.eyes-screen .decision-card').waitFor()
   await capture('large-class-node-view', page, true, LAPTOPS)

@@ -69,23 +69,4 @@ describe.skipIf(isMissing('chromium'))("the instructor view's headline", () => {
     )
     await page.getByRole('img', { name: /^Heron, .*\d of 3 stars$/ }).waitFor()
   })
-
-  test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 1)
-    await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
-    await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
-    const page = await app.visit(`/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
-    const bar = page.getByRole('group', { name: 'Intercepted message' })
-    await expect
-      .poll(async () => {
-        await page.keyboard.press('m')
-        await page.waitForTimeout(500)
-        return bar.count()
-      })
-      .toBe(1)
-    await page.keyboard.press('Space')
-    await expect.poll(() => instructor.lobby.paused).toBe(true)
-    await bar.getByRole('button', { name: 'Send it twice' }).click()
-    await page.getByText('The message arrives now, and once more later.').waitFor()
-  })
 })

@@ -12,7 +12,7 @@ import { joinAt } from '../../server/harness/classroom.ts'
 import { drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { chooseSingleRound, hideAdvanced, showAdvanced } from './steps.ts'
-import { openFault, pauseRound, setSpeed, showSection, startDrawing, timeControl } from './round-steps.ts'
+import { healButton, openFault, pauseRound, setSpeed, showSection, waitForStage, timeControl } from './round-steps.ts'
 
 /** Injects, undoes, saves and loads faults from the instructor view in a real browser. Bots play the round. */
 
@@ -69,13 +69,12 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await openFault(page, 'partition')
     // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
     await page.getByRole('button', { name: 'In halves' }).hover()
-    await page.getByText('In halves: affects 12 of 20 one-way links, 5 of 5 nodes.').waitFor()
+    await page.getByText(/^A partition separates . and . from the rest/).waitFor()
     await expect
       .poll(async () => highlightPixels(await screenshot()), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
-    await page.getByText('Isolate the leader: affects 8 of 20 one-way links, 5 of 5 nodes.').waitFor()
     await page.getByText(/^A partition separates [A-E] from the rest\./).waitFor()
     await page.getByText('A partition applies first').waitFor()
     await expect
@@ -88,7 +87,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await openFault(page, 'partition')
     await page.getByRole('button', { name: 'In halves' }).hover()
     const previewedNodes = /separates (.) and (.) from the rest/
-      .exec((await page.locator('.fault-preview span').textContent()) ?? '')
+      .exec((await page.locator('.fault-preview b').textContent()) ?? '')
       ?.slice(1)
       .join(' ')
     await page.getByRole('button', { name: 'In halves' }).click()
@@ -96,14 +95,14 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await chip(page, 'Partition')
       .getByText(previewedNodes ?? 'nothing was said')
       .waitFor()
-    await page.getByRole('button', { name: 'Undo last' }).click()
+    await healButton(page, 'Partition').click()
     await page.getByText('No fault is active').waitFor()
   })
 
   test('previews a partition while it is drawn, and cancels it on Escape', async () => {
     const page = await startRoundInBrowser()
     await pauseRound(page)
-    await startDrawing(page)
+    await waitForStage(page)
     const box = await page.locator('.stage-container').boundingBox()
     if (box === null) throw new Error('no stage')
     // Capture only the nodes on the left, away from the line.
@@ -113,34 +112,31 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
     await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
-    await page.getByText('Release to partition A E from B C D.').waitFor()
+    await page.getByText('Release to partition A and E from the rest in Heron.').waitFor()
     await expect
       .poll(async () => highlightPixels(await left()), { message: 'whom it would part is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
     await page.mouse.up()
-    await page.locator('.cut-bar').waitFor({ state: 'detached' })
+    await page.getByText('Release to partition').waitFor({ state: 'detached' })
     await expect.poll(async () => highlightPixels(await left()), { message: 'nothing is marked any more' }).toBe(0)
     expect(await page.locator('.fault-chip').count()).toBe(0)
   })
 
   test('previews and applies a fault, a drawn partition and a plan on all clusters', async () => {
     const page = await startRoundInBrowser('Only you', 6)
-    const target = page.locator('.active-faults').getByRole('combobox', { name: 'Where' })
-    await target.selectOption('Heron')
+    await page.getByRole('radio', { name: 'Heron only' }).click()
     await openFault(page, 'crash')
-    await page.getByText("This is Heron's part").waitFor({ state: 'detached' })
-    await target.selectOption('All clusters')
-    await page.getByText("This is Heron's part; all 2 clusters get theirs.").waitFor()
+    await page.getByText('Applies to Heron.').waitFor()
+    await page.getByRole('radio', { name: 'all 2 clusters' }).click()
+    await page.getByText('Applies to all 2 clusters.').waitFor()
     await page.getByRole('button', { name: 'Crash a minority' }).click()
-    await page.getByText('Elsewhere: Plover 1').waitFor()
-    await page.getByRole('button', { name: 'Undo last' }).click()
-    await page.getByText('No fault is active').waitFor()
+    await page.keyboard.press('2')
+    await page.getByText('1 fault active in Plover').waitFor()
+    await healButton(page, 'Crash').click()
+    await page.keyboard.press('1')
+    await page.getByText('No fault is active in Heron').waitFor()
     await drawPartition(page)
-    await page.getByText('Elsewhere: Plover 1').waitFor()
-    await startDrawing(page)
-    await page.getByText('This partitions all clusters.').waitFor()
-    await page.keyboard.press('Escape')
     const file = join(app.folder, 'ring.json')
     writeFileSync(
       file,
@@ -154,9 +150,9 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     )
     await page.locator('.script input').setInputFiles(file)
     await page.getByRole('button', { name: 'Run now' }).click()
-    await page.getByText('4 faults active').waitFor()
-    await page.getByRole('button', { name: 'Stop all faults' }).click()
-    await page.getByText('No fault is active').waitFor()
+    await page.getByText('2 faults active in Heron').waitFor()
+    await page.keyboard.press('2')
+    await page.getByText('2 faults active in Plover').waitFor()
   })
 
   test('saves faults as a plan file, locates the error in a broken one, and runs and stops a valid one', async () => {
@@ -176,7 +172,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
       ok: true,
       plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
     })
-    await page.getByRole('button', { name: 'Stop all faults' }).click()
+    await healButton(page, 'Crash').click()
     await page.getByText('No fault is active').waitFor()
 
     const broken = join(app.folder, 'broken.json')
@@ -191,7 +187,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await chip(page, 'Crash').waitFor()
     await expect.poll(() => page.locator('.band-planned').count()).toBe(0)
     await expect.poll(() => page.locator('.band-ran').count()).toBe(2)
-    await page.getByRole('button', { name: 'Stop: Crash' }).click()
+    await healButton(page, 'Crash').click()
     await page.getByText('No fault is active').waitFor()
   })
 
@@ -212,7 +208,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const [, minute, second] = /(\d):(\d\d)/.exec(await page.getByText(/Partition at \d:\d\d/).innerText()) ?? []
     for (let n = 0; n < 2; n++) await page.keyboard.press('Shift+ArrowLeft')
     await page.getByText(`Partition at ${minute}:${Number(second) - 20}`).waitFor()
-    await expect.poll(async () => (await bandPositions())[0]).toBeLessThan(first[0]! - 20)
+    await expect.poll(async () => (await bandPositions())[0]).toBeLessThan(first[0]! - 7)
     await expect.poll(() => planned.first().evaluate(band => band === document.activeElement)).toBe(true)
     await page.getByRole('button', { name: 'Later' }).click()
     await page.getByText(`Partition at ${minute}:${Number(second) - 10}`).waitFor()
@@ -220,9 +216,9 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     if (last === null) throw new Error('no band')
     await page.mouse.move(last.x + last.width / 2, last.y + 6)
     await page.mouse.down()
-    await page.mouse.move(last.x + last.width / 2 + 60, last.y + 8, { steps: 4 })
+    await page.mouse.move(last.x + last.width / 2 + 20, last.y + 8, { steps: 4 })
     await page.mouse.up()
-    await expect.poll(async () => Math.abs(((await bandPositions()).at(-1) ?? 0) - last.x - 60)).toBeLessThan(8)
+    await expect.poll(async () => Math.abs(((await bandPositions()).at(-1) ?? 0) - last.x - 20)).toBeLessThan(3)
     await planned.nth(1).focus()
     await page.keyboard.press('Delete')
     await expect.poll(() => planned.count()).toBe(1)
@@ -265,7 +261,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await page.evaluate(() => localStorage.setItem('netsplit-host-plan', 'off'))
     await page.reload()
     await expect.poll(() => page.locator('.band-planned').count()).toBeGreaterThan(2)
-    await page.getByRole('button', { name: 'Stop all faults' }).click()
+    await page.getByRole('button', { name: 'Cancel planned and running faults in Heron' }).click()
     await expect.poll(() => page.locator('.band-planned').count()).toBe(0)
     await page.reload()
     await page.locator('.band-ran').first().waitFor()
@@ -295,18 +291,18 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
   test('opens a fault and starts a preset by keyboard, then restores focus', async () => {
     const page = await startRoundInBrowser()
     await page.getByRole('button', { name: 'More faults' }).press('Enter')
-    await page.keyboard.press('Tab')
+    await page.getByText('All other faults').press('Enter')
     await faultButton(page, 'hold').focus()
     await page.keyboard.press('Enter')
     await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.palette-form') !== null)).toBe(true)
     await page.keyboard.press('Tab')
     expect(await page.evaluate(() => document.activeElement?.textContent)).toContain('Hold everything')
     await page.keyboard.press('Enter')
-    await chip(page, 'Hold messages').waitFor()
+    await chip(page, 'Hold, then release').waitFor()
     await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toBe('More faults')
   })
 
-  test("keeps each fault form's presets, start, preview and Stop all faults visible at every size", async () => {
+  test("keeps each fault form's presets, start, preview and Heal visible at every size", async () => {
     const page = await startRoundInBrowser()
     await openFault(page, 'pause')
     await page.getByRole('button', { name: 'A short stall' }).click()
@@ -334,11 +330,12 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
         )
       for (const type of Object.keys(faults)) {
         await page.getByRole('button', { name: 'More faults' }).click()
+        await page.getByText('All other faults').click()
         expect(await hidden('.fault-key, .quick-fault'), `More faults at ${size.width}x${size.height}`).toEqual([])
         await faultButton(page, type).click()
         await page.locator('.fault-preview').waitFor()
         expect(
-          await hidden('.preset, .palette-start .button, .fault-preview, .stage-head .button'),
+          await hidden('.preset, .palette-start .button, .fault-preview, .fault-label button'),
           `${type} at ${size.width}x${size.height}`,
         ).toEqual([])
         await page.keyboard.press('Escape')

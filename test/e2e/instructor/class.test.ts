@@ -88,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await drawPartition(instructor)
     const partitionText = (await instructor.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()) ?? ''
     const sides =
-      /^Partition: ([A-G ]+) from ([A-G ]+),/
+      /^Partition: ([A-G ]+) from ([A-G ]+)/
         .exec(partitionText)
         ?.slice(1, 3)
         .map(side => side.split(' ')) ?? []

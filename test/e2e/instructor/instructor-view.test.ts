@@ -64,7 +64,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
 
     await node(page, 'C').focus()
     await page.keyboard.press('Enter')
-    const menu = page.getByRole('menu', { name: 'What happens to C' })
+    const menu = page.getByRole('menu', { name: 'Node C in Heron' })
     await menu.waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')

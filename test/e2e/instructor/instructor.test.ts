@@ -6,7 +6,16 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { WAIT_MS, drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { chooseSingleRound, showAdvanced } from './steps.ts'
-import { endRound, invariantRow, openFault, pauseRound, setSpeed, showSection, timeControl } from './round-steps.ts'
+import {
+  endRound,
+  healButton,
+  invariantRow,
+  openFault,
+  pauseRound,
+  setSpeed,
+  showSection,
+  timeControl,
+} from './round-steps.ts'
 
 /** Tests the instructor view in a real browser against a real server. Students connect through the SDK. */
 
@@ -98,21 +107,21 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     expect(joined[0]?.closed).toBeNull()
   })
 
-  test('draws a partition with the mouse, and stops, undoes and halts faults', async () => {
+  test('draws a partition with the mouse, renames a student at their node, and heals faults', async () => {
     const { page } = await startRoundInBrowser(5)
     await drawPartition(page)
     await page.locator('.fault-chip', { hasText: 'Partition' }).waitFor()
     const partitionText = await page.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()
     // Two nodes are left of the line and three are right of it.
-    expect(partitionText).toMatch(/^Partition: (A E from B C D|B C D from A E), partition at \d:\d\d, heals in 0:\d\d$/)
+    expect(partitionText).toMatch(/^Partition: (A E from B C D|B C D from A E)$/)
     await page.locator('.cluster-row .mini-partition').waitFor()
-    await page.getByRole('button', { name: 'Stop: Partition' }).click()
+    await healButton(page, 'Partition').click()
     await page.getByText('No fault is active').waitFor()
 
     await page.locator('.stage-twin button').nth(2).focus()
     await page.keyboard.press('Enter')
     await page
-      .getByRole('menu', { name: 'What happens to C' })
+      .getByRole('menu', { name: 'Node C in Heron' })
       .getByRole('menuitem', { name: /^Crash/ })
       .click()
     await page.locator('.fault-chip', { hasText: 'Crash' }).waitFor()
@@ -128,9 +137,9 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await page.getByText('2 faults active').waitFor()
-    await page.getByRole('button', { name: 'Undo last' }).click()
+    await healButton(page, 'Drop').click()
     await page.getByText('1 fault active').waitFor()
-    await page.getByRole('button', { name: 'Stop all faults' }).click()
+    await healButton(page, 'Crash').click()
     await page.getByText('No fault is active').waitFor()
   })
 
@@ -159,6 +168,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const { page, joined } = await startRoundInBrowser(5)
     const first = joined[0]
     if (first === undefined) throw new Error('nobody joined')
+    await showSection(page, 'invariants')
     await page.locator('.safety-verdict', { hasText: 'Not exercised' }).waitFor()
     await expect.poll(async () => (await clock(page)) > '0:02', { timeout: WAIT_MS }).toBe(true)
     await first.act({ kind: 'start-election' })

@@ -25,24 +25,25 @@ export async function setSpeed(page: Page, speed: number): Promise<void> {
 /** Opens the settings of a fault from More faults. */
 export async function openFault(page: Page, type: string): Promise<void> {
   await page.locator('.more-faults-toggle').click()
+  await page.locator('.more-faults summary').click()
   await page.locator(`.more-faults [data-fault="${type}"]`).click()
   await page.locator('.palette-form').waitFor()
 }
 
-/** Starts the mode in which a line across the stage draws a partition. */
-export async function startDrawing(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'More faults' }).click()
-  await page.getByRole('button', { name: 'Draw your own partition' }).click()
-  await page.getByText('Drag a line').waitFor()
-}
+/** Returns the Heal button of the fault whose label on the stage contains `label`. */
+export const healButton = (page: Page, label: string): Locator =>
+  page.getByRole('button', { name: new RegExp(`^Heal: .*${label}`, 'i') })
 
-const SECTIONS = ['faults', 'metrics', 'invariants', 'lesson', 'class', 'shortcuts'] as const
+/** Waits until the stage accepts the pointer. */
+export const waitForStage = (page: Page): Promise<void> => page.locator('.stage[aria-busy="false"]').waitFor()
 
-/** Shows a section of the Advanced drawer, in any language, and returns it. */
+const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
+
+/** Shows a section of Advanced, in any language, and returns it. */
 export async function showSection(page: Page, section: (typeof SECTIONS)[number]): Promise<Locator> {
   const drawer = await showAdvanced(page)
   await drawer.locator('.advanced-tools').getByRole('radio').nth(SECTIONS.indexOf(section)).click()
-  return drawer.locator(`.advanced-${section}`)
+  return drawer.locator('.advanced-section')
 }
 
 /** Returns the row of the safety panel for an invariant, if it has that state. */

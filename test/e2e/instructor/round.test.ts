@@ -2,13 +2,14 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, joinAt, startRound } from '../../server/harness/classroom.ts'
-import { leadWithoutMajority, startLargeClass } from '../../server/harness/large-class.ts'
+import { createTestClass, expectOk, joinAt, startRound, until } from '../../server/harness/classroom.ts'
+import { leadWithoutMajority } from '../../server/harness/large-class.ts'
+import { endedFaultIds, startedFaults } from '../../server/harness/chaos.ts'
+import { startFirstLessonRound } from '../journeys/steps.ts'
 import { setUpApp } from '../browser.ts'
-import { showSection, startDrawing } from './round-steps.ts'
-import { nextButton, visibleControls } from './steps.ts'
+import { healButton, showSection, waitForStage } from './round-steps.ts'
+import { nextButton } from './steps.ts'
 
-const CONTROLS_MAX = 20
 const SMALL_VIEWPORT = { width: 1024, height: 600 }
 
 describe.skipIf(isMissing('chromium'))('the instructor view during a round', () => {
@@ -36,33 +37,46 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
       .toEqual(['Away: Student 1.', 'Waiting for a node: Late.'])
   })
 
-  test('shows at most 20 controls in a class of 40, with a fault and a violation', async () => {
-    const largeClass = await startLargeClass(app.served.url, [[1]])
-    await expectOk(largeClass.instructor.command({ kind: 'speed', speed: 1 }))
-    const page = await visitRound(largeClass)
-    await page.getByRole('button', { name: /^Partition/ }).click()
-    await leadWithoutMajority(largeClass.students[0]![1]!)
-    await page.getByRole('button', { name: /^Replay from \d:\d\d$/ }).waitFor()
-    await page.getByRole('button', { name: 'Stop all faults' }).waitFor()
-    expect(await page.locator('.cluster-row').count()).toBe(5)
-    const controls = await visibleControls(page)
-    expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(CONTROLS_MAX)
-    await expectOk(largeClass.instructor.command({ kind: 'end' }))
+  test('starts each of the four faults in all clusters with one click, and heals it in all with one', async () => {
+    const { page, instructor } = await openRound(6)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    const names = ['Partition', 'Drop', 'Delay', 'Crash']
+    for (const name of names) await page.locator('.quick-fault', { hasText: name }).click()
+    for (const name of names) {
+      await healButton(page, name).click()
+      await healButton(page, name).waitFor({ state: 'detached' })
+    }
+    for (const cluster of [0, 1]) {
+      await expect.poll(() => endedFaultIds(instructor, cluster)).toHaveLength(4)
+      expect(startedFaults(instructor, cluster).map(({ type }) => type)).toEqual([
+        'partition',
+        'loss',
+        'latency',
+        'crash',
+      ])
+    }
   })
 
-  test('starts Partition, Crash and Delay in all clusters with one click each, and stops them with one', async () => {
-    const { page, instructor } = await openRound(6)
-    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
-    const stop = page.getByRole('button', { name: 'Stop all faults' })
-    expect(await stop.count()).toBe(0)
-    for (const name of [/^Partition/, /^Crash/, /^Delay/]) await page.getByRole('button', { name }).click()
-    await expect.poll(() => page.locator('.cluster-row .mini-partition').count()).toBe(2)
-    for (const key of ['1', '2']) {
-      await page.keyboard.press(key)
-      await expect.poll(() => page.locator('.stage-fault b').allTextContents()).toEqual(['Delay', 'Crash'])
-    }
-    await stop.click()
-    await stop.waitFor({ state: 'detached' })
+  test("still calls for the lesson's vote after faults were healed", { timeout: 180_000 }, async () => {
+    const { opened, instructor } = await createTestClass(app.served.url, 1)
+    await startFirstLessonRound(instructor)
+    const page = await visitRound(opened)
+    await page.getByRole('button', { name: /^Drop/ }).click()
+    await healButton(page, 'Drop').click()
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+    await until('the planned partition', () => startedFaults(instructor).some(({ type }) => type === 'partition'))
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await healButton(page, 'Partition').click()
+    await expectOk(instructor.command({ kind: 'resume' }))
+    await nextButton(page).getByText('Pause and ask').waitFor()
+    await page.getByText('Next planned fault: crash').waitFor()
+  })
+
+  test('keeps the size of the stage when Advanced is on', async () => {
+    const { page } = await openRound(0)
+    const before = await page.locator('.stage').boundingBox()
+    await showSection(page, 'metrics')
+    expect(await page.locator('.stage').boundingBox()).toEqual(before)
   })
 
   test('asks a question that is due, closes the vote and resumes with Space alone', async () => {
@@ -114,9 +128,8 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
 
   test('partitions a node from the rest when a loop is drawn around it', async () => {
     const { page } = await openRound(0)
-    await startDrawing(page)
-    await page.locator('.stage-twin [data-node="A"]').focus()
-    await page.keyboard.press('Tab')
+    await waitForStage(page)
+    await page.locator('.stage-twin [data-node="B"]').focus()
     const ring = (await page.locator('.stage-focus').boundingBox())!
     await page.mouse.move(ring.x, ring.y + 10)
     await page.mouse.down()
@@ -131,7 +144,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
 
   test('says so when a drawn line separates no nodes', async () => {
     const { page } = await openRound(0)
-    await startDrawing(page)
+    await waitForStage(page)
     const stage = (await page.locator('.stage-container').boundingBox())!
     await page.mouse.move(stage.x + 4, stage.y + 20)
     await page.mouse.down()

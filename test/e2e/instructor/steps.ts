@@ -6,7 +6,7 @@ export async function showAdvanced(page: Page): Promise<Locator> {
   await page.locator('.frame-switch').setChecked(true)
   // A focused switch would take the next Space.
   await page.locator('.frame-switch').blur()
-  return page.locator('.frame-drawer')
+  return page.locator('.frame-drawer, .round-advanced')
 }
 
 /** Returns the yellow button of the bottom bar, which Space presses. */

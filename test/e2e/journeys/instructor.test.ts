@@ -3,7 +3,7 @@ import { expectOk } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { openClass, setUpIdleRound, startIdleRound } from './steps.ts'
 import { chooseSingleRound, showAdvanced, showClassActions, showDrawerSection } from '../instructor/steps.ts'
-import { endRound, invariantRow, openFault, showSection } from '../instructor/round-steps.ts'
+import { endRound, healButton, invariantRow, openFault, showSection } from '../instructor/round-steps.ts'
 import { isMissing } from '../../needs.ts'
 
 describe.skipIf(isMissing('headless'))('an instructor', () => {
@@ -42,7 +42,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await other.getByText('Thursday group').waitFor()
   })
 
-  test('partitions the cluster, and undoes it', async () => {
+  test('partitions the cluster, and heals it', async () => {
     const { page } = await startRound()
     await showSection(page, 'faults')
     await openFault(page, 'partition')
@@ -50,7 +50,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await page.locator('.stage-twin li', { hasText: 'Partition:' }).waitFor({ state: 'attached' })
-    await page.getByRole('button', { name: 'Undo last' }).click()
+    await healButton(page, 'Partition').click()
     await page.getByText('No fault is active').waitFor()
     await page.locator('.stage-twin li', { hasText: 'Partition:' }).waitFor({ state: 'detached' })
   })

@@ -1,6 +1,8 @@
 // Steps that the browser journeys share. A journey must pass on a machine of any speed, so its rounds are idle: every
 // seat has a student and no bot stands in, and the state changes only when the test acts.
 import type { Page } from 'playwright-core'
+import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { TestApp } from '../browser.ts'
@@ -67,4 +69,15 @@ export async function startIdleRound(app: TestApp, opened: OpenClass, ...pages: 
   await expectOk(opened.instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await waitForRound(page)
   return students
+}
+
+/** Starts the first lesson at its first round after the practice, with its planned faults. */
+export async function startFirstLessonRound(instructor: TestPage): Promise<void> {
+  const position = cuePositionsOf(firstLesson).find(at => {
+    const cue = cueAt(firstLesson, at)
+    return cue?.kind === 'round' && cue.isPractice !== true
+  })
+  await expectOk(instructor.command({ kind: 'session', plan: firstLesson }))
+  await expectOk(instructor.command({ kind: 'session-go', ...position! }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
 }

@@ -1,3 +1,4 @@
+import { faultTitle } from '#shared/describe/faults.ts'
 import { Button, FaultChip } from '../../../components/index.ts'
 import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
@@ -5,7 +6,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import { faultName, faults, targetOf } from './fault-commands.ts'
+import { faults, targetOf } from './fault-commands.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
@@ -25,7 +26,7 @@ export function ActiveFaults({ session, cluster }: { session: InstructorSession;
           <FaultChip
             key={fault.id}
             icon={faultIcon(fault.type)}
-            title={faultName(fault.type)}
+            title={faultTitle(fault.type)}
             detail={[
               type === undefined ? null : summarizeParams(type, fault.params, nodes),
               describeFaultState(fault, atMs, observer.skewMs),

@@ -1,3 +1,4 @@
+import { faultTitle } from '#shared/describe/faults.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ALL_LINKS } from '#shared/faults/common.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
@@ -10,7 +11,6 @@ import {
   DELAY_MS,
   delayOn,
   dropOn,
-  faultName,
   nodeFault,
   PARTITION_MS,
   partitionOf,
@@ -69,7 +69,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
             onClick={() => void startFault(session, cluster, request)}
           >
             <Icon name={faultIcon(request.type)} sizePx={22} />
-            <b>{faultName(request.type)}</b> <small>{description}</small>
+            <b>{faultTitle(request.type)}</b> <small>{description}</small>
           </button>
         ))}
         <button
@@ -96,5 +96,5 @@ function NextPresetFault({ session, lobby, cluster }: SessionProps & { cluster: 
     when !== undefined && remainingMs <= 0
       ? describeCondition(when)
       : texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) })
-  return <p class="next-fault">{texts.nextPreset({ fault: faultName(type).toLowerCase(), timing })}</p>
+  return <p class="next-fault">{texts.nextPreset({ fault: faultTitle(type).toLowerCase(), timing })}</p>
 }

@@ -24,8 +24,6 @@ const randomSeed = (): number => Math.floor(Math.random() * 4_294_967_296)
  */
 const selectorSeed = signal(randomSeed())
 
-export const faultName = (type: string): string => faults[type]?.title ?? type
-
 /** Returns the `cluster` of a command that follows `targetsAllClusters`. */
 export const targetOf = (selected: ObservedCluster): number | null =>
   targetsAllClusters.value ? null : selected.cluster

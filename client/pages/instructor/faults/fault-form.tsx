@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { faultTitle } from '#shared/describe/faults.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -17,7 +18,7 @@ import { previewFault, faultRefusalText } from '../../../model/faults/preview.ts
 import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import { stageHighlight, describeTarget, faultName, faults, resolveParams, startFault } from './fault-commands.ts'
+import { stageHighlight, describeTarget, faults, resolveParams, startFault } from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -89,7 +90,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
     <form
       class="frame-panel palette-form"
       ref={form}
-      aria-label={faultName(type)}
+      aria-label={faultTitle(type)}
       onSubmit={event => {
         event.preventDefault()
         if (refusal === null) void start(values, durationMs)
@@ -97,7 +98,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
     >
       <div class="palette-title">
         <Icon name={faultIcon(type)} />
-        <b>{faultName(type)}</b>
+        <b>{faultTitle(type)}</b>
         <button type="button" class="chip-stop" aria-label={texts.faults.back} onClick={onBack}>
           <Icon name="cross" sizePx={14} />
         </button>

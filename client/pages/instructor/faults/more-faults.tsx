@@ -1,4 +1,5 @@
 import { useRef } from 'preact/hooks'
+import { faultTitle } from '#shared/describe/faults.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
@@ -6,7 +7,7 @@ import { groupByFaultGroup, suggestedFaultsOf } from '../../../model/faults/grou
 import { disallowedReason } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
-import { faultName, faults } from './fault-commands.ts'
+import { faults } from './fault-commands.ts'
 
 const texts = all.faults
 
@@ -33,7 +34,7 @@ export function MoreFaults({ mission, onChoose }: MoreFaultsProps) {
         onClick={() => onChoose(type)}
       >
         <Icon name={faultIcon(type)} sizePx={16} />
-        <span>{faultName(type)}</span>
+        <span>{faultTitle(type)}</span>
       </button>
     )
   }

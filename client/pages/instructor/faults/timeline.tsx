@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
+import { faultTitle } from '#shared/describe/faults.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
@@ -11,7 +12,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/instructor'
-import { describeTarget, faultName, targetOf, faults } from './fault-commands.ts'
+import { describeTarget, targetOf, faults } from './fault-commands.ts'
 import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -202,7 +203,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
         </div>
       ) : (
         editing && (
-          <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultName} focusStep={focusStep} />
+          <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultTitle} focusStep={focusStep} />
         )
       )}
       <div class="script-tools">
@@ -266,7 +267,7 @@ function startedFaultBands(cluster: ObservedCluster, nowMs: number, endMs: numbe
       const type = faults[fault.type]
       return {
         key: `${fault.fact}`,
-        label: [faultName(fault.type), type === undefined ? '' : summarizeParams(type, fault.params, cluster.nodes)]
+        label: [faultTitle(fault.type), type === undefined ? '' : summarizeParams(type, fault.params, cluster.nodes)]
           .join(' ')
           .trim(),
         fromMs: fault.startedMs,
@@ -314,7 +315,7 @@ function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit
   return [
     {
       key,
-      label: faultName(step.type) + conditionText,
+      label: faultTitle(step.type) + conditionText,
       fromMs,
       toMs: Math.min(endMs, step.durationMs === null ? endMs : fromMs + step.durationMs),
       kind: 'planned',

@@ -1,3 +1,4 @@
+import { faultTitle } from '#shared/describe/faults.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
@@ -16,7 +17,6 @@ import type { RunbookEntry, RunbookEntryStatus } from '../../../model/faults/run
 import { formatText } from '#shared/i18n/message.ts'
 import { texts } from '#text/lesson-controls'
 import type { SmallTable } from '#shared/sim/model/view/screen.ts'
-import { faultName } from '../faults/fault-commands.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
@@ -73,7 +73,7 @@ function PresetFaults({ title, steps }: { title: string; steps: readonly { step:
           <li key={index}>
             <time class="mono">{formatClock(atMs, 'm:ss')}</time>
             <p>
-              {faultName(type)} {when !== undefined && describeCondition(when)}
+              {faultTitle(type)} {when !== undefined && describeCondition(when)}
             </p>
           </li>
         ))}

@@ -307,7 +307,8 @@ describe('fault form', () => {
   test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: LabelledFault) => {
     for (const ms of allowedDurations(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
     for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
-      expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
+      expect(validateFaultDuration(fault, ms)).toBeNull()
+    expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
     const chosen = (seed: number, cluster = 0) =>

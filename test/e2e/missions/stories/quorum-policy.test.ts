@@ -63,7 +63,7 @@ describe.skipIf(isMissing('chromium'))('quorum sizes at L3', () => {
         .poll(async () => {
           const [table, column] = [
             await instructor.locator('.runbook-table').boundingBox(),
-            await instructor.locator('.frame-drawer').boundingBox(),
+            await instructor.locator('.round-advanced').boundingBox(),
           ]
           return (
             table !== null &&

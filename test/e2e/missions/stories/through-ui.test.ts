@@ -78,7 +78,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     await ada.locator('.is-warned[data-option="suspect"]').click()
     await waitForBoard(ada, 'You suspect')
 
-    await instructor.getByRole('button', { name: 'Stop all faults' }).click()
+    await instructor.getByRole('button', { name: 'Heal: Partition' }).click()
     await setSpeed(instructor, 2)
     await advanceToOption(ada, 'trust')
     await chooseOption(ada, 'trust')

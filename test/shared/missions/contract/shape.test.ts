@@ -12,6 +12,8 @@ import type { ActionSpec, Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeEvent, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { suggestedFaultsOf } from '#client/model/faults/groups.ts'
+import { disallowedReason } from '#client/model/faults/preview.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
@@ -28,6 +30,12 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     const { min, defaultCount, max } = mission.setup.nodes
     expect([min >= 3, defaultCount >= min, max >= defaultCount, max <= 9]).toEqual([true, true, true, true])
     expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
+  })
+
+  test('suggests three to five faults, and allows them', () => {
+    const suggested = suggestedFaultsOf(mission)
+    expect(new Set(suggested).size).toBeOneOf([3, 4, 5])
+    for (const type of suggested) expect(disallowedReason(faultRegistry[type]!, mission), type).toBeNull()
   })
 
   test('has a brief of at most 60 words, a rule card, an ordered runbook, three questions and a glossary', () => {

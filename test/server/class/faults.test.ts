@@ -1,0 +1,122 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.ts'
+import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
+import { crash } from '#shared/faults/node/crash.ts'
+import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
+import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
+
+const CRASH = {
+  kind: 'fault',
+  cluster: null,
+  type: 'crash',
+  params: { nodes: ['leader'] },
+  durationMs: 30_000,
+  seed: 7,
+} as const
+
+/** Starts a round with clusters of three, and pauses it. */
+async function startPausedRound(clusterCount: number, missionId = 'quorum-store') {
+  const session = await createTestSession()
+  const instructor = await FakePage.instructor(session)
+  const run = async (command: InstructorCommand) => expect(await instructor.command(command)).toBeNull()
+  const students: FakePage[] = []
+  for (let n = 0; n < 3 * clusterCount; n++) students.push(await FakePage.student(session, `Student ${n}`))
+  await run({ kind: 'set-up', missionId, level: 'L2', clusterSize: 3 })
+  await run({ kind: 'brief' })
+  await run({ kind: 'start', chaos: false })
+  await run({ kind: 'pause' })
+  const active = () => session.round!.clusters.map(({ sim }) => sim.world.faults)
+  return { session, instructor, students, run, active }
+}
+
+describe('starting a fault', () => {
+  test('takes one command in the largest class, and hits the nodes that a page previews', async () => {
+    const { run, active } = await startPausedRound(CLUSTERS_MAX)
+    await run(CRASH)
+    const previews = Array.from({ length: CLUSTERS_MAX }, (_, cluster) =>
+      resolveSelectors(crash, CRASH.params, createTargetContext(['A', 'B', 'C'], null, CRASH.seed, cluster)),
+    )
+    expect(active()).toMatchObject(previews.map(params => [{ params }]))
+    expect(new Set(previews.flatMap(params => params['nodes']))).toEqual(new Set('ABC'))
+    await run({ kind: 'heal', cluster: null, id: active()[0]![0]!.id })
+    expect(active().flat()).toEqual([])
+  })
+
+  test("finds each cluster's own leader", async () => {
+    const { session, students, run, active } = await startPausedRound(2, 'election')
+    await run({ kind: 'resume' })
+    for (const kind of ['start-election', 'become-leader']) await students.at(-1)!.act({ kind })
+    await until('a leader', () => session.round!.clusters[1]!.leaders?.[0])
+    await run({ kind: 'pause' })
+    await run(CRASH)
+    expect(active().map(([fault]) => fault?.params)).toEqual([{ nodes: ['A'] }, { nodes: ['C'] }])
+  })
+
+  test('changes no cluster if one of them refuses', async () => {
+    const { instructor, run, active } = await startPausedRound(2)
+    for (let n = 0; n < FAULTS_MAX; n++) await run({ ...CRASH, cluster: 1 })
+    expect(await instructor.command(CRASH)).toBe(textOf({ code: 'too-many-active-faults', max: FAULTS_MAX }))
+    expect(active()[0]).toEqual([])
+  })
+
+  test('refuses parameters that are neither nodes nor selectors', async () => {
+    const { instructor, active } = await startPausedRound(1)
+    for (const params of [null, [], { nodes: 'leader' }, { nodes: ['constructor'] }, { nodes: [['all']] }])
+      expect(await instructor.command({ ...CRASH, params })).toHaveProperty('code')
+    expect(active()).toEqual([[]])
+  })
+})
+
+describe('healing', () => {
+  test.each([
+    ['crash', {}],
+    ['pause', {}],
+    ['clock-bump', { byMs: 10_000 }],
+  ])('ends a %s where it is active, and no other fault', async (type, settings) => {
+    const { instructor, run, active } = await startPausedRound(2)
+    await run({ ...CRASH, type: 'partition', params: { side: ['A'] } })
+    await run({ ...CRASH, cluster: 1, type, params: { nodes: ['B'], ...settings } })
+    const heal = { kind: 'heal', cluster: null, id: active()[1]![1]!.id } as const
+    await run(heal)
+    expect(active()).toMatchObject([[{ type: 'partition' }], [{ type: 'partition' }]])
+    expect(await instructor.command(heal)).toBe(textOf({ code: 'fault-ended' }))
+  })
+
+  test.each([false, true])('a planned fault keeps the rest of the plan (restart: %s)', async restarts => {
+    const folder = mkdtempSync(join(tmpdir(), 'netsplit-heal-'))
+    let server = await startTestServer({ folder })
+    onTestFinished(async () => {
+      await server.stop()
+      rmSync(folder, { recursive: true, force: true })
+    })
+    const { opened, instructor } = await createTestClass(server.url, 6)
+    const plan = makePlan([
+      partitionStep(0, { id: 'first', durationMs: null }),
+      partitionStep(0, { id: 'second', when: { kind: 'after', fault: 'first', ms: 1_000 } }),
+    ])
+    await expectOk(instructor.command({ kind: 'plan', plan }))
+    await startRound(instructor, 3, true)
+    for (const cluster of [0, 1]) await until('the first fault', () => startedFaults(instructor, cluster)[0])
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await expectOk(instructor.command({ kind: 'heal', cluster: null, id: 'own.first' }))
+    if (restarts) {
+      await server.stop()
+      server = await startTestServer({ folder })
+    }
+    const page = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await page.first('instructorView')
+    await expectOk(page.command({ kind: 'resume' }))
+    for (const cluster of [0, 1]) {
+      await expect
+        .poll(() => startedFaults(page, cluster).map(({ fault }) => fault))
+        .toEqual(['own.first', 'own.second'])
+      expect(endedFaultIds(page, cluster)).toEqual(['own.first'])
+    }
+  })
+})
