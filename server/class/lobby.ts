@@ -64,6 +64,7 @@ export function lobbyFields({
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     scoresLive: record.scoresLive === true,
+    faultsHidden: record.faultsHidden === true,
     standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,
   }
 }

@@ -3,7 +3,7 @@ import { compareCauses, isUnsafe } from '#shared/analysis/root-cause.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { FirstViolation } from '#shared/classroom/history.ts'
-import { withResults } from '#shared/classroom/round-results.ts'
+import { withResults, withShortlist } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
@@ -171,13 +171,16 @@ export class RoundLifecycle {
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'Round ended.')
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
+    const shortlist = this.#class.scores.shortlist()
     const details = {
       endedAtMs: this.#class.recordStore.wallMs(),
       firstViolation: firstViolationOf(this.current),
       mistakes: this.#class.scores.mistakeCounts(),
     }
     await createRecordings(this.#class, this.#class.record.playing)
-    await this.#class.recordStore.change(record => startDebrief(withResults(record, results, details)))
+    await this.#class.recordStore.change(record =>
+      startDebrief(withResults(withShortlist(record, shortlist), results, details)),
+    )
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.
@@ -210,7 +213,11 @@ export class RoundLifecycle {
       ...(stage && { stage }),
       ...(position === undefined ? {} : { position }),
     }
-    this.#class.connections.sendToInstructors('recordings', { ...roundInfo, recordings: all })
+    this.#class.connections.sendToInstructors('recordings', {
+      ...roundInfo,
+      recordings: all,
+      ...(playing.shortlist && { shortlist: playing.shortlist }),
+    })
     for (const [id, page] of this.#class.connections.students) {
       const place = seatOf(this.#class.record, id)
       page.send('recordings', {

@@ -1,6 +1,7 @@
 import { matchesHash } from '#platform'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import type { ProjectorView } from '#shared/wire/messages.ts'
+import { publicFaults } from '#shared/seat/visibility.ts'
+import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
@@ -25,6 +26,12 @@ export async function countSubmissions({ id, store, record: { shown, round } }: 
     if (!(error instanceof StoreError)) throw error
     return null
   }
+}
+
+function faultsOf({ record, round }: ClassSession, index: number): Pick<ProjectorCluster, 'faults'> {
+  const cluster = record.phase === 'round' ? round?.clusters[index] : undefined
+  const faults = cluster && publicFaults(cluster.sim.world.faults, cluster.mission, record)
+  return faults ? { faults } : {}
 }
 
 /**
@@ -75,7 +82,9 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...scores.projectorView(cluster),
+      ...faultsOf(session, cluster),
     })),
+    ...(phase === 'debrief' && record.playing?.shortlist && { shortlist: record.playing.shortlist }),
     previous: phase === 'debrief' ? previousResults(record) : null,
     question: session.questions.viewFor({ role: 'projector' }),
     activeSlide:

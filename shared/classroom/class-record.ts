@@ -59,6 +59,8 @@ export interface ClassRecord {
   survey?: SurveyStates
   /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
+  /** Whether the projector view leaves out the running faults. */
+  faultsHidden?: boolean
   /**
    * Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_DEFAULT`.
    */
@@ -158,6 +160,8 @@ export interface RoundRecord {
   chaos: boolean
   plan?: FaultPlan
   clusters: readonly RoundCluster[]
+  /** Once the round is over, the clusters that the class's debrief analyses. Absent means all of them. */
+  shortlist?: readonly number[]
 }
 
 interface RoundCluster {

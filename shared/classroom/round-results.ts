@@ -72,3 +72,7 @@ export function withResults(
     summaries: [...summariesOf(record), { ...summarize(latest), ...details }].slice(-HISTORY_LENGTH_MAX),
   }
 }
+
+/** Stores which clusters of the round that has just ended are analysed for the debrief. */
+export const withShortlist = (record: ClassRecord, shortlist: readonly number[] | null): ClassRecord =>
+  record.playing === null || shortlist === null ? record : { ...record, playing: { ...record.playing, shortlist } }

@@ -1,5 +1,6 @@
 import { clockAt } from '../sim/engine/clock.ts'
-import type { Clock } from '../sim/model/world.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { ActiveFault, Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes } from '../sim/model/types.ts'
@@ -38,6 +39,23 @@ export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' 
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'all' }>): Fact
 export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null {
   return viewer.kind === 'all' ? fact : withoutHiddenFields(localFactOf(fact, viewer), viewer.hiddenFields)
+}
+
+/** A running fault as the whole room may see it. Its id would tell who started it, and its end lies in the future. */
+export type PublicFault = Pick<ActiveFault, 'type' | 'params' | 'phase'>
+
+/**
+ * Returns what the projector view may show of a cluster's running faults, or null if they are withheld: by the
+ * instructor, during a question that they might answer, or if roles are secret, because a silent node without a fault
+ * would be a traitor. See docs/decisions/35-the-projector-shows-running-faults.md.
+ */
+export function publicFaults(
+  running: readonly ActiveFault[],
+  { setup }: Pick<Mission, 'setup'>,
+  { faultsHidden, question }: { faultsHidden?: boolean; question?: object },
+): PublicFault[] | null {
+  if (faultsHidden === true || question !== undefined || setup.secretRoles !== undefined) return null
+  return running.map(({ type, params, phase }) => ({ type, params, phase }))
 }
 
 /** Results of `withoutHiddenFields`, so that a value that is shared between snapshots is still shared afterwards. */

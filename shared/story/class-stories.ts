@@ -2,7 +2,7 @@
 // recordings, so the server stores no more than a subject and the number of a step.
 
 import type { Mission } from '../sim/model/mission.ts'
-import type { RootCause } from '../sim/model/results.ts'
+import type { RootCause, RoundResult } from '../sim/model/results.ts'
 import type { StoryStep } from '../sim/model/view/story.ts'
 import type { Steps } from './diagram.ts'
 import { buildStoryInSteps, rankByCriteria } from './story.ts'
@@ -39,8 +39,7 @@ export function* storyFramesInSteps(
 }
 
 /** Prefers a violation, then a broken assumption, then safety that students earned without luck and under test. */
-function rankOf({ results }: AnalysedRound): number {
-  const { safety, moves } = results.result()
+export function storyRankOf({ safety, moves }: RoundResult): number {
   return rankByCriteria([
     safety.causes > 0,
     safety.brokenAssumption !== undefined,
@@ -62,7 +61,7 @@ const namedCauseOf = ({ round, cause }: ChosenCause): RootCause =>
         effect.severity === cause.effect.severity,
     ) ?? cause
 
-/** Computes the stories of a class from the rounds of all its clusters, and yields often. */
+/** Computes the stories of a class from its shortlisted rounds, and yields often. */
 export function* classStoriesInSteps(
   mission: Mission,
   rounds: readonly AnalysedRound[],
@@ -71,7 +70,7 @@ export function* classStoriesInSteps(
   const cluster = chosen?.origin?.recording.header.cluster ?? null
   const frames = chosen === null ? [] : yield* storyFramesInSteps(mission, chosen.round, namedCauseOf(chosen))
   const ofCause = frames.map(frame => ({ ...frame, chosen, cluster }))
-  const [best] = rounds.toSorted((a, b) => rankOf(b) - rankOf(a))
+  const [best] = rounds.toSorted((a, b) => storyRankOf(b.results.result()) - storyRankOf(a.results.result()))
   if (best === undefined || (chosen !== null && rounds.includes(chosen.round)))
     return { cause: ofCause, class: ofCause }
 

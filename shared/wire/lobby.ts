@@ -69,6 +69,8 @@ export const Lobby = schema(
     durationMs: t.number(),
     /** Whether scores are shown during a round. */
     scoresLive: t.boolean(),
+    /** Whether the projector view leaves out the running faults. */
+    faultsHidden: t.boolean(),
     /** Seconds of inactivity after which a bot stands in for a student. 0 means never. */
     standInAfterS: t.number(),
     /** Whether one browser may take several seats. */

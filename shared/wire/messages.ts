@@ -12,6 +12,7 @@ import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
+import type { PublicFault } from '../seat/visibility.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -174,6 +175,8 @@ export type InstructorCommand =
   | { kind: 'discard-survey'; time: SurveyTime }
   /** Sets whether students and the projector view see stars and safety during the round or only after it. */
   | { kind: 'scores'; live: boolean }
+  /** Sets whether the projector view leaves out the running faults. */
+  | { kind: 'projector-faults'; hidden: boolean }
   /** Ends the class permanently. */
   | { kind: 'close' }
   | SessionCommand
@@ -240,6 +243,8 @@ export interface MessagesToClient extends SeatMessages {
     stage?: Stage
     position?: string
     recordings: { cluster: number; name: string; id: string }[]
+    /** For instructors, the clusters that the class's debrief analyses. Absent means all. */
+    shortlist?: readonly number[]
   }
   /** To everyone, on joining and on change: the current question, or null. */
   question: { question: QuestionView | null }
@@ -357,6 +362,8 @@ export interface ProjectorView {
   clusters: readonly ProjectorCluster[]
   /** In the debrief, the results of the latest comparable round, if there is one. */
   previous: RoundResults | null
+  /** In the debrief, the clusters that it analyses. Absent means all. */
+  shortlist?: readonly number[]
   question: QuestionView | null
   /** The current slide, how long it has been shown and, for a worksheet, the number of submissions. */
   activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
@@ -370,6 +377,8 @@ export interface ProjectorCluster {
   recording: string | null
   /** Present while scores are live, and after the round. */
   result: ClusterResult | null
+  /** Present during a round, unless the faults are withheld. */
+  faults?: readonly PublicFault[]
 }
 /** `GET /api/recordings/ID` returns the recording as text. */
 

@@ -153,6 +153,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
     z.strictObject({ kind: z.literal('real-names'), on: z.boolean() }),
     z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
+    z.strictObject({ kind: z.literal('projector-faults'), hidden: z.boolean() }),
     z.strictObject({ kind: z.literal('close') }),
     ...sessionCommandSchemas,
   ]) satisfies z.ZodType<InstructorCommand>

@@ -121,6 +121,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },
+  { kind: 'projector-faults', hidden: true },
   { kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5 },
   { kind: 'brief' },
   { kind: 'start', chaos: true },

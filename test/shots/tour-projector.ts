@@ -4,6 +4,7 @@ import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
+import { walkHall } from '../e2e/instructor/scripted-hall.ts'
 import { debriefView, openProjector, playRound, showing } from '../e2e/instructor/scripted-projector.ts'
 import type { TourContext } from './tour-context.ts'
 
@@ -96,6 +97,12 @@ async function tourClass(walk: TourContext, mission: Mission): Promise<void> {
 export async function tourProjector(walk: TourContext): Promise<void> {
   const quorumStore = missions['quorum-store']!
   if (walk.wants('projector-class')) await tourClass(walk, quorumStore)
+  if (walk.wants('projector-hall')) {
+    const page = await walk.visit('/privacy')
+    for await (const screen of walkHall(page, walk.url, 60, 5))
+      await walk.capture(`projector-hall-${screen}`, page, true, SIZES.slice(0, 2))
+    await page.close()
+  }
   await tourCause(walk, 'projector-cause-bots-spanish', quorumStore, ['good'], 'es')
   for (const mission of Object.values(missions))
     await tourCause(walk, `projector-cause-${mission.id}`, mission, [

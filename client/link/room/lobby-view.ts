@@ -58,6 +58,7 @@ export interface LobbyView {
   sharedLaptops: boolean
   realNames: boolean
   scoresLive: boolean
+  faultsHidden: boolean
   standInAfterS: number
   /** The slide that the class is being shown. If absent, the screen depends on `phase`. */
   shown?: ActiveSlide
@@ -106,6 +107,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
     scoresLive: state.scoresLive,
+    faultsHidden: state.faultsHidden,
     standInAfterS: state.standInAfterS,
     ...(state.shown ? { shown: JSON.parse(state.shown) as ActiveSlide } : {}),
     clusters: [...state.clusters].map(cluster => ({

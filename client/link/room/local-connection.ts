@@ -147,6 +147,7 @@ export function createLocalConnection(
     sharedLaptops: false,
     realNames: false,
     scoresLive: false,
+    faultsHidden: false,
     standInAfterS: 0,
     readAtMs: now(),
     clusters: [

@@ -50,9 +50,9 @@ function formatLinks(links: StageFault['links'], ids: readonly NodeId[]): string
 
 /**
  * Returns where a fault acts in a cluster with the nodes `ids`, how it is marked, and its label. A type that this
- * version does not have acts nowhere.
+ * version does not have acts nowhere. `labelWithoutNodes` also holds for the same fault on other nodes.
  */
-export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault {
+export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault & { labelWithoutNodes?: string } {
   const { id, type, params, endsAtMs } = fault
   const definition = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   const { nodes, links } = definition ? computeFaultScope(definition, params, ids) : { nodes: [], links: [] }
@@ -61,12 +61,12 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   const title = faultTitle(type)
   if (nodes[0] !== undefined) {
     const label = texts.atNodes({ what: title, nodes: nodes.join(' ') })
-    return { ...common, mark: markAtNode(fault, nodes[0], context), label }
+    return { ...common, mark: markAtNode(fault, nodes[0], context), label, labelWithoutNodes: title }
   }
   if (links[0] === undefined) return { ...common, mark: 'none', label: title }
   const isEverywhere = links.length === ids.length * (ids.length - 1)
   const { mark, what = title } = appearanceOnLink(linkEffectOf(fault, ...links[0], context) ?? {}, isEverywhere)
   // An arrow between the sides of a partition would read as a connection.
   const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
-  return { ...common, mark, label: texts.atLinks({ what, where }) }
+  return { ...common, mark, label: texts.atLinks({ what, where }), ...(!isEverywhere && { labelWithoutNodes: what }) }
 }

@@ -109,7 +109,7 @@ export function ProjectorDebrief({ view, recordingIds, slide: selected, cause, h
   const [ownSlide, setOwnSlide] = useOwnSlide(view)
   const slide = slideDuring(question, ownSlide ?? selected ?? resultSlide('chart'))
   const { part } = slide
-  const frames = useStoryFrames(mission, recordingIds, slide.subject)
+  const frames = useStoryFrames(mission, { ids: recordingIds, shortlist: view.shortlist }, slide.subject)
   useShortcutKeys(event => {
     const direction = KEY_DIRECTIONS[readKey(event)]
     if (!hasKeys || direction === undefined || (question !== null && question.disclosure !== 'answer')) return

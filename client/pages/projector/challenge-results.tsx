@@ -1,12 +1,39 @@
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as projectorTexts } from '#text/projector'
 import { texts } from '#text/stages'
 import { formatBound, GoalValue, listGoalRows } from '../../components/mission-stage/challenge-goal.tsx'
+import { isLargeClass } from './layout.ts'
 import { Screen } from './screen.tsx'
 
-/** Takes the place of the chart after a challenge: each cluster's outcome against the goal. */
+const EXAMPLES_MAX = 5
+
+/** Returns one cluster for each of the most common sets of conditions met. One that met the goal comes first. */
+export function chooseExamples(clusters: readonly ClusterResult[]): ClusterResult[] {
+  const groups = groupBy(clusters, ({ challenge }) =>
+    JSON.stringify([challenge?.objectives.map(({ isMet }) => isMet), challenge?.violations === 0]),
+  )
+  const isMet = ([first]: readonly ClusterResult[]): number => Number(first?.challenge?.isMet === true)
+  return [...groups.values()]
+    .toSorted((a, b) => isMet(b) - isMet(a) || b.length - a.length)
+    .slice(0, EXAMPLES_MAX)
+    .flatMap(group => group.slice(0, 1))
+}
+
+/** Counts the clusters that met each condition, in the order of `listGoalRows`. */
+function countMetConditions(mission: Mission, clusters: readonly ClusterResult[]): number[] {
+  const verdicts = clusters.map(({ challenge }) =>
+    listGoalRows(mission, challenge).map(row => meetsObjective(row, row.value)),
+  )
+  return listGoalRows(mission).map((_, index) => verdicts.filter(met => met[index] === true).length)
+}
+
+/** Takes the place of the chart after a challenge: each cluster's outcome, or a large class's counts and examples. */
 export function ChallengeResults({ mission, clusters }: { mission: Mission; clusters: readonly ClusterResult[] }) {
   const metCount = clusters.filter(({ challenge }) => challenge?.isMet === true).length
+  const named = isLargeClass(clusters) ? chooseExamples(clusters) : clusters
   return (
     <Screen
       class="projector-challenge"
@@ -14,7 +41,7 @@ export function ChallengeResults({ mission, clusters }: { mission: Mission; clus
       subtitle={mission.stages.challenge.title}
       footer={<h2>{texts.question}</h2>}
     >
-      <table style={{ '--rows': clusters.length + 2 }}>
+      <table style={{ '--rows': named.length + 2 }}>
         <thead>
           <tr>
             <td />
@@ -27,7 +54,20 @@ export function ChallengeResults({ mission, clusters }: { mission: Mission; clus
           </tr>
         </thead>
         <tbody>
-          {clusters.map(({ name, challenge }) => (
+          {isLargeClass(clusters) && (
+            <>
+              <tr class="projector-challenge-totals">
+                <th scope="row">{projectorTexts.challenge.metBy}</th>
+                {[...countMetConditions(mission, clusters), metCount].map((count, index) => (
+                  <td key={index}>{projectorTexts.challenge.countOf({ count, total: clusters.length })}</td>
+                ))}
+              </tr>
+              <tr>
+                <td colSpan={listGoalRows(mission).length + 2}>{projectorTexts.challenge.examples}</td>
+              </tr>
+            </>
+          )}
+          {named.map(({ name, challenge }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               {listGoalRows(mission, challenge).map(row => (

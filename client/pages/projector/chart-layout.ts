@@ -1,9 +1,12 @@
 // Lays out the chart of safety against availability. Safety has four rows, by the number of root causes. A row is
 // divided into as many lanes as its marks need in order not to overlap, and the rows share the height accordingly.
+// In a large class only a few clusters have a mark, and each row ends with a histogram of all its clusters.
 // Lengths are in the units of the chart's view box.
 
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
+import { isLargeClass } from './layout.ts'
 import type { Point } from './layout.ts'
 
 export const CHART = { width: 1792, height: 790, top: 56, bottom: 690 }
@@ -27,6 +30,9 @@ const ROW_PADDING = 0.15
 /** An arrow that would be shorter is left out, because its head would not fit. */
 const ARROW_LENGTH_MIN = 18
 const ARROW_SAMPLES = 40
+/** A histogram's height relative to a lane, the width of its bins, and the space for the count above a bar. */
+const HISTOGRAM = { lanes: 1.4, binPercent: 5, countHeight: 34 }
+const BAR_HEIGHT_MIN = 4
 
 type Side = 'left' | 'right'
 type Span = readonly [from: number, to: number]
@@ -42,7 +48,17 @@ export interface ChartMark extends Point {
   arrow: { from: Point; to: Point } | null
 }
 
+/** The clusters of one row within a range of availability. The point is the bar's top left corner. */
+interface ChartBar extends Point {
+  width: number
+  height: number
+  row: number
+  count: number
+}
+
 export interface ChartLayout {
+  /** Empty unless the class is large. */
+  bars: ChartBar[]
   rows: { top: number; height: number }[]
   ticks: { percent: number; x: number }[]
   marks: ChartMark[]
@@ -59,7 +75,24 @@ export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 
 export const countSharedFaults = (results: readonly ClusterResult[]): number =>
   results.length === 0 ? 0 : Math.min(...results.map(({ addedFaultCount }) => addedFaultCount))
 
-const rowOf = ({ safety }: ClusterResult): number => Math.min(ROW_COUNT - 1, safety.causes)
+export const rowOf = ({ safety }: ClusterResult): number => Math.min(ROW_COUNT - 1, safety.causes)
+
+/**
+ * Returns the clusters of a large class that are worth discussing. Of each kind it is the one that served the most:
+ * safe with the most stars, if possible after an unsafe round; safe by luck; safe without a star; and unsafe.
+ */
+function chooseNotable(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ClusterResult[] {
+  const ranked = current.toSorted((a, b) => percentServed(b.availability) - percentServed(a.availability))
+  const earned = ranked.filter(result => isSafe(result) && !result.safety.isLucky).toSorted((a, b) => b.stars - a.stars)
+  const wasUnsafe = ({ name }: ClusterResult): boolean => previous.some(old => old.name === name && !isSafe(old))
+  const notable = [
+    earned.find(result => result.stars > 0 && wasUnsafe(result)) ?? earned[0],
+    ranked.find(({ safety }) => safety.isLucky),
+    earned.find(({ stars }) => stars === 0),
+    ranked.find(result => !isSafe(result)),
+  ]
+  return current.filter(result => notable.includes(result))
+}
 
 /** A mark's horizontal position and row. */
 interface Place {
@@ -76,7 +109,8 @@ interface Entry extends Place {
 
 interface Lane {
   spans: Span[]
-  isThin: boolean
+  /** The height, relative to that of a lane with solid marks. */
+  weight: number
   y: number
 }
 
@@ -116,16 +150,16 @@ const withClearance = ({ side, span: [from, to] }: LabelPlace): Span =>
   side === 'left' ? [from - LABEL_CLEARANCE, to] : [from, to + LABEL_CLEARANCE]
 
 /** Returns the first lane in which all spans are free, after adding one if necessary. */
-function takeLane(lanes: Lane[], spans: readonly Span[], isThin: boolean): Lane {
+function takeLane(lanes: Lane[], spans: readonly Span[], weight: number): Lane {
   const free = lanes.find(lane => spans.every(span => isFree(lane, span)))
-  const lane = free ?? { spans: [], isThin, y: 0 }
+  const lane = free ?? { spans: [], weight, y: 0 }
   if (free === undefined) lanes.push(lane)
   lane.spans.push(...spans)
   return lane
 }
 
 /** Assigns a lane to every mark. Solid marks come first, so that thin lanes hold only earlier marks. */
-function packLanes(entries: readonly Entry[], radius: number, fontSize: number) {
+function packLanes(entries: readonly Entry[], radius: number, fontSize: number, hasHistograms: boolean) {
   const rows = Array.from({ length: ROW_COUNT }, (): Lane[] => [])
   const solid = entries.map(entry => {
     const lanes = rows[entry.row] ?? []
@@ -135,20 +169,21 @@ function packLanes(entries: readonly Entry[], radius: number, fontSize: number) 
       lanes.some(lane => isFree(lane, mark) && isFree(lane, withClearance(option))),
     )
     const label = fitting ?? options[0] ?? { side: 'left' as const, span: mark }
-    return { entry, label, lane: takeLane(lanes, [mark, withClearance(label)], false) }
+    return { entry, label, lane: takeLane(lanes, [mark, withClearance(label)], 1) }
   })
   const placed = solid.map(item => {
     const { previous, row } = item.entry
     const previousLane =
       previous === null || previous.row === row
         ? item.lane
-        : takeLane(rows[previous.row] ?? [], [around(previous.x, PREVIOUS_RADIUS)], true)
+        : takeLane(rows[previous.row] ?? [], [around(previous.x, PREVIOUS_RADIUS)], THIN_LANE)
     return { ...item, previousLane }
   })
+  if (hasHistograms) for (const lanes of rows) lanes.push({ spans: [], weight: HISTOGRAM.lanes, y: 0 })
   return { rows, placed }
 }
 
-const laneWeight = ({ isThin }: Lane): number => (isThin ? THIN_LANE : 1)
+const laneWeight = ({ weight }: Lane): number => weight
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 const rowWeight = (lanes: readonly Lane[], row: number): number =>
   Math.max(row === 0 ? SAFE_ROW_LANES_MIN : 1, sum(lanes.map(laneWeight)) + ROW_PADDING)
@@ -190,10 +225,37 @@ function isCrossed([left, right]: Span, y: number, height: number, arrows: reado
     .some(point => point.x > left && point.x < right && Math.abs(point.y - y) < height / 2)
 }
 
+/** Lays out each row's histogram on its bottom line, all to one scale. The last bin includes 100%. */
+function layOutBars(
+  results: readonly ClusterResult[],
+  rows: ChartLayout['rows'],
+  laneHeight: number,
+  xOf: (percent: number) => number,
+): ChartBar[] {
+  const { lanes, binPercent, countHeight } = HISTOGRAM
+  const binOf = ({ availability }: ClusterResult): number =>
+    binPercent * Math.floor(Math.min(99, percentServed(availability)) / binPercent)
+  const bins = rows.flatMap(({ top, height }, row) =>
+    [
+      ...groupBy(
+        results.filter(result => rowOf(result) === row),
+        binOf,
+      ),
+    ].map(([percent, { length: count }]) => ({ row, percent, count, bottom: top + height })),
+  )
+  const heightPerCluster = (lanes * laneHeight - countHeight) / Math.max(...bins.map(({ count }) => count))
+  return bins.map(({ row, percent, count, bottom }) => {
+    const height = Math.max(BAR_HEIGHT_MIN, count * heightPerCluster)
+    return { row, count, x: xOf(percent), y: bottom - height, width: xOf(percent + binPercent) - xOf(percent), height }
+  })
+}
+
 /** `previous` holds the results of an earlier round, or none. Clusters are matched by name. */
 export function layOutChart(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ChartLayout {
   const earlierOf = ({ name }: ClusterResult) => previous.find(result => result.name === name)
-  const all = [...current, ...current.flatMap(result => earlierOf(result) ?? [])]
+  const isLarge = isLargeClass(current)
+  const named = isLarge ? chooseNotable(current, previous) : current
+  const all = [...current, ...named.flatMap(result => earlierOf(result) ?? [])]
   const lowest = Math.min(100, ...all.map(({ availability }) => percentServed(availability)))
   const fromPercent = Math.max(0, TICK_PERCENT * (Math.ceil(lowest / TICK_PERCENT) - 1))
   const axis = { left: X.left, right: X.right }
@@ -209,21 +271,21 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   }
   // An arrow that points to an end of the axis leaves only that side for the label, so the axis makes room.
   const findCramped = () =>
-    current.map(entryOf).find(entry => labelSpans(entry, RADIUS_MAX, LABEL.fontSizeMax).length === 0)
+    named.map(entryOf).find(entry => labelSpans(entry, RADIUS_MAX, LABEL.fontSizeMax).length === 0)
   for (let cramped = findCramped(); cramped !== undefined && axis.left < axis.right; cramped = findCramped()) {
     if (cramped.x > CHART.width / 2) axis.right -= GAP
     else axis.left += GAP
   }
-  const entries = current.map(entryOf).toSorted((a, b) => b.x - a.x)
+  const entries = named.map(entryOf).toSorted((a, b) => b.x - a.x)
 
   // Smaller marks may need fewer lanes, so shrink them only until they fit.
-  const hasNotes = current.some(result => describeBriefly(result) !== '')
+  const hasNotes = named.some(result => describeBriefly(result) !== '')
   const fontSizeAt = (size: number): number =>
     Math.min(LABEL.fontSizeMax, (hasNotes ? 2 / (1 + NOTE_SIZE) : 1.3) * size)
   let radius = RADIUS_MAX
-  while (laneHeightOf(packLanes(entries, radius, fontSizeAt(radius)).rows) < 2 * radius + 2) radius--
+  while (laneHeightOf(packLanes(entries, radius, fontSizeAt(radius), isLarge).rows) < 2 * radius + 2) radius--
   const fontSize = fontSizeAt(radius)
-  const { rows: lanes, placed } = packLanes(entries, radius, fontSize)
+  const { rows: lanes, placed } = packLanes(entries, radius, fontSize, isLarge)
   const rows = stackRows(lanes)
 
   const points = placed.map(({ entry, lane, previousLane }) => {
@@ -249,7 +311,8 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
     const percent = fromPercent + index * TICK_PERCENT
     return { percent, x: xOf(percent) }
   })
-  return { rows, ticks, marks, radius, fontSize }
+  const bars = isLarge ? layOutBars(current, rows, laneHeightOf(lanes), xOf) : []
+  return { rows, ticks, bars, marks, radius, fontSize }
 }
 
 export const hasBrokenAssumption = ({ safety }: ClusterResult): boolean => safety.brokenAssumption !== undefined

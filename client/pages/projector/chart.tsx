@@ -1,4 +1,5 @@
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
+import { groupBy } from '#shared/consistency/group-by.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -16,8 +17,10 @@ import {
   layOutChart,
   NOTE_SIZE,
   PREVIOUS_RADIUS,
+  rowOf,
 } from './chart-layout.ts'
 import type { ChartLayout, ChartMark } from './chart-layout.ts'
+import { isLargeClass } from './layout.ts'
 import type { Point } from './layout.ts'
 import { Screen } from './screen.tsx'
 import './chart.css'
@@ -40,11 +43,19 @@ function Arrow({ from, to }: { from: Point; to: Point }) {
   )
 }
 
-function Axes({ rows, ticks, marks, caption }: ChartLayout & { caption: string }) {
-  const isBlameless = marks.some(({ result, row }) => row === 0 && hasBrokenAssumption(result))
+interface AxesProps extends ChartLayout {
+  caption: string
+  clusters: readonly ClusterResult[]
+  previous: RoundResults | null
+}
+
+/** Draws the grid and its headings. In a large class, a row's heading counts its clusters, now and before. */
+function Axes({ rows, ticks, caption, clusters, previous }: AxesProps) {
+  const isBlameless = clusters.some(result => isSafe(result) && hasBrokenAssumption(result))
+  const hasCounts = isLargeClass(clusters)
   const [safeRow] = rows
   return (
-    <g aria-hidden="true">
+    <g aria-hidden={!hasCounts}>
       <rect class="result-safe-row" y={safeRow?.top} width={CHART.width} height={safeRow?.height} />
       {ticks.map(({ percent, x }) => (
         <g key={percent} class="result-tick">
@@ -56,15 +67,24 @@ function Axes({ rows, ticks, marks, caption }: ChartLayout & { caption: string }
       ))}
       {rows.map(({ top, height }, row) => {
         const y = top + height / 2
+        const countIn = (results: readonly ClusterResult[]) => results.filter(result => rowOf(result) === row).length
+        const count = countIn(clusters)
         return (
           <g key={row} class={row === 0 ? 'result-row is-safe' : 'result-row'}>
             <line x2={CHART.width} y1={top + height} y2={top + height} />
             <g transform={`translate(20 ${y - ICON_PX / 2})`}>
               <InvariantStatusIcon state={row === 0 ? 'kept' : 'broken'} sizePx={ICON_PX} />
             </g>
-            <text x={72} y={y}>
+            <text x={72} y={hasCounts ? y - 18 : y}>
               {row === 0 && isBlameless ? t.blamelessRow : t.rows[row]}
             </text>
+            {hasCounts && (
+              <g class="result-count">
+                <text x={72} y={y + 20}>
+                  {previous === null ? texts.clusterCount({ count }) : `${countIn(previous.clusters)} → ${count}`}
+                </text>
+              </g>
+            )}
           </g>
         )
       })}
@@ -186,6 +206,19 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
     .join(' ')
 }
 
+/** Says for a large class what the notes of the marks say for a small one: who was lucky, and why stars are missing. */
+export function describeLargeClass(clusters: readonly ClusterResult[]): string {
+  const luckyCount = clusters.filter(({ safety }) => safety.isLucky).length
+  const words: { readonly [code: string]: string } = resultText.briefShortfall
+  const starless = clusters.filter(({ stars }) => stars === 0)
+  const reasons = [...groupBy(starless, ({ shortfall }) => words[shortfall ?? ''])].flatMap(([reason, { length }]) =>
+    reason === undefined ? [] : `${reason} (${length})`,
+  )
+  return [t.bars, luckyCount > 0 && t.lucky({ count: luckyCount }), reasons.length > 0 && t.noStar({ reasons })]
+    .filter(sentence => sentence !== false)
+    .join(' ')
+}
+
 /** Says in which round all clusters got faults beyond the planned ones, if they did. */
 export function describeSharedFaults(current: RoundResults, previous: RoundResults | null): string | null {
   const [first, second] = [previous, current].filter(
@@ -205,7 +238,7 @@ interface ResultChartProps {
 export function ResultChart({ current, previous, mission }: ResultChartProps) {
   const { clusters, round } = current
   const layout = layOutChart(clusters, previous?.clusters ?? [])
-  const { marks, radius, fontSize } = layout
+  const { bars, marks, radius, fontSize } = layout
   const labels = mission?.play.resultLabels
   const question = chooseChartQuestion(clusters, previous !== null)
   const isAboutClients = question !== 'broken-assumption' && question !== 'lucky' && question !== 'none-safe'
@@ -214,12 +247,17 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
     <Screen
       class="projector-chart"
       title={describeSafety(current)}
-      subtitle={describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous)}
+      subtitle={
+        <>
+          {describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous)}
+          {isLargeClass(clusters) && <b class="result-summary">{describeLargeClass(clusters)}</b>}
+        </>
+      }
       aside={<span>{mission && missionName(mission)}</span>}
       footer={<h2>{t.questions[labels !== undefined && isAboutClients ? 'without-clients' : question]}</h2>}
     >
       <svg class="result-chart" viewBox={`0 0 ${CHART.width} ${CHART.height}`}>
-        <Axes {...layout} caption={labels?.served ?? t.axis} />
+        <Axes {...layout} caption={labels?.served ?? t.axis} clusters={clusters} previous={previous} />
         {previous !== null && <Legend from={previous.round} to={round} />}
         {faultNote !== null && (
           <text x={NOTE_X} y={CHART.top - 28}>
@@ -231,6 +269,14 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
           <g key={result.name} class="result-change">
             {arrow !== null && <Arrow {...arrow} />}
             {earlier !== null && <circle class="result-previous" cx={earlier.x} cy={earlier.y} r={PREVIOUS_RADIUS} />}
+          </g>
+        ))}
+        {bars.map(({ row, count, ...box }) => (
+          <g key={`${row} ${box.x}`} class={row === 0 ? 'result-bar is-safe' : 'result-bar'} aria-hidden="true">
+            <rect {...box} />
+            <text class="result-name" x={box.x + box.width / 2} y={box.y - 19}>
+              {count}
+            </text>
           </g>
         ))}
         {marks.map(mark => (

@@ -11,6 +11,12 @@ export interface Point {
 /** The centre and size of the area assigned to one cluster. */
 export interface GridCell extends Point, Size {}
 
+/** A screen has room to name this many clusters. */
+export const NAMED_CLUSTERS_MAX = 12
+
+/** Returns whether the screens sum the clusters up, instead of naming each. */
+export const isLargeClass = (clusters: readonly unknown[]): boolean => clusters.length > NAMED_CLUSTERS_MAX
+
 /** Margin between a node and the edge of its cluster's cell. */
 const EDGE_PX = 6
 

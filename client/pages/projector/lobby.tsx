@@ -4,7 +4,7 @@ import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { texts } from '#text/projector'
-import { layOutGrid, layOutRing } from './layout.ts'
+import { isLargeClass, layOutGrid, layOutRing } from './layout.ts'
 import type { GridCell } from './layout.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -35,7 +35,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
         </div>
         <QrCode text={joinUrl(view.code)} sizePx={264} label={joinUrl(view.code)} />
       </section>
-      <SeatRings clusters={view.clusters} />
+      {isLargeClass(view.clusters) ? <SeatDots clusters={view.clusters} /> : <SeatRings clusters={view.clusters} />}
       <footer class="projector-count-line">
         <p role="status">
           <Emphasis text={here <= seats ? texts.here({ here, seats }) : texts.hereBeyondSeats({ here })} />
@@ -87,6 +87,33 @@ function SeatRings({ clusters }: Pick<ProjectorView, 'clusters'>) {
   )
 }
 
+/** Draws the clusters of a large class as rings of dots, because names and letters would be too small to read. */
+function SeatDots({ clusters }: Pick<ProjectorView, 'clusters'>) {
+  const element = useRef<HTMLDivElement>(null)
+  const cells = layOutGrid(clusters.length, useSize(element))
+  return (
+    <div class="projector-sea projector-dots" ref={element}>
+      <svg role="img" aria-label={texts.clusterCount({ count: clusters.length })}>
+        {cells.map((cell, index) => {
+          const seats = clusters[index]?.seats ?? []
+          const { radiusPx, points } = layOutRing(seats.length, cell)
+          return points.map(({ x, y }, seat) => (
+            <circle
+              class={seats[seat]?.connected === true ? undefined : 'is-empty'}
+              transform={`translate(${cell.x} ${cell.y}) scale(${DOT_RING_SCALE})`}
+              cx={x}
+              cy={y}
+              r={radiusPx}
+            />
+          ))
+        })}
+      </svg>
+    </div>
+  )
+}
+
+/** Without fog between them, only a gap tells the rings apart. */
+const DOT_RING_SCALE = 0.7
 const GLYPH_WIDTH_PER_RADIUS = 102 / 28
 
 /** Draws a cluster's seats in a ring, with empty seats dotted. */

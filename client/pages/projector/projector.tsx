@@ -89,7 +89,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   // The cause and the story are computed as soon as the round ends, while the class looks at the chart.
   const recordingIds = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = getMissionIfLoaded(view.mission) ?? undefined
-  const cause = useChosenCause(mission, recordingIds)
+  const cause = useChosenCause(mission, { ids: recordingIds, shortlist: view.shortlist })
   // A vote on the cause cannot be answered without its picture, so it waits for the search.
   const isCauseVote =
     question !== null &&

@@ -77,6 +77,7 @@ type RoundCommand = Exclude<
       | 'discard-survey'
       | 'dismiss'
       | 'scores'
+      | 'projector-faults'
       | 'stand-in'
       | 'shared-laptops'
       | 'real-names'

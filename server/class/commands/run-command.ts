@@ -11,6 +11,7 @@ import {
 } from '#shared/classroom/class-phases.ts'
 import { allowSharedLaptops, askForRealNames, renameStudent, setStandInDelay } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
+import { setFaultsHidden } from '#shared/classroom/questions/questions.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
@@ -140,6 +141,8 @@ export async function runCommand(
       return context.survey.discard(commandId, command.time)
     case 'scores':
       return context.scores.setLive(commandId, command.live)
+    case 'projector-faults':
+      return applyChange(context, commandId, record => setFaultsHidden(record, command.hidden))
     case 'stand-in':
       return applyChange(context, commandId, record => setStandInDelay(record, command.afterS))
     case 'shared-laptops':

@@ -110,3 +110,8 @@ export function setScoresLive(record: ClassRecord, live: boolean): ClassChange {
     ? rejectChange({ code: 'class-ended' })
     : acceptChange({ ...record, scoresLive: live })
 }
+
+/** Sets whether the projector view leaves out the running faults, which a node could not know either. */
+export function setFaultsHidden(record: ClassRecord, faultsHidden: boolean): ClassChange {
+  return record.phase === 'closed' ? rejectChange({ code: 'class-ended' }) : acceptChange({ ...record, faultsHidden })
+}

@@ -7,17 +7,18 @@
 //   4. a bot's mistake.
 
 import { isWrongMove } from '../../analysis/decisions/decision-quality.ts'
-import { harmsSoon } from '../../analysis/root-cause.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RootCause } from '../../sim/model/results.ts'
+import { casesOf, compareCases, isLiveness, isSevere, rankCases } from './cases.ts'
+import type { Case } from './cases.ts'
 import { botRoundsInSteps, failingFuturesInSteps } from './other-rounds.ts'
 import { buildCauseSlide } from './slide.ts'
 import type { CauseSlide } from './slide.ts'
-import { isDiscussed, traceCause } from './trace.ts'
+import { traceCause } from './trace.ts'
 
 /** How many cases of one kind of mistake are offered to the mission. Each costs several replays. */
 const CASES_TRIED_MAX = 12
@@ -49,14 +50,7 @@ export interface ChosenCause {
 
 type Steps<Result> = Generator<unknown, Result, void>
 
-/** One violation for which a node is to blame. */
-interface Case {
-  round: AnalysedRound
-  cause: RootCause
-  node: string
-  /** The kind of the wrong move, or `late`. */
-  mistake: string
-}
+type AnalysedCase = Case<AnalysedRound>
 
 interface WrongMove {
   recording: Recording
@@ -71,14 +65,6 @@ export function* analyseRoundInSteps(mission: Mission, recording: Recording): St
   return { recording, results }
 }
 
-const casesOf = (mission: Mission, round: AnalysedRound): Case[] =>
-  round.results.occurrences().flatMap((cause): Case[] => {
-    const { decision, effect } = cause
-    if (!isDiscussed(mission, effect) || !('node' in decision)) return []
-    const mistake = decision.kind === 'late' ? 'late' : decision.move.action.kind
-    return [{ round, cause, node: decision.node, mistake }]
-  })
-
 const wrongMovesOf = (mission: Mission, { recording, results }: AnalysedRound): WrongMove[] =>
   results.quality
     .decisions()
@@ -87,46 +73,11 @@ const wrongMovesOf = (mission: Mission, { recording, results }: AnalysedRound): 
     .filter(fact => fact?.kind === 'acted')
     .map(move => ({ recording, move }))
 
-const isSevere = ({ cause }: Case): boolean => cause.effect.severity === 'severe'
-
-const isLiveness = ({ cause }: Case): boolean => cause.effect.severity === 'liveness'
-
-const isSeenByClient = (item: Case): boolean =>
-  isSevere(item) && item.cause.effect.because.some(n => item.round.results.trace.facts[n]?.kind === 'replied')
-
-const compareCases = (a: Case, b: Case): number =>
-  Number(isSeenByClient(b)) - Number(isSeenByClient(a)) ||
-  Number(isSevere(b)) - Number(isSevere(a)) ||
-  Number(harmsSoon(b.cause)) - Number(harmsSoon(a.cause)) ||
-  a.cause.atMs - b.cause.atMs ||
-  // Of the violations by one decision, the one with the shortest proof is the easiest to picture.
-  a.cause.effect.because.length - b.cause.effect.because.length
-
-/** Groups cases by their kind of mistake, the most frequent first. A node that repeats a mistake counts once. */
-function rankMistakes(cases: readonly Case[]): Case[][] {
-  const sorted = cases.toSorted(compareCases)
-  const countCauses = (group: readonly Case[]): number =>
-    group.filter((a, index) => index === group.findIndex(b => a.round === b.round && a.node === b.node)).length
-  return [...new Set(sorted.map(({ mistake }) => mistake))]
-    .map(mistake => sorted.filter(item => item.mistake === mistake))
-    .map(group => ({ group, count: countCauses(group) }))
-    .toSorted((a, b) => b.count - a.count)
-    .map(({ group }) => group)
-}
-
-/** Returns groups of cases in the order of preference. What really did harm comes first, however rare its mistake. */
-function rankCases(cases: readonly Case[]): Case[][] {
-  const unsafe = rankMistakes(cases.filter(item => !isLiveness(item)))
-  return [
-    ...unsafe.map(group => group.filter(isSeenByClient)),
-    ...unsafe.map(group => group.filter(item => isSevere(item) && !isSeenByClient(item))),
-    ...unsafe.map(group => group.filter(item => !isSevere(item))),
-    ...rankMistakes(cases.filter(isLiveness)),
-  ]
-}
-
 /** Returns the first of the cases that the mission can explain. */
-function* explainFirst(mission: Mission, cases: readonly Case[]): Steps<(Case & { slide: CauseSlide }) | null> {
+function* explainFirst(
+  mission: Mission,
+  cases: readonly AnalysedCase[],
+): Steps<(AnalysedCase & { slide: CauseSlide }) | null> {
   for (const item of cases.slice(0, CASES_TRIED_MAX)) {
     yield
     const traced = traceCause(mission, item.round.recording, item.round.results.trace.facts, item.cause)
@@ -161,7 +112,7 @@ function* explainBots(mission: Mission, nodes: number): Steps<ChosenCause | null
 }
 
 /**
- * Chooses the cause to discuss from the rounds of all clusters, and yields often. Returns null if there are no rounds,
+ * Chooses the cause to discuss from the shortlisted rounds, and yields often. Returns null if there are no rounds,
  * if their start position has its own question, or if the mission can explain no mistake.
  */
 export function* chooseCauseInSteps(mission: Mission, rounds: readonly AnalysedRound[]): Steps<ChosenCause | null> {

@@ -7,6 +7,7 @@ import {
   PREVIOUS_RADIUS,
 } from '#client/pages/projector/chart-layout.ts'
 import type { ChartLayout } from '#client/pages/projector/chart-layout.ts'
+import { NAMED_CLUSTERS_MAX } from '#client/pages/projector/layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
@@ -127,12 +128,28 @@ describe('layOutChart', () => {
     }
   })
 
-  test('keeps the largest class apart and legible when all its results are equal', () => {
-    const round = (causes: number) => Array.from({ length: CLUSTERS_MAX }, (_, index) => result(index, 100, causes))
-    const layout = layOutChart(round(0), round(1))
-    expect(findCollisions(layout)).toEqual([])
-    expect(layout.fontSize).toBeGreaterThanOrEqual(18)
+  test('names only the notable clusters of a large class, and counts all of them in bars', () => {
+    const now = Array.from({ length: 60 }, (_, index) => result(index, index < 40 ? 84 : 95, Number(index >= 40)))
+    now[5] = { ...now[5]!, safety: { ...now[5]!.safety, isLucky: true } }
+    now[6] = { ...now[6]!, stars: 0, shortfall: 'away' }
+    now[50] = result(50, 100, 1)
+    const { marks, bars, ticks } = layOutChart(now, [result(9, 90, 2)])
+    expect(new Set(marks.map(mark => now.indexOf(mark.result)))).toEqual(new Set([5, 6, 9, 50]))
+    expect(bars).toMatchObject([
+      { row: 0, count: 40, x: ticks.find(({ percent }) => percent === 80)?.x },
+      { row: 1, count: 20, height: bars[0]!.height / 2 },
+    ])
   })
+
+  test.each([NAMED_CLUSTERS_MAX, CLUSTERS_MAX])(
+    'keeps %i clusters apart and legible when all results are equal',
+    length => {
+      const round = (causes: number) => Array.from({ length }, (_, index) => result(index, 100, causes))
+      const layout = layOutChart(round(0), round(1))
+      expect(findCollisions(layout)).toEqual([])
+      expect(layout.fontSize).toBeGreaterThanOrEqual(18)
+    },
+  )
 
   test.each(seedsUpTo(sampleSize({ test: 3, soak: 300 })))('lets nothing overlap in random classes, seed %i', seed => {
     for (let count = 1; count <= CLUSTERS_MAX; count++) {

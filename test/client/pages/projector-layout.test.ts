@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { layOutGrid, layOutRing } from '#client/pages/projector/layout.ts'
+import { layOutGrid, layOutRing, NAMED_CLUSTERS_MAX } from '#client/pages/projector/layout.ts'
 import type { Point } from '#client/pages/projector/layout.ts'
-import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 
 /** The space between the lobby's header and footer on three projectors. */
@@ -15,7 +14,11 @@ type Circle = Point & { radiusPx: number }
 const gapBetween = (a: Circle, b: Circle): number => Math.hypot(a.x - b.x, a.y - b.y) - a.radiusPx - b.radiusPx
 /** Returns whether a circle overlaps a cluster's name. Bold glyphs are 0.6 times as wide as they are high. */
 const touchesName = (circle: Circle, name: Point, heightPx: number): boolean =>
-  Math.max(0, Math.abs(circle.x - name.x) - 0.3 * heightPx * Math.max(...CLUSTER_NAMES.map(({ length }) => length))) **
+  Math.max(
+    0,
+    Math.abs(circle.x - name.x) -
+      0.3 * heightPx * Math.max(...CLUSTER_NAMES.slice(0, NAMED_CLUSTERS_MAX).map(({ length }) => length)),
+  ) **
     2 +
     Math.max(0, Math.abs(circle.y - name.y) - heightPx / 3) ** 2 <
   circle.radiusPx ** 2
@@ -23,7 +26,7 @@ const touchesName = (circle: Circle, name: Point, heightPx: number): boolean =>
 describe('projector layout in the lobby', () => {
   test.each(viewports)("at $width px, no node is clipped or overlaps another node or its cluster's name", viewport => {
     const problems: string[] = []
-    for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
+    for (let clusters = 1; clusters <= NAMED_CLUSTERS_MAX; clusters++)
       for (let nodes = 3; nodes <= 7; nodes++) {
         const clusterLayouts = layOutGrid(clusters, viewport).map(place => {
           const { points, radiusPx, nameY } = layOutRing(nodes, place)

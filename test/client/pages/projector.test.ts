@@ -3,11 +3,13 @@ import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
 import { initialView } from '#client/pages/report/document.tsx'
 import {
   describeBrokenAssumption,
+  describeLargeClass,
   describeResults,
   describeSafety,
   describeSharedFaults,
 } from '#client/pages/projector/chart.tsx'
-import { ServedShare } from '#client/pages/projector/in-play.tsx'
+import { chooseExamples } from '#client/pages/projector/challenge-results.tsx'
+import { ServedShares } from '#client/pages/projector/served-shares.tsx'
 import { ResultBand } from '#client/pages/play/debrief/result-band.tsx'
 import { markOf } from '#client/pages/play/debrief/move-list.tsx'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
@@ -96,10 +98,45 @@ test.each([
 
 test('shows availability but no safety while the result is hidden', () => {
   const cluster = { name: 'Heron', seats: [], recording: null, availability: { served: 1, ended: 4 } }
-  const hidden = JSON.stringify(ServedShare({ ...cluster, result: null }))
+  const hidden = JSON.stringify(ServedShares({ clusters: [{ ...cluster, result: null }] }))
   expect(hidden).toContain('25%')
   expect(hidden).not.toContain('not exercised')
-  expect(JSON.stringify(ServedShare({ ...cluster, result }))).toContain('not exercised')
+  expect(JSON.stringify(ServedShares({ clusters: [{ ...cluster, result }] }))).toContain('not exercised')
+})
+
+test('sums up the clients of a large class by requests, with the highest and the lowest share', () => {
+  const clusters = Array.from({ length: 21 }, (_, index) => {
+    const availability = index === 0 ? { served: 0, ended: 20 } : { served: 3, ended: 4 }
+    return { name: 'Heron', seats: [], recording: null, result: null, availability }
+  })
+  expect(JSON.stringify(ServedShares({ clusters }))).toMatch(/21 clusters.*"60%".*Highest.*"75%".*Lowest.*"0%"/)
+})
+
+test('counts the lucky clusters of a large class, and those without a star by reason', () => {
+  const lucky = { ...result, stars: 2, safety: { ...result.safety, isLucky: true } } as const
+  const starless = (['away', 'under-half', 'away'] as const).map(shortfall => ({
+    ...result,
+    stars: 0 as const,
+    shortfall,
+  }))
+  expect(describeLargeClass([lucky, ...starless])).toContain(
+    'Safe by luck: 1. No star: students away (2), under 50% right (1).',
+  )
+})
+
+test('names one cluster that met a challenge, and one for each way of missing it, the most common first', () => {
+  const outcome = (name: string, isMet: boolean, violations: number) => ({
+    ...result,
+    name,
+    challenge: { objectives: [{ metric: 'p50', value: 1, isMet }], violations, isMet: isMet && violations === 0 },
+  })
+  const clusters = [
+    outcome('slow', false, 0),
+    outcome('unsafe', true, 1),
+    outcome('', true, 2),
+    outcome('met', true, 0),
+  ]
+  expect(chooseExamples(clusters).map(({ name }) => name)).toEqual(['met', 'unsafe', 'slow'])
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {

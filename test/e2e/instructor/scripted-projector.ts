@@ -67,8 +67,15 @@ export const showing = (slide: Slide): Pick<ProjectorView, 'activeSlide'> => ({
 })
 
 /** Opens the projector view on a finished round. `show` changes its state and waits for a selector. */
-export async function openProjector(page: Page, url: string, mission: Mission, clusters: PlayedCluster[], lang = 'en') {
-  const initial = debriefView(mission, clusters)
+export async function openProjector(
+  page: Page,
+  url: string,
+  mission: Mission,
+  clusters: PlayedCluster[],
+  lang = 'en',
+  overrides: Partial<ProjectorView> = {},
+) {
+  const initial = { ...debriefView(mission, clusters), ...overrides }
   let view = initial
   await page.route('**/api/projector/*', route => route.fulfill({ json: view }))
   await page.route('**/api/recordings/*', route =>

@@ -52,8 +52,9 @@ export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | 
   const position = findStartPosition(mission, saved?.position)
   const ids = saved?.recordings.map(({ id }) => id) ?? []
   const slide = currentResultSlide(lobby)
-  const cause = useChosenCause(mission ?? undefined, ids)
-  const frames = useStoryFrames(mission ?? undefined, ids, slide?.subject)
+  const recordings = { ids, shortlist: saved?.shortlist }
+  const cause = useChosenCause(mission ?? undefined, recordings)
+  const frames = useStoryFrames(mission ?? undefined, recordings, slide?.subject)
   if (mission === null || ids.length === 0) return null
   const round = { mission, stage: saved?.stage, position, ids, cause: position === undefined ? cause : null }
   if (slide?.part !== 'story') return { ...round, story: null }

@@ -1,0 +1,75 @@
+import type { ComponentChildren } from 'preact'
+import { formatSafety } from '#shared/describe/results.ts'
+import type { ProjectorCluster } from '#shared/wire/messages.ts'
+import { texts } from '#text/projector'
+import { Stars } from '../../components/stars.tsx'
+import { hasBrokenAssumption, isSafe, percentServed } from './chart-layout.ts'
+import { isLargeClass } from './layout.ts'
+
+interface Share {
+  name: string
+  /** Null before any request has ended. */
+  percent: number | null
+  note?: ComponentChildren
+}
+
+const percentOf = (availability: ProjectorCluster['availability']): number | null =>
+  availability === null || availability.ended === 0 ? null : percentServed(availability)
+
+function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
+  const sum = (count: 'served' | 'ended'): number =>
+    clusters.reduce((total, { availability }) => total + (availability?.[count] ?? 0), 0)
+  const percents = clusters.flatMap(({ availability }) => percentOf(availability) ?? []).toSorted((a, b) => a - b)
+  const results = clusters.flatMap(({ result }) => result ?? [])
+  const safe = results.filter(result => isSafe(result) && !hasBrokenAssumption(result))
+  return [
+    {
+      name: texts.clusterCount({ count: clusters.length }),
+      percent: percentOf({ served: sum('served'), ended: sum('ended') }),
+      note: results.length > 0 && texts.shares.safe({ count: safe.length }),
+    },
+    { name: texts.shares.highest, percent: percents.at(-1) ?? null },
+    { name: texts.shares.lowest, percent: percents[0] ?? null },
+  ]
+}
+
+interface ServedSharesProps {
+  clusters: readonly ProjectorCluster[]
+  /** A line for each cluster. A result, which it has only if the instructor made scores live, takes its place. */
+  notes?: readonly string[]
+  columnsMax?: number
+}
+
+/** Shows the share of clients that each cluster has served or, for a large class, the total and the extremes. */
+export function ServedShares({ clusters, notes = [], columnsMax = 4 }: ServedSharesProps) {
+  const shares: Share[] = isLargeClass(clusters)
+    ? sumUp(clusters)
+    : clusters.map(({ name, availability, result }, index) => ({
+        name,
+        percent: percentOf(availability),
+        note:
+          result === null ? (
+            notes[index]
+          ) : (
+            <>
+              <Stars stars={result.stars} /> {formatSafety(result.safety)}
+            </>
+          ),
+      }))
+  const rows = Math.max(1, Math.ceil(shares.length / columnsMax))
+  return (
+    <ul
+      class={shares.some(({ note }) => Boolean(note)) ? 'projector-shares has-notes' : 'projector-shares'}
+      style={{ '--rows': rows, '--columns': Math.max(1, Math.ceil(shares.length / rows)) }}
+    >
+      {shares.map(({ name, percent, note }) => (
+        <li key={name}>
+          <h2>{name}</h2>
+          <b>{percent === null ? '–' : texts.percent({ percent })}</b>
+          <i style={{ '--share': `${percent ?? 0}%` }} />
+          {Boolean(note) && <p>{note}</p>}
+        </li>
+      ))}
+    </ul>
+  )
+}

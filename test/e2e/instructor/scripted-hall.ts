@@ -1,0 +1,105 @@
+// Walks the projector view through the screens of a class of any size. Its results are drawn at random, not played.
+
+import type { Page } from 'playwright-core'
+import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
+import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { PublicFault } from '#shared/seat/visibility.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
+import { openProjector } from './scripted-projector.ts'
+
+const mission = missions['quorum-store']!
+
+/** Cluster 1 is safe by luck, and cluster 2 is safe without a star. */
+function drawResult(round: number, index: number): ClusterResult {
+  const draw = (purpose: string, min: number, max: number) => drawBetween(1, purpose, round, index, min, max)
+  const causes = index < 3 ? 0 : Math.max(0, draw('causes', 2 - 3 * round, 3))
+  const objectives = Object.entries(mission.stages.challenge.goal).map(([metric, { atMost, atLeast = 0 }]) => {
+    const isMet = draw(metric, 0, 2) > 0
+    return { metric, isMet, value: isMet ? (atMost ?? atLeast) : atMost === undefined ? atLeast / 2 : atMost * 2 }
+  })
+  return {
+    name: CLUSTER_NAMES[index]!,
+    scoredBy: 'answers',
+    ...(index % 20 === 2 ? { stars: 0, shortfall: 'away' } : { stars: 2, shortfall: 'wrong-answer' }),
+    availability: { served: draw('served', 30, 50) + draw('more', 20, 50), ended: 100 },
+    safety: {
+      causes,
+      violations: 2 * causes,
+      isExercised: true,
+      ...(causes === 0 && index % 9 === 1 && { isLucky: true }),
+    },
+    challenge: { objectives, violations: 2 * causes, isMet: causes === 0 && objectives.every(({ isMet }) => isMet) },
+    addedFaultCount: 0,
+  }
+}
+
+const fault = (type: string, params: PublicFault['params']): PublicFault => ({
+  type,
+  params: { ...faultRegistry[type]!.presets[0]!.params, ...params },
+  phase: 0,
+})
+
+const VOTE: QuestionView = {
+  n: 2,
+  text: 'A client reads at a node of the minority. Which response is unsafe?',
+  options: ['Its own value', 'An error', 'None, until the partition heals'],
+  open: false,
+  disclosure: 'votes',
+  tally: [187, 100, 11].map(count => ({ count, confidence: null })),
+  participantCount: 300,
+  answerCount: 298,
+  ownAnswer: null,
+  firstVote: { tally: [104, 120, 70].map(count => ({ count, confidence: null })), ownAnswer: null },
+  correctAnswer: null,
+}
+
+/** Shows each screen for `count` clusters of `size` nodes, and yields its name. */
+export async function* walkHall(page: Page, url: string, count: number, size: number, lang = 'en') {
+  const ids = nodeIds(size)
+  const resultsOf = (round: number) => Array.from({ length: count }, (_, index) => drawResult(round, index))
+  const clusters = resultsOf(2).map((result, index) => ({
+    name: result.name,
+    seats: ids.map((node, seat) => ({ node, connected: (index * size + seat) % 17 !== 16, bot: false })),
+    availability: result.availability,
+    recording: null,
+    result,
+  }))
+  const playing = (faultsOf: (index: number) => PublicFault[]) => ({
+    phase: 'round' as const,
+    clusters: clusters.map((cluster, index) => ({ ...cluster, result: null, faults: faultsOf(index) })),
+  })
+  const shared = [
+    fault('adversary', { from: ids, to: ids }),
+    fault('partition', { side: ids.slice(1, 1 + (size >> 1)) }),
+    fault('loss', { from: ['A'], to: ids.slice(-1), share: 100 }),
+  ]
+  const extras = [
+    fault('latency', { from: ids, to: ids }),
+    fault('bridge', { bridge: 'B', side: ['A'] }),
+    fault('pause', { nodes: ['A'] }),
+  ]
+  const differing = (index: number) => [
+    fault('crash', { nodes: [ids[index % size]!] }),
+    ...extras.slice(index, index + 1),
+  ]
+  const screens = [
+    ['lobby', { phase: 'lobby' }, '.projector-sea svg'],
+    ['briefing', { phase: 'briefing' }, '.projector-brief'],
+    ['faults', playing(() => shared), '.fault-picture-partition'],
+    ['play', playing(() => []), '.projector-body > .projector-shares'],
+    ['other-faults', playing(differing), '.fault-picture'],
+    ['vote', { question: VOTE }, '.has-result'],
+    ['chart', {}, '.result-mark'],
+    ['arrows', { round: 2, previous: { round: 1, clusters: resultsOf(1) } }, '.result-previous'],
+    ['challenge', { stage: 'challenge' }, '.projector-challenge'],
+  ] as const
+  const { show } = await openProjector(page, url, mission, [], lang)
+  for (const [name, changes, selector] of screens) {
+    await show({ clusters, connectedCount: count * size, ...changes }, selector)
+    yield name
+  }
+}

@@ -1,0 +1,73 @@
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { SHORTLIST_LENGTH } from '#shared/story/shortlist.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { createTestClass, expectOk, joinAt, startRound, startTestServer, until } from '../harness/classroom.ts'
+import { httpRequest } from '../harness/played-class.ts'
+import { memoryStore } from '../store/memory.ts'
+
+const CRASH = { type: 'crash', params: { nodes: ['B'] } }
+
+/** Starts a round, and crashes B in the first cluster. */
+async function startClass(studentCount: number, mission = 'election', clusterSize = 3) {
+  const store = { ...memoryStore(), async close() {} }
+  let server = await startTestServer({ store })
+  onTestFinished(() => server.stop())
+  const { opened, instructor, students } = await createTestClass(server.url, studentCount)
+  await startRound(instructor, clusterSize, false, { mission, level: 'L2' })
+  await expectOk(instructor.command({ kind: 'fault', cluster: 0, ...CRASH, durationMs: null }))
+  const view = async () =>
+    (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body
+  const faults = async () => (await view()).clusters.map(cluster => cluster.faults)
+  async function restart() {
+    await server.stop()
+    server = await startTestServer({ store })
+    return joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+  }
+  return { instructor, students, view, faults, restart }
+}
+
+describe('the faults in the projector view', () => {
+  const running = [{ ...CRASH, phase: 0 }]
+
+  test('are those of each cluster, without id or end, until the round is over', async () => {
+    const { instructor, faults } = await startClass(6)
+    expect(await faults()).toEqual([running, []])
+    await expectOk(instructor.command({ kind: 'end' }))
+    await instructor.first('recordings')
+    expect(await faults()).toEqual([undefined, undefined])
+  })
+
+  test('are withheld during a question', async () => {
+    const { instructor, faults } = await startClass(1)
+    await expectOk(instructor.command({ kind: 'ask', text: 'Has B crashed?', options: ['Yes', 'No'] }))
+    expect(await faults()).toEqual([undefined])
+    await expectOk(instructor.command({ kind: 'dismiss' }))
+    expect(await faults()).toEqual([running])
+  })
+
+  test('are withheld if roles are secret', async () => {
+    expect(await (await startClass(1, 'byzantine', 5)).faults()).toEqual([undefined])
+  })
+
+  test('can be switched off, which outlasts a restart', async () => {
+    const { instructor, faults, restart } = await startClass(1)
+    await expectOk(instructor.command({ kind: 'projector-faults', hidden: true }))
+    const again = await restart()
+    await until('the round', () => again.lobby.faultsHidden && again.lobby.loadState === '')
+    expect(await faults()).toEqual([undefined])
+    await expectOk(again.command({ kind: 'projector-faults', hidden: false }))
+    expect(await faults()).toEqual([running])
+  })
+})
+
+test('the projector view and the instructor view get the same shortlist, also after a restart', async () => {
+  const { instructor, students, view, restart } = await startClass(30)
+  await expectOk(students[29]!.act({ kind: 'start-election' }))
+  await expectOk(students[29]!.act({ kind: 'become-leader' }))
+  await expectOk(instructor.command({ kind: 'end' }))
+  const { shortlist } = await instructor.first('recordings')
+  expect(shortlist).toHaveLength(SHORTLIST_LENGTH)
+  expect(shortlist).toContain(9)
+  expect((await (await restart()).first('recordings')).shortlist).toEqual(shortlist)
+  expect((await view()).shortlist).toEqual(shortlist)
+})
