@@ -204,5 +204,5 @@ export default defineConfig({
       },
     },
   ],
-  ignorePatterns: ['dist/**', 'node_modules/**', 'client/stage/phaser-entry.js'],
+  ignorePatterns: ['dist/**', 'node_modules/**', 'client/stage/**/phaser-*.js'],
 })

@@ -17,6 +17,8 @@ const PARTITION_LINE_CLEARANCE_PX = 44
 const PARTITION_LINE_WIDTH_PX = 32
 /** On a wide stage a group stays this close to its partition line. */
 const GROUP_WIDTH_PX_MAX = 480
+/** How far the ends of a column of three or more bend towards the other column, in radii. In a line, links overlap. */
+const COLUMN_BEND_RADII = 1.4
 /** Upper limits on half the length of a line across one link: in px, and as a fraction of the link's length. */
 const LINK_PARTITION_LINE_PX = 30
 const LINK_PARTITION_LINE_FRACTION = 0.16
@@ -112,16 +114,19 @@ function layOutGroup(
   const neededPx = PARTITION_LINE_CLEARANCE_PX + r + (inner.length > 0 ? SIDE_LABEL_PX : 0)
   const hasSideLabels = isAtEdge && outer.length > 1 && labelledOffset >= neededPx
   const plainOffset = width * (inner.length > 0 ? 0.76 : 0.52)
-  const column = (members: readonly string[], offset: number, labelSide?: 'left' | 'right') =>
+  const column = (members: readonly string[], offset: number, bendPx: number, labelSide?: 'left' | 'right') =>
     members.map((id, row): [string, NodePosition] => {
       const rowPx = (height - HEAD_ROOM_PX - FOOT_ROOM_PX) / members.length
       const liftPx = labelSide === undefined ? Math.max(0, Math.min(LABEL_BELOW_PX / 3, rowPx / 2 - r * 1.5)) : 0
-      const x = outward === 'left' ? right - offset : left + offset
+      const bentOffset = offset + (members.length > 2 ? bendPx * ((2 * row) / (members.length - 1) - 1) ** 2 : 0)
+      const x = outward === 'left' ? right - bentOffset : left + bentOffset
       return [id, { x, y: HEAD_ROOM_PX + (row + 0.5) * rowPx - liftPx, r, ...(labelSide && { labelSide }) }]
     })
+  const bendPx = r * COLUMN_BEND_RADII
+  const innerOffset = Math.max(PARTITION_LINE_CLEARANCE_PX + r, width * 0.26 - (inner.length > 2 ? bendPx : 0))
   return [
-    ...column(inner, Math.max(PARTITION_LINE_CLEARANCE_PX + r, width * 0.26)),
-    ...(hasSideLabels ? column(outer, labelledOffset, outward) : column(outer, plainOffset)),
+    ...column(inner, innerOffset, bendPx),
+    ...(hasSideLabels ? column(outer, labelledOffset, -bendPx, outward) : column(outer, plainOffset, -bendPx)),
   ]
 }
 

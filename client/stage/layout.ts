@@ -1,5 +1,4 @@
 import { findGrouping, layOutGroups } from './groups.ts'
-import type { PartitionLine } from './groups.ts'
 import type { NodePosition, StagePartition, StageNode, StageScene } from './scene.ts'
 
 /**
@@ -67,7 +66,7 @@ function layOutConnected(scene: LaidOutScene, width: number, height: number): Re
   if (ownNode && scene.hasDrawing === true) return layOutAroundDrawing(ownNode, ring, width, height)
   const base = Math.max(12, Math.min(width / 7, height / 7))
   // Labels hang below nodes, so shift the ellipse up a little.
-  const labelPx = scene.isUnlabeled === true ? 16 : 44
+  const labelPx = scene.isUnlabeled === true ? 16 : ownNode ? 44 : Math.max(24, 54 - base * 0.55)
   const center = { x: width / 2, y: height * (ownNode ? 0.5 : scene.isUnlabeled === true ? 0.53 : 0.47) }
   if (ownNode) positions[ownNode.id] = { ...center, r: Math.min(66, base * 0.82) }
   const r = Math.min(ownNode ? 34 : 30, base * 0.5) * (ring.length > 8 ? 0.75 : 1)
@@ -169,20 +168,6 @@ function layOutAroundDrawing(
   ])
 }
 
-/** Returns the node at a point, with some tolerance for touch, or null. */
-export function nodeAt(positions: Record<string, NodePosition>, x: number, y: number): string | null {
-  let best: string | null = null
-  let bestDistance = Infinity
-  for (const [id, position] of Object.entries(positions)) {
-    const distance = Math.hypot(position.x - x, position.y - y)
-    if (distance <= Math.max(22, position.r + 6) && distance < bestDistance) {
-      best = id
-      bestDistance = distance
-    }
-  }
-  return best
-}
-
 /** Splits the nodes by an infinite line through two points. Returns null if they are all on one side. */
 export function sidesOfLine(
   positions: Record<string, NodePosition>,
@@ -195,55 +180,6 @@ export function sidesOfLine(
     sides[cross < 0 ? 0 : 1].push(id)
   }
   return sides[0].length > 0 && sides[1].length > 0 ? sides : null
-}
-
-/** A partition label's size, its distance from the line, and the space reserved at the top of the stage. */
-const PARTITION_LABEL_PX = { width: 130, height: 40, distance: 32, headRoom: 52 } as const
-
-/**
- * Returns the top left corner of a partition's label: beside one of its lines, inside the stage, and as far as possible
- * from nodes and their labels. Ties go to the higher position.
- */
-export function placePartitionLabel(
-  lines: readonly PartitionLine['line'][],
-  positions: Record<string, NodePosition>,
-  width: number,
-  height: number,
-): { x: number; y: number } {
-  const reach = { x: PARTITION_LABEL_PX.width / 2, y: PARTITION_LABEL_PX.height / 2 }
-  let best = { clearance: -Infinity, x: width / 2, y: reach.y }
-  for (const [a, b] of lines)
-    // A short line may have no room beside it, so the search continues beyond both ends.
-    for (let step = -120; step <= 240; step += 1)
-      for (const side of [1, -1]) {
-        const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
-        const across = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
-        // Labels are wide, so a steep line needs a larger offset than a flat one.
-        const distance =
-          side * (PARTITION_LABEL_PX.distance + Math.abs(across.x) * reach.x + Math.abs(across.y) * reach.y)
-        const x = a.x + ((b.x - a.x) * step) / 120 + across.x * distance
-        const y = a.y + ((b.y - a.y) * step) / 120 + across.y * distance
-        if (
-          x - reach.x < 8 ||
-          x + reach.x > width - 8 ||
-          y - reach.y < PARTITION_LABEL_PX.headRoom ||
-          y + reach.y > height - 8
-        )
-          continue
-        // A node extends from its centre to its label, which hangs 20 px below.
-        const clearance = Math.min(
-          ...Object.values(positions).map(
-            position =>
-              Math.hypot(
-                Math.max(0, Math.abs(x - position.x) - reach.x),
-                Math.max(0, Math.abs(y - position.y - 10) - 10 - reach.y),
-              ) - position.r,
-          ),
-        )
-        const rounded = Math.min(60, Math.round(clearance / 10) * 10)
-        if (rounded > best.clearance || (rounded === best.clearance && y < best.y)) best = { clearance: rounded, x, y }
-      }
-  return { x: best.x - reach.x, y: best.y - reach.y }
 }
 
 /** A peer's position on the stage. `side` runs from -1 (left) to 1 (right). The own node is below, at 0. */

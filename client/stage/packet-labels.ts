@@ -33,7 +33,7 @@ export const labelWidthPx = (label: string): number => label.length * CHARACTER_
 /** Returns the side of a square texture that holds a label and its halo. */
 export const labelSpritePx = (label: string): number => 2 * Math.ceil(labelWidthPx(label) / 2 + 10)
 
-const overlap = (a: Box, b: Box): boolean =>
+export const overlap = (a: Box, b: Box): boolean =>
   Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight
 
 /** Returns the areas that a node and its label cover. */

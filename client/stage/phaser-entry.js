@@ -1,5 +1,5 @@
 // The parts of Phaser that the stage draws with, and no more: the whole of it is more than twice the size. The stage has
-// images and graphics; pointer, time and words are the page's own.
+// images and graphics; `interactive/phaser-plugins.js` adds input and tweens.
 // `import Phaser from 'phaser'` arrives here by an alias of `trimPhaser`; its types stay those of the package.
 
 // Phaser's modules require each other in circles, which only come right in the package's own order: animations first.
@@ -23,5 +23,6 @@ import 'phaser/src/gameobjects/image/ImageFactory'
 import constants from 'phaser/src/const'
 import Game from 'phaser/src/core/Game'
 import ScaleModes from 'phaser/src/scale/const/SCALE_MODE_CONST'
+import Scene from 'phaser/src/scene/Scene'
 
-export default { ...constants, Game, Scale: ScaleModes }
+export default { ...constants, Game, Scene, Scale: ScaleModes }

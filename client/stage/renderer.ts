@@ -1,4 +1,4 @@
-// Starts Phaser for a drawing, such as the cluster stage or a student's board, and keeps it running: it chooses the
+// Starts Phaser for a scene, such as the cluster stage or a student's board, and keeps it running: it chooses the
 // renderer, follows the container's size, and lets the game loop sleep while nothing moves.
 
 import Phaser from 'phaser'
@@ -7,7 +7,7 @@ import type { Surface } from './layers/surface.ts'
 import { readPalette } from './palette.ts'
 import type { RendererName } from './scene.ts'
 
-/** How often a drawing is polled for changes. */
+/** How often a scene is polled for changes. */
 const POLL_MS = 100
 /** WebGL is benchmarked for this long and must reach `FRAMES_PER_SECOND_MIN`. */
 const BENCHMARK_MS = 3000
@@ -18,18 +18,38 @@ const RESTORE_WAIT_MS = 1500
 /** Why a renderer should be replaced. */
 type RendererFailure = 'slow' | 'context-lost'
 
-/** The content of a Phaser scene. */
-export interface Drawing {
-  /** Brings the scene up to date. `changed` asks for one frame, and `moving` for frames until the next poll. */
-  poll(): 'unchanged' | 'changed' | 'moving'
-  /** Places the moving objects, once per frame. */
-  animate(): void
+/** `changed` asks for one frame, and `moving` for frames until the next poll. */
+export type PollResult = 'unchanged' | 'changed' | 'moving'
+/** What a scene needs to know about its canvas. */
+export type SceneHost = Pick<Surface, 'size' | 'pixelScale' | 'palette'>
+
+/** A scene that is measured in CSS pixels, and is asked regularly whether it needs the game loop. */
+export abstract class PolledScene extends Phaser.Scene {
+  protected readonly surface: Surface
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+
+  /** `plugins` names the optional scene plugins to install. */
+  constructor(host: SceneHost, plugins: string[] = []) {
+    super({ plugins })
+    this.surface = { ...host, phaserScene: this, overlays: new Map() }
+  }
+
+  protected get isReducedMotion(): boolean {
+    return this.#reducedMotion.matches
+  }
+
+  init(): void {
+    this.cameras.main.setOrigin(0).setZoom(this.surface.pixelScale)
+  }
+
+  /** Brings the scene up to date. */
+  abstract poll(): PollResult
   /** Discards what has been painted, so that the next poll paints it again. */
-  invalidate(): void
+  abstract invalidate(): void
 }
 
 export interface Renderer {
-  /** Polls the drawing at once. */
+  /** Polls the scene at once. */
   redraw(): void
   destroy(): void
   rendererName(): RendererName
@@ -39,12 +59,14 @@ export interface RendererOptions {
   renderer?: RendererName | 'auto' | undefined
   /** Whether the page shows through. Otherwise the background has the colour `stage`. */
   isTransparent?: boolean
-  /** Called when Phaser has started, and again after a fallback to Canvas. */
-  createDrawing(surface: Surface): Drawing
+  /** The input devices to enable. Default: none. */
+  input?: Phaser.Types.Core.InputConfig
+  /** Called at the start, and again after a fallback to Canvas. */
+  createScene(host: SceneHost): PolledScene
 }
 
 /**
- * Renders a drawing into `container` until destroyed. The renderer `auto` uses WebGL only if it is
+ * Renders a scene into `container` until destroyed. The renderer `auto` uses WebGL only if it is
  * hardware-accelerated, and falls back to Canvas if it is too slow. Any WebGL renderer falls back if its context is
  * lost for good. Sizes are in CSS pixels, and the container may be resized at any time.
  */
@@ -76,12 +98,12 @@ function startGame(
   const size = { width: Math.max(1, container.clientWidth), height: Math.max(1, container.clientHeight) }
   const benchmark = { fromMs: 0, frames: 0 }
   let isDestroyed = false
-  /** Null before Phaser has started and after `destroy`. */
-  let drawing: Drawing | null = null
+  let hasStarted = false
+  const scene = options.createScene({ size, pixelScale, palette })
 
   const poll = (): void => {
-    if (!drawing) return
-    const state = drawing.poll()
+    if (!hasStarted || isDestroyed) return
+    const state = scene.poll()
     const isBenchmarking = renderer === 'webgl' && performance.now() - benchmark.fromMs < BENCHMARK_MS
     if (state === 'moving' || isBenchmarking) game.loop.wake()
     else {
@@ -91,9 +113,9 @@ function startGame(
     }
   }
 
-  /** Redraws everything, even if the drawing is unchanged. */
+  /** Redraws everything, even if the scene is unchanged. */
   const forceRedraw = (): void => {
-    drawing?.invalidate()
+    if (hasStarted && !isDestroyed) scene.invalidate()
     poll()
   }
   // Some browsers lose what was drawn in a background tab, and the scene may then stay static for long. Wait a frame,
@@ -124,22 +146,18 @@ function startGame(
     ...(options.isTransparent === true ? { transparent: true } : { backgroundColor: palette.stage }),
     width: size.width * pixelScale,
     height: size.height * pixelScale,
-    input: { keyboard: false, mouse: false, touch: false, gamepad: false },
+    input: { keyboard: false, mouse: false, touch: false, gamepad: false, windowEvents: false, ...options.input },
     scale: { mode: Phaser.Scale.NONE, zoom: 1 / pixelScale },
-    scene: {
-      create(this: Phaser.Scene) {
-        if (isDestroyed) return
-        this.cameras.main.setOrigin(0).setZoom(pixelScale)
-        drawing = options.createDrawing({ phaserScene: this, size, pixelScale, palette, overlays: new Map() })
+    scene,
+    callbacks: {
+      postBoot() {
+        hasStarted = true
         benchmark.fromMs = performance.now()
         poll()
       },
-      update() {
-        drawing?.animate()
-        benchmark.frames += 1
-      },
     },
   })
+  game.events.on('step', () => (benchmark.frames += 1))
   const pollTimer = setInterval(poll, POLL_MS)
   // The frame rate is meaningful only in a visible tab.
   const benchmarkTimer = setTimeout(() => {
@@ -161,7 +179,6 @@ function startGame(
     redraw: poll,
     destroy: () => {
       isDestroyed = true
-      drawing = null
       document.removeEventListener('visibilitychange', onVisibilityChange)
       clearInterval(pollTimer)
       clearTimeout(benchmarkTimer)

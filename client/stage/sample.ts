@@ -83,7 +83,17 @@ export function sampleGlobalScene(): StageScene {
     nowMs,
     nodes: globalNodes,
     quorumSize: 3,
-    faults: [],
+    faults: [
+      {
+        id: 'cut',
+        type: 'partition',
+        mark: 'partition',
+        label: 'Partition A B | C D E',
+        nodes: [],
+        links: [],
+        endsAtMs: null,
+      },
+    ],
     partitions: [
       {
         key: 'cut',
@@ -92,8 +102,7 @@ export function sampleGlobalScene(): StageScene {
           ['C', 'D', 'E'],
         ],
         oneWay: false,
-        label: 'Partition at 2:14',
-        sublabel: 'heals in 0:17',
+        faultId: 'cut',
         progress: 1,
       },
     ],

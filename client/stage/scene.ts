@@ -55,12 +55,14 @@ export interface StagePacket {
   unknown?: boolean
 }
 
+export type PartitionSides = [string[], string[]]
+
 export interface StagePartition {
   key: string
-  sides: [string[], string[]]
+  /** The fault that causes it, which has the label. */
+  faultId: string
+  sides: PartitionSides
   oneWay: boolean
-  label: string
-  sublabel: string
   /** Progress of the opening animation, from 0 to 1. */
   progress: number
   unknown?: boolean
@@ -96,6 +98,8 @@ export interface FaultPreview {
 }
 
 export interface StageScene {
+  /** Identifies the cluster on a stage that switches between several, so that a switch starts no effects. */
+  key?: string
   viewport: 'student' | 'above'
   nowMs: number
   nodes: StageNode[]
@@ -119,19 +123,23 @@ export type RendererName = 'webgl' | 'canvas'
 export interface StageOptions {
   /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
-  /** Called when nodes have moved. */
-  onLayout?(): void
-  onPick?(id: string): void
-  /** Called with the key of an in-flight packet that is picked. */
-  onPickPacket?(key: string): void
-  onDrawPartition?(sides: [string[], string[]] | null): void
-  /**
-   * Called during a drag with the sides that the line would separate. Null if it separates none, and when the drag
-   * ends.
-   */
-  onPreviewPartition?(sides: [string[], string[]] | null): void
+  /** Called when nodes have moved, or a fault has started or ended. */
+  onLayout?(positions: Record<string, NodePosition>): void
   renderer?: RendererName | 'auto'
   theme: 'dark' | 'light'
+}
+
+/** What an interactive stage lets the user do. */
+export interface StageControls {
+  pickable: readonly StageTarget['kind'][]
+  /** The target with the keyboard focus. */
+  focused: StageTarget | null
+  /** Called with what was picked and where, in CSS pixels from the stage's top left corner. */
+  onPick?: (target: StageTarget, point: Pick<NodePosition, 'x' | 'y'>) => void
+  /** Called at the end of a drag. `sides` is null if the line separates no nodes. */
+  onDrawPartition?: (sides: PartitionSides | null) => void
+  /** Called during a drag with the sides that the line would separate, or null. Called with null when it ends. */
+  onPreviewPartition?: (sides: PartitionSides | null) => void
 }
 
 /** A node's centre and radius, in CSS pixels of the container. */
@@ -146,7 +154,7 @@ export interface NodePosition {
 export interface StageHandle {
   redraw(): void
   destroy(): void
-  setDrawingPartition(on: boolean): void
   rendererName(): RendererName
-  layout(): Record<string, NodePosition>
+  /** On an interactive stage, returns a point at which a click picks the target, or null if it is not drawn. */
+  locate?(target: StageTarget): Pick<NodePosition, 'x' | 'y'> | null
 }

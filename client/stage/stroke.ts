@@ -11,7 +11,7 @@ const STROKE_PX_MIN = 30
 /** A stroke that is this many times longer than the distance between its ends goes around something. */
 const LOOP_RATIO_MIN = 1.5
 
-const distancePx = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
+export const distancePx = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 
 /** Returns whether a point lies inside a polygon, by the even-odd rule. */
 function isInside({ x, y }: Point, polygon: readonly Point[]): boolean {

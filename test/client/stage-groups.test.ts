@@ -9,8 +9,7 @@ const partition = (first: string, second: string, more: Partial<StagePartition> 
   key: first,
   sides: [[...first], [...second]],
   oneWay: false,
-  label: '',
-  sublabel: '',
+  faultId: first,
   progress: 1,
   ...more,
 })

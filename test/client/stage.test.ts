@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { placePartitionLabel, layoutNodes, nodeAt, sidesOfLine } from '#client/stage/layout.ts'
-import { computePartitionLines } from '#client/stage/groups.ts'
+import { layoutNodes, sidesOfLine } from '#client/stage/layout.ts'
 import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
 import type { Palette } from '#client/stage/palette.ts'
 import { previewPartition } from '#client/model/faults/preview.ts'
@@ -126,51 +125,6 @@ test('a drawn line splits the nodes into two sides, or gives null if it separate
   expect(sidesOfLine(square, { x: 200, y: 0 }, { x: 200, y: 100 })).toBeNull()
 })
 
-test("a partition's label fits between two nodes of the replay's small stage", () => {
-  const at = (x: number, y: number) => ({ x, y, r: 15 })
-  const spots = { A: at(94, 73), B: at(266, 52), C: at(373, 105), D: at(266, 158), E: at(94, 138) }
-  const label = placePartitionLabel(
-    [
-      [
-        { x: 0, y: 118 },
-        { x: 439, y: 62 },
-      ],
-    ],
-    spots,
-    439,
-    200,
-  )
-  expect(label.x).toBeGreaterThan(spots.E.x + spots.E.r)
-  expect(label.x + 130).toBeLessThan(spots.D.x - spots.D.r)
-})
-
-test('the label of a blocked link covers no node, for any link', () => {
-  const width = 802
-  const height = 456
-  const ids = [...'ABCDE']
-  const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => node(id)) }, width, height)
-  for (const first of ids)
-    for (const second of ids.filter(id => id > first)) {
-      const partition = { key: '', oneWay: false, label: '', sublabel: '', progress: 1 }
-      const partitionLines = computePartitionLines([{ ...partition, sides: [[first], [second]] }], spots, width, height)
-      const label = placePartitionLabel(
-        partitionLines.map(partitionLine => partitionLine.line),
-        spots,
-        width,
-        height,
-      )
-      for (const spot of Object.values(spots)) {
-        const nearestPoint = {
-          x: Math.max(label.x, Math.min(label.x + 130, spot.x)),
-          y: Math.max(label.y, Math.min(label.y + 40, spot.y)),
-        }
-        expect(Math.hypot(nearestPoint.x - spot.x, nearestPoint.y - spot.y), first + second).toBeGreaterThanOrEqual(
-          spot.r,
-        )
-      }
-    }
-})
-
 test('previews a partition with distinct rings per side and an arrow per direction', () => {
   const aim = previewPartition(['A', 'D'], ['A', 'B', 'C', 'D'])
   expect(aim.sides).toEqual([
@@ -203,11 +157,6 @@ test('previews a partition with distinct rings per side and an arrow per directi
   paintFaultPreview(context as unknown as CanvasRenderingContext2D, aim, square, { fault: '' } as Palette)
   expect(rings.toSorted()).toEqual(['A whole', 'B broken', 'C broken', 'D whole'])
   expect(arrowheads).toHaveLength(8)
-})
-
-test('picks the nearest node within reach of a pointer', () => {
-  expect(nodeAt(square, 14, 16)).toBe('A')
-  expect(nodeAt(square, 50, 50)).toBeNull()
 })
 
 const from = { x: 0, y: 0, r: 10 }

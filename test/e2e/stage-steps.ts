@@ -6,7 +6,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 /** A link is written `B D`, in alphabetical order. `message` counts the messages in flight from 0. */
 type Target = { node: string } | { link: string } | { message: number }
 
-/** Returns where a target is in the viewport. The canvas has no elements, so this reads the keyboard's focus ring. */
+/** Returns where a target is in the viewport. The canvas has no elements, so this asks the caption of the keyboard focus. */
 export async function locateOnStage(view: Page | FrameLocator, target: Target): Promise<{ x: number; y: number }> {
   const list = view.locator('.stage-twin')
   const button =
@@ -15,9 +15,13 @@ export async function locateOnStage(view: Page | FrameLocator, target: Target): 
       : list.locator('node' in target ? `[data-node="${target.node}"]` : `[data-link="${target.link}"]`)
   await view.locator('.stage[aria-busy="false"]').waitFor()
   await button.focus()
-  const { x, y, width, height } = (await view.locator('.stage-focus').boundingBox()) ?? fail('no focus ring')
+  const at = await view.locator('.stage-focus[data-at]').getAttribute('data-at')
   await list.locator(':focus').blur()
-  return { x: x + width / 2, y: y + height / 2 }
+  const [x = NaN, y = NaN] = at?.split(' ').map(Number) ?? []
+  const container = view.locator('.stage-container')
+  const box = (await container.boundingBox()) ?? fail('the stage is hidden')
+  const scale = box.width / (await container.evaluate(element => element.clientWidth))
+  return { x: box.x + x * scale, y: box.y + y * scale }
 }
 
 /** Clicks a target. A message stays in place only while the round is paused. */

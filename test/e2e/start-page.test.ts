@@ -11,7 +11,7 @@ const SETTLE_MS = 2_000
 
 const focusedClass = (page: Page) =>
   page.evaluate(() => document.activeElement?.id || document.activeElement?.className)
-const countdown = (page: Page) => page.locator('.stage-label.is-cut span').innerText()
+const countdown = (page: Page) => page.locator('.fault-label span').innerText()
 
 describe.skipIf(isMissing('chromium'))('the start page', () => {
   const app = setUpApp('start-page')
@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))('the start page', () => {
     const page = await app.laptop()
     await page.emulateMedia({ reducedMotion })
     await page.goto(app.served.url)
-    await page.locator('.stage-label.is-cut').waitFor()
+    await page.locator('.fault-label').waitFor()
     return page
   }
 

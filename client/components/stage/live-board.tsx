@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Board, BoardSize, PartialAction } from '#shared/sim/model/view/board.ts'
 import { fitBoard } from '../../stage/board/fit.ts'
-import type { BoardScene } from '../../stage/board/mount-board.ts'
+import type { BoardState } from '../../stage/board/mount-board.ts'
 import type { Renderer } from '../../stage/renderer.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import { readFontScale } from '../../style/rem.ts'
@@ -42,7 +42,7 @@ function clearingsOf(width: number, height: number, { isCompact }: BoardSize) {
  * Draws a board with Phaser, which is loaded lazily. Until it has started, or if it fails, the board is an SVG. Phaser
  * polls the scene, and draws it at once when one of `inputs` changes.
  */
-function BoardCanvas({ scene, inputs }: { scene: BoardScene; inputs: readonly unknown[] }) {
+function BoardCanvas({ scene, inputs }: { scene: BoardState; inputs: readonly unknown[] }) {
   const container = useRef<HTMLDivElement>(null)
   const renderer = useRef<Renderer | null>(null)
   const latest = useRef(scene)

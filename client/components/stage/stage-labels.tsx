@@ -1,8 +1,7 @@
-// The text on top of the stage's canvas: each node's label, each partition's label, and each group's quorum.
+// The text on top of the stage's canvas: each node's label and each group's quorum.
 
 import { SIDE_LABEL_PX } from '../../stage/groups.ts'
-import type { GroupQuorum, PartitionLine } from '../../stage/groups.ts'
-import { placePartitionLabel } from '../../stage/layout.ts'
+import type { GroupQuorum } from '../../stage/groups.ts'
 import type { NodePosition, StageNode } from '../../stage/scene.ts'
 import { texts } from '#text/common'
 
@@ -17,34 +16,6 @@ export function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: St
     <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}${node.own ? ' is-own' : ''}`} style={style}>
       {node.labelLines.map((line, index) => (index === 0 ? <b>{line}</b> : <span>{line}</span>))}
     </div>
-  )
-}
-
-interface PartitionLabelsProps {
-  partitionLines: readonly PartitionLine[]
-  positions: Record<string, NodePosition>
-  width: number
-  height: number
-}
-
-/** Labels each partition once: above its line between two groups, or else beside its blocked links. */
-export function PartitionLabels({ partitionLines, positions, width, height }: PartitionLabelsProps) {
-  const partitions = new Set(partitionLines.map(({ partition }) => partition).filter(({ label }) => label !== ''))
-  return (
-    <>
-      {[...partitions].map(partition => {
-        const own = partitionLines.filter(partitionLine => partitionLine.partition === partition)
-        const above = own.find(partitionLine => partitionLine.isBetweenGroups)?.line[0]
-        const lines = own.map(({ line }) => line)
-        const { x, y } = above ? { x: above.x, y: 4 } : placePartitionLabel(lines, positions, width, height)
-        return (
-          <div class={`stage-label is-cut${above ? ' is-above' : ''}`} style={{ left: `${x}px`, top: `${y}px` }}>
-            <b>{partition.label}</b>
-            <span>{partition.sublabel}</span>
-          </div>
-        )
-      })}
-    </>
   )
 }
 

@@ -1,9 +1,7 @@
 import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import type { StageFault, StagePartition } from '../../stage/scene.ts'
-import { texts } from '#text/instructor-view'
 import { createFaultStatsTracker } from './fault-effects.ts'
 import type { FaultStats, ObservedFault } from './fault-effects.ts'
 import { toStageFault } from './stage-fault.ts'
@@ -45,7 +43,6 @@ interface Partition {
   sides: [NodeId[], NodeId[]]
   oneWay: boolean
   span: { -readonly [K in keyof PartitionSpan]: PartitionSpan[K] }
-  isFirst: boolean
 }
 
 export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
@@ -60,7 +57,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
   const open = (fault: ObservedFault, phase: number, atMs: SimMs): void => {
     const parts = findPartitions(fault, nodes, phase)
     const span = { key: `${fault.id}.${fault.fact}.${phase}`, fromMs: atMs, toMs: null, parts }
-    const created = parts.map((item, index): Partition => ({ ...item, fault, span, isFirst: index === 0 }))
+    const created = parts.map((item): Partition => ({ ...item, fault, span }))
     partitions.push(...created)
     if (created.length > 0) partitionSpans.push(span)
   }
@@ -118,24 +115,19 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
     partitionsAt: (nowMs, isPaused) =>
       partitions.flatMap((partition, index): StagePartition[] => {
         const { fromMs, toMs } = partition.span
-        const { endsAtMs } = partition.fault
         if (fromMs > nowMs || (toMs !== null && toMs + (isPaused ? 0 : PARTITION_ANIMATION_MS) <= nowMs)) return []
         const progress = isPaused
           ? 1
           : toMs !== null && toMs <= nowMs
             ? 1 - (nowMs - toMs) / PARTITION_ANIMATION_MS
             : Math.min(1, (nowMs - fromMs) / PARTITION_ANIMATION_MS)
-        const healText =
-          endsAtMs === null ? texts.stage.untilHealed : texts.stage.healsIn({ clock: formatDuration(endsAtMs - nowMs) })
         return [
           {
             key: `${partition.fault.id}.${index}`,
             sides: partition.sides,
             oneWay: partition.oneWay,
             progress,
-            // Only the first of a fault's partitions is labelled.
-            label: partition.isFirst ? texts.stage.partitionAt({ clock: formatClock(fromMs, 'm:ss') }) : '',
-            sublabel: !partition.isFirst ? '' : partition.oneWay ? texts.stage.oneWay({ text: healText }) : healText,
+            faultId: partition.fault.id,
           },
         ]
       }),

@@ -56,8 +56,10 @@ export function* buildRecapInSteps(run: TracedRun, debrief: Debrief, names: Boar
     const badges = samples.findLast(({ atMs }) => atMs <= nowMs)?.badges ?? []
     const scene = observer.sceneAt(nowMs, badges, frozen ? paused : running)
     const nodes = scene.nodes.map(node => ({ ...node, own: node.id === debrief.node }))
+    // The caption names any other fault that matters to the moment.
+    const faults = scene.faults.filter(({ mark }) => mark === 'partition')
     // Whether a group has a quorum is what many cards ask.
-    return { ...scene, nodes, frozen, quorumSize: undefined }
+    return { ...scene, nodes, faults, frozen, quorumSize: undefined }
   }
 
   return moments.map((moment, index) => {

@@ -16,7 +16,7 @@ const CACHE_SIZE_MAX = 500
 
 /**
  * Greys out the parts of a scene that a node could not know. A peer is grey if it looks different from its last state
- * in the node's causal past, and a message is grey if its send is not in that past. Partitions are always grey, because
+ * in the node's causal past, and a message is grey if its send is not in that past. Faults are always grey, because
  * no node observes them.
  */
 export class KnownScene {
@@ -53,6 +53,7 @@ export class KnownScene {
       ...scene,
       nodes: scene.nodes.map(stageNode => ({ ...stageNode, unknown: !isKnown(stageNode) })),
       packets: scene.packets.map(packet => (isPacketKnown(packet.key) ? packet : { ...packet, unknown: true })),
+      faults: scene.faults.map(fault => ({ ...fault, unknown: true })),
       partitions: scene.partitions.map(partition => ({ ...partition, unknown: true })),
     }
   }

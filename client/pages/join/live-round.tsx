@@ -42,7 +42,8 @@ function createPlayback(mission: Mission): (isPaused: boolean) => StageScene {
       shape: 'circle',
       labelLines: node.fill === 'empty' ? [] : node.labelLines,
     }))
-    return { ...scene, nodes, quorumSize: undefined, frozen: isPaused }
+    const faults = scene.faults.filter(({ mark }) => mark === 'partition')
+    return { ...scene, nodes, faults, quorumSize: undefined, frozen: isPaused }
   }
 }
 

@@ -94,7 +94,6 @@ export function ControlSamples() {
   )
 }
 
-const isDrawingPartition = signal(false)
 const lastPartition = signal('none drawn')
 
 /** Shows the same moment from a student's view and from the instructor's, where a partition can be drawn. */
@@ -106,22 +105,13 @@ export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
         <Stage
           scene={sampleGlobalScene}
           theme={theme}
-          isDrawingPartition={isDrawingPartition.value}
           onDrawPartition={sides => {
             lastPartition.value = (sides ?? []).map(side => side.join(' ')).join(' from ')
           }}
           label="Heron, as it is"
         />
       </div>
-      <Button
-        icon="cut"
-        pressed={isDrawingPartition.value}
-        onClick={() => {
-          isDrawingPartition.value = !isDrawingPartition.value
-        }}
-      >
-        Draw a partition
-      </Button>{' '}
+
       <span class="quiet">Partition: {lastPartition.value}</span>
     </>
   )

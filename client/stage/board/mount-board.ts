@@ -1,8 +1,7 @@
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import { parseRenderer } from '../detect-webgl.ts'
-import type { Surface } from '../layers/surface.ts'
-import { startRenderer } from '../renderer.ts'
-import type { Drawing, Renderer } from '../renderer.ts'
+import { PolledScene, startRenderer } from '../renderer.ts'
+import type { PollResult, Renderer, SceneHost } from '../renderer.ts'
 import type { StagePacket } from '../scene.ts'
 import { createMarkLayer } from './marks.ts'
 import { createPacketLayer } from './packets.ts'
@@ -11,7 +10,7 @@ import { createPacketLayer } from './packets.ts'
 const PAUSE_DETECTION_MS = 80
 
 /** What a board shows now. */
-export interface BoardScene {
+export interface BoardState {
   board: Board
   size: BoardSize
   /** CSS pixels per board px. */
@@ -21,63 +20,78 @@ export interface BoardScene {
   nowMs(): number
 }
 
-function createBoardDrawing(surface: Surface, scene: () => BoardScene): Drawing {
-  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
-  const createLayers = ({ size, scale }: BoardScene) => ({
-    size,
-    scale,
-    marks: createMarkLayer(surface, size, scale),
-    packets: createPacketLayer(surface, size, scale),
-  })
-  let layers: ReturnType<typeof createLayers> | null = null
-  let drawnBoard: Board | null = null
-  let packetCount = 0
-  const clock = { valueMs: 0, advancedAtMs: 0 }
+interface BoardLayers extends Pick<BoardState, 'size' | 'scale'> {
+  marks: ReturnType<typeof createMarkLayer>
+  packets: ReturnType<typeof createPacketLayer>
+}
 
-  function invalidate(): void {
-    layers?.marks.destroy()
-    layers?.packets.destroy()
-    layers = null
-    drawnBoard = null
+/** Draws a student's board. Its handles are DOM elements, so the scene takes no input. */
+class BoardScene extends PolledScene {
+  readonly #readState: () => BoardState
+  readonly #onReady: () => void
+  #layers: BoardLayers | null = null
+  #drawnBoard: Board | null = null
+  #packetCount = 0
+  #clock = { valueMs: 0, advancedAtMs: 0 }
+
+  constructor(host: SceneHost, readState: () => BoardState, onReady: () => void) {
+    super(host)
+    this.#readState = readState
+    this.#onReady = onReady
   }
 
-  /** Returns whether anything is still moving. */
-  function animate(): boolean {
-    if (layers === null) return false
-    const current = scene()
-    const realMs = performance.now()
-    const valueMs = current.nowMs()
-    if (valueMs !== clock.valueMs) Object.assign(clock, { valueMs, advancedAtMs: realMs })
-    packetCount = layers.packets.draw(current.packets(), current.board, valueMs, reducedMotion.matches)
-    const isRunning = realMs - clock.advancedAtMs < PAUSE_DETECTION_MS
-    return layers.marks.animate(realMs) || (packetCount > 0 && isRunning)
+  create(): void {
+    this.#onReady()
   }
 
-  function poll(): ReturnType<Drawing['poll']> {
-    const current = scene()
-    if (layers?.size !== current.size || layers.scale !== current.scale) invalidate()
-    const isFirst = layers === null
-    layers ??= createLayers(current)
+  override update(): void {
+    this.#animate()
+  }
+
+  override poll(): PollResult {
+    const { board, size, scale } = this.#readState()
+    if (this.#layers?.size !== size || this.#layers.scale !== scale) this.invalidate()
+    const isFirst = this.#layers === null
+    this.#layers ??= {
+      size,
+      scale,
+      marks: createMarkLayer(this.surface, size, scale),
+      packets: createPacketLayer(this.surface, size, scale),
+    }
     const hasChanged =
-      current.board !== drawnBoard &&
-      layers.marks.show(current.board.marks, performance.now(), isFirst || reducedMotion.matches)
-    drawnBoard = current.board
-    const previousPacketCount = packetCount
-    if (animate()) return 'moving'
-    return isFirst || hasChanged || packetCount !== previousPacketCount ? 'changed' : 'unchanged'
+      board !== this.#drawnBoard &&
+      this.#layers.marks.show(board.marks, performance.now(), isFirst || this.isReducedMotion)
+    this.#drawnBoard = board
+    const previousPacketCount = this.#packetCount
+    if (this.#animate()) return 'moving'
+    return isFirst || hasChanged || this.#packetCount !== previousPacketCount ? 'changed' : 'unchanged'
   }
 
-  return { poll, animate: () => void animate(), invalidate }
+  override invalidate(): void {
+    this.#layers?.marks.destroy()
+    this.#layers?.packets.destroy()
+    this.#layers = null
+    this.#drawnBoard = null
+  }
+
+  /** Places the moving objects. Returns whether anything is still moving. */
+  #animate(): boolean {
+    if (this.#layers === null) return false
+    const state = this.#readState()
+    const realMs = performance.now()
+    const valueMs = state.nowMs()
+    if (valueMs !== this.#clock.valueMs) this.#clock = { valueMs, advancedAtMs: realMs }
+    this.#packetCount = this.#layers.packets.draw(state.packets(), state.board, valueMs, this.isReducedMotion)
+    const isRunning = realMs - this.#clock.advancedAtMs < PAUSE_DETECTION_MS
+    return this.#layers.marks.animate(realMs) || (this.#packetCount > 0 && isRunning)
+  }
 }
 
 /** Draws and animates a board in `container` until destroyed. Calls `onReady` when Phaser has started. */
-export function mountBoard(container: HTMLElement, scene: () => BoardScene, onReady: () => void): Renderer {
+export function mountBoard(container: HTMLElement, readState: () => BoardState, onReady: () => void): Renderer {
   return startRenderer(container, {
     renderer: parseRenderer(location.search),
     isTransparent: true,
-    createDrawing(surface) {
-      onReady()
-      return createBoardDrawing(surface, scene)
-    },
+    createScene: host => new BoardScene(host, readState, onReady),
   })
 }

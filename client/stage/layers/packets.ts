@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import type { PartitionLine } from '../groups.ts'
 import { boxesOfNode, labelSpritePx, placePacketLabels } from '../packet-labels.ts'
 import type { PacketLabel } from '../packet-labels.ts'
-import { packetPoseAt, offsetInQueue, fractionAtLine } from '../packet-motion.ts'
+import { FADE_FRACTION, packetPoseAt, offsetInQueue, fractionAt, fractionAtLine } from '../packet-motion.ts'
 import type { PacketPose } from '../packet-motion.ts'
 import { paintPacket, paintPacketLabel } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
@@ -16,6 +16,8 @@ const ROTATION_STEPS = 24
 /** A packet that has faded further has no label. */
 const LABELLED_ALPHA_MIN = 0.4
 const CROSS_PX = 6
+/** Lets the cross under a dropped packet show. */
+const DROPPED_ALPHA_MAX = 0.35
 
 /** The objects that draw packets. Images are pooled, and unused ones are hidden. */
 export interface PacketSprites {
@@ -26,48 +28,60 @@ export interface PacketSprites {
   pose: PacketPose
 }
 
-/** Draws the packets in flight at the scene's time. Returns how many are visible. */
+/** A visible packet and its centre. */
+export interface DrawnPacket extends Pick<PacketPose, 'x' | 'y'> {
+  packet: StagePacket
+  /** Whether it has reached the place where it is lost. */
+  isDropped: boolean
+}
+
+/** Draws the packets in flight at the scene's time, and returns the visible ones. */
 export function drawPackets(
   surface: Surface,
   { images, labels, tails, pose }: PacketSprites,
   scene: StageScene,
   layout: SceneLayout,
   isReducedMotion: boolean,
-): number {
+): DrawnPacket[] {
   const { palette } = surface
   const { positions, partitionLines, packetPx } = layout
   const queueLengths = new Map<string, number>()
   const wanted: PacketLabel[] = []
-  let visibleCount = 0
+  const drawn: DrawnPacket[] = []
   tails.clear()
   for (const packet of scene.dark === true ? [] : scene.packets) {
     const from = positions[packet.from]
     const to = positions[packet.to]
     if (!from || !to) continue
     const endFraction =
-      packet.fate === 'lost' ? endAtPartitionLine(packet, from, to, partitionLines, packetPx) : undefined
+      (packet.fate === 'lost' ? endAtPartitionLine(packet, from, to, partitionLines, packetPx) : undefined) ??
+      packet.endFraction ??
+      FADE_FRACTION
     if (!packetPoseAt(packet, scene.nowMs, from, to, isReducedMotion, pose, endFraction)) continue
     const queueIndex = packet.heldAt === undefined ? null : nextQueueIndex(queueLengths, packet)
     if (queueIndex !== null) offsetInQueue(packet, queueIndex, pose)
-    if (packet.fate === 'lost' && pose.alpha < 1 && packet.unknown !== true)
-      drawCross(tails, pose, colourNumber(palette.fault))
+    // A packet that is dropped by hand in a paused round has not begun to fade.
+    const isDropped =
+      packet.fate === 'lost' && (pose.alpha < 1 || fractionAt(packet, scene.nowMs, false, endFraction) === endFraction)
+    if (isDropped) pose.alpha = Math.min(pose.alpha, DROPPED_ALPHA_MAX)
+    if (isDropped && packet.unknown !== true) drawCross(tails, pose, colourNumber(palette.fault))
     if (packet.unknown === true) pose.alpha *= unknownAlpha
     const rotationStep = packet.family === 'answer' ? Math.round((pose.angle / (Math.PI * 2)) * ROTATION_STEPS) : 0
     const key = `packet ${packet.family} ${packet.hollow} ${rotationStep} ${packetPx}`
-    const image = showSprite(surface, images[visibleCount], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>
+    const image = showSprite(surface, images[drawn.length], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>
       paintPacket(context, packet, (rotationStep / ROTATION_STEPS) * Math.PI * 2, packetPx, palette),
     )
-    images[visibleCount] = image.setVisible(true).setPosition(pose.x, pose.y).setAlpha(pose.alpha)
-    visibleCount += 1
+    images[drawn.length] = image.setVisible(true).setPosition(pose.x, pose.y).setAlpha(pose.alpha)
+    drawn.push({ packet, x: pose.x, y: pose.y, isDropped })
     if (pose.alpha >= LABELLED_ALPHA_MIN) wanted.push({ label: packet.label, x: pose.x, y: pose.y })
     if (queueIndex === null) drawTail(tails, pose, packetPx, colourNumber(palette[packet.family]))
     // A ring around the head of a queue shows that packets are being held.
     else if (queueIndex === 0)
       tails.lineStyle(1.5, colourNumber(palette['ink-2']), pose.alpha).strokeCircle(pose.x, pose.y, packetPx * 0.82)
   }
-  for (let index = visibleCount; index < images.length; index += 1) images[index]?.setVisible(false)
+  for (let index = drawn.length; index < images.length; index += 1) images[index]?.setVisible(false)
   drawLabels(surface, labels, wanted, layout)
-  return visibleCount
+  return drawn
 }
 
 /** Draws as many of the wanted labels as fit between the nodes. */

@@ -2,6 +2,7 @@ import type Phaser from 'phaser'
 import { paintFaultPreview } from '../paint-fault-preview.ts'
 import type { StageScene } from '../scene.ts'
 import { drawPartitionLines, partitionAnimationStep } from './partitions.ts'
+import { drawFaults } from './faults.ts'
 import { drawFog } from './fog.ts'
 import { drawLinks } from './links.ts'
 import { drawNodes } from './nodes.ts'
@@ -13,8 +14,8 @@ import { hideOverlay, showOverlay } from './surface.ts'
 import type { Surface } from './surface.ts'
 
 /**
- * The Phaser objects of a stage. Depths from the bottom: fog 0, links 1, partitions 3, fault preview 4.5, nodes 5,
- * rings 5.2, tails 5.5, packets 6, their labels 7, drag line 9.
+ * The Phaser objects of a stage. Depths from the bottom: fog 0, links 1, their faults 2, partitions 3, fault preview
+ * 4.5, nodes 5, rings 5.2, faults at nodes 5.3, tails 5.5, packets 6, their labels 7.
  */
 export interface StageLayers {
   surface: Surface
@@ -22,8 +23,7 @@ export interface StageLayers {
   nodes: NodeImages
   rings: Phaser.GameObjects.Graphics
   packets: PacketSprites
-  /** The line that the user drags across the stage. */
-  dragLine: Phaser.GameObjects.Graphics
+  faults: Record<'onLinks' | 'atNodes', Phaser.GameObjects.Graphics>
   /** Identifies the static content as last drawn. Empty forces a redraw. */
   cacheKey: string
 }
@@ -36,14 +36,14 @@ export function createLayers(surface: Surface): StageLayers {
     nodes: new Map(),
     rings: graphics(5.2),
     packets: { images: [], labels: [], tails: graphics(5.5), pose: { x: 0, y: 0, alpha: 1, angle: 0 } },
-    dragLine: graphics(9),
+    faults: { onLinks: graphics(2), atNodes: graphics(5.3) },
     cacheKey: '',
   }
 }
 
 /** Serialises everything but the packets and the fog, rounded to the finest visible step. */
 function staticCacheKey(
-  { viewport, dark, hasDrawing, nodes, faultPreview, partitions }: StageScene,
+  { viewport, dark, hasDrawing, nodes, faults, faultPreview, partitions }: StageScene,
   { positions }: SceneLayout,
   size: Surface['size'],
 ): string {
@@ -60,6 +60,7 @@ function staticCacheKey(
       timers: node.timers?.map(fraction => Math.round(fraction * 60)),
       ring: node.ring && Math.round(node.ring.fraction * 120),
     })),
+    faults,
     faultPreview,
     partitions.map(cut => [cut.key, cut.sides, partitionAnimationStep(cut.progress), cut.unknown === true]),
   ])
@@ -74,6 +75,7 @@ export function drawStaticLayers(layers: StageLayers, scene: StageScene, layout:
     drawNodes(surface, nodes, scene, layout)
     drawLinks(links, surface.palette, scene, layout)
     drawRings(rings, surface.palette, scene, layout)
+    drawFaults(layers.faults, surface.palette, scene, layout)
     drawPartitionLines(surface, layout)
     drawFaultPreview(surface, scene, layout)
     layers.cacheKey = cacheKey

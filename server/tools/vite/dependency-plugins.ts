@@ -8,6 +8,7 @@ const top = join(import.meta.dirname, '../../..')
 
 const PHASER_ALIASES: readonly Alias[] = [
   { find: /^phaser$/, replacement: join(top, 'client/stage/phaser-entry.js') },
+  { find: /^#phaser-plugins$/, replacement: join(top, 'client/stage/interactive/phaser-plugins.js') },
   // Phaser loads this with `require`, so it needs the CommonJS build rather than an ES module namespace.
   { find: /^eventemitter3$/, replacement: createRequire(import.meta.url).resolve('eventemitter3') },
   // The package does not export its source modules, so resolve them by file path.
@@ -29,12 +30,12 @@ const PHASER_FEATURE_FLAGS: Record<string, boolean> = {
 
 /**
  * Modules that Phaser looks up only when they are used: filters, noise, tile maps, meshes, lights, dynamic or
- * file-based textures, input devices, and the maths of 3D. The stage uses none of them.
+ * file-based textures, the keyboard, and the maths of 3D. The stage uses none of them.
  */
 const UNUSED_PHASER_MODULES = new RegExp(
   `phaser/src/(${[
     'filters/',
-    'input/(keyboard/Keyboard|mouse/Mouse|touch/Touch)Manager',
+    'input/keyboard/KeyboardManager',
     'math/(Hash|Quaternion|Euler|Matrix3|Vector4|RotateVec3|(angle|distance|easing|fuzzy|interpolation|snap)/index)',
     'renderer/webgl/renderNodes/(DynamicTextureHandler|BatchHandler(Strip|Tri)\\.js|submitter/SubmitterMesh)',
     'textures/(DynamicTexture\\.js|parsers/(?!index|Canvas|Image))',

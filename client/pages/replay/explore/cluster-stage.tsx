@@ -35,6 +35,7 @@ export function ClusterStage({ round, cursor, node, badges, onPick }: ClusterSta
         theme="dark"
         label={texts.truth({ cluster })}
         scene={scene}
+        pickable={['node']}
         onPick={target => target.kind === 'node' && onPick(target.node)}
       />
       {node !== null && <p class="replay-grey">{texts.greyFor({ node })}</p>}

@@ -432,7 +432,7 @@ describe('partial partitions', () => {
       expect((from.y + to.y) / 2).toBeCloseTo((a.y + b.y) / 2, 3)
       expect(Math.hypot(to.x - from.x, to.y - from.y)).toBeLessThan(70)
     }
-    expect(partitions.filter(partition => partition.label !== '')).toHaveLength(1)
+    expect(new Set(partitions.map(({ faultId }) => faultId)).size).toBe(1)
   })
   test('a bridge has one partition line between its sides', () => {
     const params = { bridge: 'A', side: ['B', 'C'] }

@@ -152,8 +152,7 @@ describe('ClusterObserver', () => {
     expect(open).toMatchObject({
       oneWay: false,
       progress: 1,
-      label: 'partition at 0:47',
-      sublabel: 'heals in 1:09',
+      faultId: observer.sceneAt(48_000, badges, options).faults[0]!.id,
     })
     expect(observer.sceneAt(47_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.25)
     expect(observer.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
