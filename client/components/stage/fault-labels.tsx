@@ -21,7 +21,7 @@ interface FaultLabelsProps extends Pick<LabelSpace, 'positions' | 'partitionLine
 function measureTexts(stage: HTMLElement): Box[] {
   const origin = stage.getBoundingClientRect()
   const scale = origin.width / stage.offsetWidth
-  return [...stage.querySelectorAll('.stage-labels > *')].map(element => {
+  return [...stage.querySelectorAll('.stage-labels :is(b, span, p)')].map(element => {
     const { x, y, width, height } = element.getBoundingClientRect()
     const halfWidth = width / scale / 2
     const halfHeight = height / scale / 2

@@ -1,6 +1,6 @@
 // The stage as a list, for screen readers and the keyboard. Its targets share one tab stop.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { texts } from '#text/common'
 import { texts as targetTexts } from '#text/stage-targets'
 import { readKey } from '../../model/read-key.ts'
@@ -58,6 +58,11 @@ function dataAttributeOf(target: StageTarget) {
   return target.kind === 'link' ? { 'data-link': target.nodes.join(' ') } : { 'data-message': target.key }
 }
 
+/** Keeps messages in a fixed order, because an element that moves in the list loses the focus. */
+const bySendOrder = (a: StageTarget, b: StageTarget): number => sendNumber(a) - sendNumber(b)
+const sendNumber = (target: StageTarget): number => (target.kind === 'message' ? Number.parseFloat(target.key) : -1)
+
+/** Lists the stage's targets as buttons, followed by its partitions and quorums. */
 export function StageList({ scene, label, quorums, isVisible, pickable, locate, onPick, onFocus }: StageListProps) {
   const list = useRef<HTMLUListElement>(null)
   const [current, setCurrent] = useState<StageTarget | null>(null)
@@ -65,13 +70,11 @@ export function StageList({ scene, label, quorums, isVisible, pickable, locate, 
   const isCurrent = (target: StageTarget): boolean => current !== null && targetId(target) === targetId(current)
   const present = listTargets(scene, pickable)
   // A focused message stays in the list after it has arrived, or the focus would leave the stage.
-  const targets = hasFocus && current && !present.some(isCurrent) ? [...present, current] : present
+  const targets = (hasFocus && current && !present.some(isCurrent) ? [...present, current] : present).toSorted(
+    bySendOrder,
+  )
   const tabStop = Math.max(0, targets.findIndex(isCurrent))
   const focusAt = (index: number): void => list.current?.querySelectorAll('button')[index]?.focus()
-  // An element loses the focus when it is moved in the list.
-  useLayoutEffect(() => {
-    if (hasFocus && document.activeElement === document.body) focusAt(tabStop)
-  })
   const point = hasFocus && current && locate(current)
 
   const renderTarget = (target: StageTarget, index: number) => (

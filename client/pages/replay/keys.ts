@@ -11,7 +11,7 @@ function isHandledElsewhere(event: KeyboardEvent, keyboardFocus: EventTarget | n
   const key = readKey(event)
   if (key === ' ') return target.matches('button:not([aria-checked="true"]), input')
   if (key === 'Home' || key === 'End') return target.closest('.sequence-figure') !== null
-  return /^(Arrow|Page)/.test(key) && target.matches('[role="radio"], [role="slider"]')
+  return /^(Arrow|Page)/.test(key) && target.matches('[role="radio"], [role="slider"], .stage-twin button')
 }
 
 const visibleFocus = (): Element | null => document.querySelector(':focus-visible')

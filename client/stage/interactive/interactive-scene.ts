@@ -43,6 +43,8 @@ class InteractiveScene extends ClusterScene {
   #effects!: Effects
   #dragLine!: Phaser.GameObjects.Graphics
   #hovered: StageTarget | null = null
+  /** Of the keyboard focus and the pointer, the one that moved last has the highlight. */
+  #focusedAtLastMove: StageTarget | null = null
   #restingAt: Point | null = null
   #gesture: Gesture | null = null
   #previewedSides: PartitionSides | null = null
@@ -164,7 +166,9 @@ class InteractiveScene extends ClusterScene {
     const { focused } = this.#controls()
     const { layout, packets, isReducedMotion, state } = this
     const pressed = this.#gesture?.stroke.length === 0 ? this.#gesture.target : null
-    const highlighted = this.#gesture ? pressed : (focused ?? (this.input.isOver ? this.#hovered : null))
+    const hovered = this.input.isOver ? this.#hovered : null
+    const latest = focused === this.#focusedAtLastMove ? (hovered ?? focused) : (focused ?? hovered)
+    const highlighted = this.#gesture ? pressed : latest
     return this.#effects.show({
       sceneKey: state.key,
       layout,
@@ -183,6 +187,7 @@ class InteractiveScene extends ClusterScene {
 
   #onMove(pointer: Pointer): void {
     const point = pointOf(pointer)
+    this.#focusedAtLastMove = this.#controls().focused
     if (!this.#isResting(point)) this.#restingAt = pointer.wasTouch ? null : point
     // The highlight and the line must not wait for the next poll, which puts the loop back to sleep.
     queueMicrotask(() => this.game.loop.wake())
