@@ -143,7 +143,12 @@ export function computePartitionLines(
   const groupLines = groups.slice(0, -1).flatMap(({ ids, right: x }, index): PartitionLine[] => {
     const before = groups.slice(0, index + 1).flatMap(group => group.ids)
     const after = groups.slice(index + 1).flatMap(group => group.ids)
-    const crossing = partitions.filter(item => separates(item, ids[0] ?? '', after[0] ?? ''))
+    // Of two partitions, the line belongs to the one that blocks more of the links across it.
+    const countBlocked = (item: StagePartition): number =>
+      before.flatMap(a => after.filter(b => separates(item, a, b))).length
+    const crossing = partitions
+      .filter(item => separates(item, ids[0] ?? '', after[0] ?? ''))
+      .toSorted((a, b) => countBlocked(b) - countBlocked(a))
     const partition = crossing.find(item => !item.oneWay) ?? crossing[0]
     if (partition === undefined) return []
     const { oneWay, progress } = partition

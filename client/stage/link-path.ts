@@ -8,12 +8,16 @@ const NODE_GAP_PX = 8
 export interface LinkPath {
   length: number
   /** Returns the point at a distance from the start, and to the right of the direction of travel. */
-  at(along: number, beside?: number): Point
+  at: (along: number, beside?: number) => Point
   distanceTo(point: Point): number
 }
 
-/** Returns the path from one node to another, or null if one of them has no position. */
-export function linkPath(positions: Record<string, NodePosition>, [a, b]: readonly [string, string]): LinkPath | null {
+/** Returns the path from one node to another, moved `offsetPx` to the right, or null if one of them has no position. */
+export function linkPath(
+  positions: Record<string, NodePosition>,
+  [a, b]: readonly [string, string],
+  offsetPx = 0,
+): LinkPath | null {
   const from = positions[a]
   const to = positions[b]
   if (!from || !to) return null
@@ -23,8 +27,8 @@ export function linkPath(positions: Record<string, NodePosition>, [a, b]: readon
   const start = from.r + NODE_GAP_PX
   const length = Math.max(0, distance - start - to.r - NODE_GAP_PX)
   const at = (along: number, beside = 0): Point => ({
-    x: from.x + ux * (start + along) - uy * beside,
-    y: from.y + uy * (start + along) + ux * beside,
+    x: from.x + ux * (start + along) - uy * (offsetPx + beside),
+    y: from.y + uy * (start + along) + ux * (offsetPx + beside),
   })
   const distanceTo = ({ x, y }: Point): number => {
     const nearest = at(Math.max(0, Math.min(length, (x - from.x) * ux + (y - from.y) * uy - start)))

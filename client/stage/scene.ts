@@ -74,7 +74,7 @@ export interface StageFault {
   type: string
   /** How it is drawn. `down`, `slow` and `clock` are at nodes, and a fault with `none` has only its label. */
   mark: 'partition' | 'loss' | 'delay' | 'other' | 'down' | 'slow' | 'clock' | 'none'
-  /** What and where, such as `100% loss B → D`. */
+  /** What and where, such as `Drop 100% B → D`. */
   label: string
   nodes: readonly string[]
   links: readonly (readonly [from: string, to: string])[]

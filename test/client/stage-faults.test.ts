@@ -54,9 +54,9 @@ describe('toStageFault', () => {
   })
 
   test.each<[string, string, string, FaultParams]>([
-    ['100% loss B → D', 'loss', 'loss', { share: 100 }],
-    ['50% loss B ↔ D', 'loss', 'loss', { share: 50, from: ['B', 'D'], to: ['B', 'D'] }],
-    ['5 s delay on all links', 'delay', 'latency', { ...EVERYWHERE, extraMs: 5_000 }],
+    ['Drop 100% B → D', 'loss', 'loss', { share: 100 }],
+    ['Drop 50% B ↔ D', 'loss', 'loss', { share: 50, from: ['B', 'D'], to: ['B', 'D'] }],
+    ['Delay 5 s on all links', 'delay', 'latency', { ...EVERYWHERE, extraMs: 5_000 }],
     ['Partition B D | A C E', 'partition', 'partition', { side: ['A', 'C', 'E'] }],
     ['One-way partition B → A C D E', 'partition', 'one-way', { to: IDS }],
     ['Ring of majorities on 5 links', 'partition', 'ring', {}],

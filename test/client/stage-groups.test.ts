@@ -74,6 +74,11 @@ describe('a partitioned cluster', () => {
     expect(arrange([partition('AB', 'CDE'), partition('E', 'ABCD')]).regions).toEqual(['E', 'AB', 'CD'])
   })
 
+  test('gives each of two partitions its own line', () => {
+    const { partitionLines } = arrange([partition('AE', 'BCD'), partition('D', 'ABCE')])
+    expect(partitionLines.map(line => line.partition.faultId)).toEqual(['D', 'AE'])
+  })
+
   test('keeps its places if there are more groups than fit, with a partition line on each blocked link', () => {
     const { positions, partitionLines } = arrange([partition('A', 'BCDE'), partition('B', 'CDE'), partition('C', 'DE')])
     expect(positions).toEqual(arrange([]).positions)

@@ -3,7 +3,7 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '#text/fault-labels'
 import { placeFaultLabels } from '../../stage/fault-label-layout.ts'
 import type { LabelSpace } from '../../stage/fault-label-layout.ts'
-import { isSliding } from '../../stage/layout.ts'
+import { isSliding, layoutNodes } from '../../stage/layout.ts'
 import type { Box } from '../../stage/packet-labels.ts'
 import type { StageScene } from '../../stage/scene.ts'
 
@@ -36,8 +36,9 @@ export function FaultLabels({ scene, stage, positions, partitionLines, onHeal }:
   const list = useRef<HTMLUListElement>(null)
   const last = useRef<{ layoutKey: string; boxes: Map<string, Box> } | null>(null)
   // The list shrinks the picture, so it stays until there is a reason to try again.
-  const roomKey = [width, height, ...faults.map(({ id }) => id)].join()
+  const roomKey = [width, height, scene.key, scene.partitions.length, ...faults.map(({ id }) => id)].join()
   const [crowdedKey, setCrowdedKey] = useState('')
+  if (crowdedKey !== '' && crowdedKey !== roomKey) setCrowdedKey('')
   const isListed = crowdedKey === roomKey || Object.keys(positions).length === 0
 
   useLayoutEffect(() => {
@@ -56,7 +57,10 @@ export function FaultLabels({ scene, stage, positions, partitionLines, onHeal }:
       last.current?.layoutKey === layoutKey ? last.current.boxes : undefined,
     )
     last.current = boxes && { layoutKey, boxes }
-    if (boxes === null && !isSliding(scene)) setCrowdedKey(roomKey)
+    // A lack of room proves nothing while the nodes are still on their way.
+    const hasSettled =
+      !isSliding(scene) && JSON.stringify(positions) === JSON.stringify(layoutNodes(scene, width, height))
+    if (boxes === null && hasSettled) setCrowdedKey(roomKey)
     for (const [index, { style }] of items.entries()) {
       const box = boxes?.get(faults[index]?.id ?? '')
       if (box === undefined) continue

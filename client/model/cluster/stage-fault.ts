@@ -15,15 +15,15 @@ import { typicalLatencyMs } from './messages-in-flight.ts'
 const PPM_PER_PERCENT = 10_000
 
 type RunningFault = Pick<ActiveFault, 'id' | 'type' | 'params' | 'endsAtMs'>
-/** `what` replaces the fault's title where an amount says more. */
+/** `what` is the fault's title with an amount, if it has a simple one. */
 type Appearance = Pick<StageFault, 'mark'> & { what?: string }
 
-function appearanceOnLink(effect: LinkEffect, isEverywhere: boolean): Appearance {
+function appearanceOnLink(effect: LinkEffect, title: string, isEverywhere: boolean): Appearance {
   const { partitioned, lossPpm, burst, latency, hold, rate, reorder, adversarial } = effect
   if (partitioned === true) return { mark: 'partition' }
-  if (lossPpm !== undefined) return { mark: 'loss', what: texts.loss({ percent: lossPpm / PPM_PER_PERCENT }) }
+  if (lossPpm !== undefined) return { mark: 'loss', what: texts.loss({ title, percent: lossPpm / PPM_PER_PERCENT }) }
   if (burst !== undefined) return { mark: 'loss' }
-  if (latency !== undefined) return { mark: 'delay', what: texts.delay({ ms: typicalLatencyMs(latency) }) }
+  if (latency !== undefined) return { mark: 'delay', what: texts.delay({ title, ms: typicalLatencyMs(latency) }) }
   if (hold === true || rate !== undefined || reorder !== undefined) return { mark: 'delay' }
   // An adversary watches all links for a whole round and touches few messages. Marks would only hide the other faults.
   return { mark: adversarial === true && isEverywhere ? 'none' : 'other' }
@@ -65,7 +65,7 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   }
   if (links[0] === undefined) return { ...common, mark: 'none', label: title }
   const isEverywhere = links.length === ids.length * (ids.length - 1)
-  const { mark, what = title } = appearanceOnLink(linkEffectOf(fault, ...links[0], context) ?? {}, isEverywhere)
+  const { mark, what = title } = appearanceOnLink(linkEffectOf(fault, ...links[0], context) ?? {}, title, isEverywhere)
   // An arrow between the sides of a partition would read as a connection.
   const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
   return { ...common, mark, label: texts.atLinks({ what, where }), ...(!isEverywhere && { labelWithoutNodes: what }) }

@@ -14,6 +14,8 @@ const LINK_REACH_PX = 14
 const HIDDEN_LINK_PENALTY_PX = 3
 /** How far a hovered message may travel from a resting pointer, which leaves time to click. */
 const HOVERED_MESSAGE_REACH_PX = 40
+/** The least distance between a link's hit area and the centre of a third node. */
+const BYPASS_PX = 12
 const SAMPLES_PER_LINK = 40
 
 export interface LinkArea {
@@ -33,12 +35,21 @@ export function messageReachPx(packetPx: number, pointer: { isResting: boolean; 
   return pointer.isHovering ? HOVERED_MESSAGE_REACH_PX : 0
 }
 
+/** Returns the middle of a link's hit area. A link through a third node lies on that node's links, so it moves aside. */
+function hitPathOf(positions: SceneLayout['positions'], link: readonly [string, string]): LinkPath | null {
+  const path = linkPath(positions, link)
+  const crossed = Object.values(positions).find(node => path !== null && path.distanceTo(node) < BYPASS_PX)
+  if (!path || !crossed) return path
+  const side = distancePx(path.at(0, 1), crossed) < distancePx(path.at(0, -1), crossed) ? -1 : 1
+  return linkPath(positions, link, side * (BYPASS_PX - path.distanceTo(crossed)))
+}
+
 /** Returns one area for each pair of nodes. */
 export function computeLinkAreas({ positions, partitionLines }: SceneLayout): LinkArea[] {
   const ids = Object.keys(positions)
   return ids.flatMap((a, index) =>
     ids.slice(index + 1).flatMap((b): LinkArea[] => {
-      const path = linkPath(positions, [a, b])
+      const path = hitPathOf(positions, [a, b])
       const penaltyPx = isLinkPartitioned(partitionLines, a, b) ? HIDDEN_LINK_PENALTY_PX : 0
       return path ? [{ nodes: [a, b], path, penaltyPx }] : []
     }),

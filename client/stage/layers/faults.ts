@@ -59,8 +59,8 @@ export function computeLinkMarks(
 }
 
 /** Returns the lines of a mark: dashes and crosses for loss, a wave for delay, and otherwise a plain line. */
-function linesOf({ fault: { mark }, isOneWay, isThin }: LinkMark, path: LinkPath, lanePx: number): Point[][] {
-  const at = (along: number, beside = 0): Point => path.at(along, lanePx + beside)
+function linesOf({ fault: { mark }, isOneWay, isThin }: LinkMark, path: LinkPath): Point[][] {
+  const { at } = path
   const tip = mark === 'partition' ? Math.min(BLOCKED_ARROW_PX, path.length / 3) : path.length
   const neck = tip - ARROWHEAD_PX
   const end = isOneWay ? neck : tip
@@ -109,10 +109,10 @@ export function drawFaults(
   for (const marks of computeLinkMarks(faults, layout))
     for (const [lane, mark] of marks.entries()) {
       const { fault, link, isThin } = mark
-      const path = linkPath(layout.positions, link)
       const lanePx = (lane - (marks.length - 1) / 2) * LANE_PX * (link[0] < link[1] ? 1 : -1)
+      const path = linkPath(layout.positions, link, lanePx)
       onLinks.lineStyle(isThin ? 1.2 : 3, colourNumber(palette.fault), alphaOf(fault) * (isThin ? 0.75 : 1))
-      for (const line of path ? linesOf(mark, path, lanePx) : []) strokePolyline(onLinks, line)
+      for (const line of path ? linesOf(mark, path) : []) strokePolyline(onLinks, line)
     }
   atNodes.clear()
   for (const fault of faults.filter(({ mark }) => mark === 'clock'))

@@ -71,6 +71,7 @@ export function ClusterStage(props: ClusterStageProps) {
   usePartitionSound(session, cluster)
   const currentScene = (): StageScene => ({
     ...cluster.observer.sceneAt(cluster.clock.at(performance.now()), cluster.badges, sceneOptions),
+    key: cluster.name,
     faultPreview: menu?.target.kind === 'link' ? highlightLink(...menu.target.nodes) : stageHighlight.peek(),
   })
   const close = (): void => setTool(null)
