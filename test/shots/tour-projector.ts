@@ -89,6 +89,14 @@ async function tourClass(walk: TourContext, mission: Mission): Promise<void> {
   const clusters = initial.clusters.map(cluster => ({ ...cluster, recording: null, result: null }))
   await show({ phase: 'round', clusters }, '.projector-timer')
   await capture('play')
+  const rounds = [140, 30, 0].map((made, index) => ({ round: 10 + index, met: 140, made }))
+  const trends = [
+    { code: 'tooFewPromises', missionId: 'paxos', rounds },
+    { code: 'unrequestedValue', missionId: 'paxos', rounds },
+    { code: 'replyBeforeChosen', missionId: 'paxos', rounds: [...rounds.slice(0, 1), { round: 11, met: 0, made: 0 }] },
+  ]
+  await show(showing({ kind: 'mistakes', trends }), '.slide-mistakes')
+  await capture('mistakes')
   await show(showing({ kind: 'home', sheets: ['partition-table'] }), '.address-notice')
   await capture('home')
   await page.close()

@@ -9,13 +9,14 @@ import type { Page } from '#server/round/page.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import { firstMission } from '#shared/missions/index.ts'
+import type { SentAction } from '#shared/seat/action.ts'
 import { memoryStore } from '../store/memory.ts'
 import { textOf } from './classroom.ts'
 
 /** A class session without sockets or a disk, for tests of its logic. */
 
-const CODE = 'K7QX2M'
-const SECRET = 'secret'
+export const CODE = 'K7QX2M'
+export const SECRET = 'secret'
 
 /** Creates a class in this process. */
 export async function createTestSession(
@@ -48,7 +49,7 @@ export class FakePage implements Page {
   readonly network: string
   closed: number | null = null
   readonly received: { [K in keyof MessagesToClient]?: MessagesToClient[K][] } = {}
-  readonly #session: ClassSession
+  #session: ClassSession
   #who: Identity | null = null
   #seq = 0
 
@@ -62,9 +63,9 @@ export class FakePage implements Page {
     page.#who = await session.join({ role: 'student', name }, page)
     return page
   }
-  static async instructor(session: ClassSession): Promise<FakePage> {
+  static async instructor(session: ClassSession, device?: string): Promise<FakePage> {
     const page = new FakePage(session, '')
-    page.#who = await session.join({ role: 'instructor', secret: SECRET }, page)
+    page.#who = await session.join({ role: 'instructor', secret: SECRET, ...(device && { device }) }, page)
     return page
   }
 
@@ -81,8 +82,9 @@ export class FakePage implements Page {
   leave(): void {
     if (this.#who !== null) this.#session.leave(this.#who, this)
   }
-  /** Rejoins with the original seat token. */
-  async rejoin(): Promise<void> {
+  /** Rejoins with the original seat token. After a restart, pass the restored session. */
+  async rejoin(session = this.#session): Promise<void> {
+    this.#session = session
     const token = this.received.welcome?.[0]?.token ?? ''
     this.#who = await this.#session.join({ role: 'student', name: '', token }, this)
   }
@@ -91,7 +93,7 @@ export class FakePage implements Page {
   async command(command: InstructorCommand): Promise<unknown> {
     return this.#request(seq => ({ type: 'command', body: { seq, command } }))
   }
-  async act(action: { kind: string; [field: string]: string | number }): Promise<unknown> {
+  async act(action: SentAction): Promise<unknown> {
     return this.#request(seq => ({ type: 'act', body: { seq, action } }))
   }
   async chooseTable(table: number | null): Promise<unknown> {

@@ -149,7 +149,7 @@ describe('seat reports', () => {
       result: null,
       causes: [],
       violations: report.violations.toSorted((a, b) => a.fact - b.fact),
-      seats: report.seats.map(seat => ({ ...seat, quality: null })),
+      seats: report.seats.map(seat => ({ ...seat, quality: null, wrongAnswers: [] })),
     })
     expect(metricValuesOf([fromCachedFacts])['stars']).toBe('played with another version')
   })
@@ -400,6 +400,16 @@ test('the JSON format is stable', () => {
         manualActions: 'number',
         ruleActions: 'number',
         refused: 'number',
+        wrongAnswers: [
+          {
+            fact: 'number',
+            atMs: 'number',
+            code: 'string',
+            sentence: 'string',
+            wasWithdrawn: 'boolean',
+            isByEarlierStudent: 'boolean',
+          },
+        ],
         quality: {
           moves,
           mistakes: [

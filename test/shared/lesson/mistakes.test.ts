@@ -1,0 +1,123 @@
+import { describe, expect, test } from 'vitest'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import type { ClassChange } from '#shared/classroom/class-record.ts'
+import type { RoundSummary } from '#shared/classroom/history.ts'
+import { formatTrend, mistakeCsvRows } from '#shared/lesson/mistakes/format.ts'
+import { countMistakes, MISTAKE_KIND_IDS } from '#shared/lesson/mistakes/kinds.ts'
+import { lessonTrends, termTrends } from '#shared/lesson/mistakes/trends.ts'
+import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { beginSession, goToCue } from '#shared/lesson/sessions/transitions.ts'
+import { firstMission, missions } from '#shared/missions/index.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import { textsIn } from '#text/lesson/mistakes'
+
+const NAME_LENGTH_MAX = 40
+
+const summary = (
+  round: number,
+  counts: { [code: string]: [made: number, met: number] },
+  rest: Partial<RoundSummary> = {},
+): RoundSummary => ({
+  round,
+  missionId: 'quorum-store',
+  stars: [],
+  unsafeClusters: [],
+  mistakes: Object.entries(counts).map(([code, [made, met]]) => ({ code, made, met })),
+  ...rest,
+})
+const linesOf = (trends: ReturnType<typeof lessonTrends>) => trends.map(trend => `${trend.code}: ${formatTrend(trend)}`)
+
+describe('the kinds of mistake', () => {
+  test.each(['en', 'es'] as const)('each have a short name of their own in %s', async language => {
+    const texts = await textsIn(language)
+    expect(Object.keys(texts).toSorted()).toEqual(MISTAKE_KIND_IDS.toSorted())
+    expect(new Set(Object.values(texts)).size).toBe(MISTAKE_KIND_IDS.length)
+    expect(Object.values(texts).filter(name => typeof name !== 'string' || name.length > NAME_LENGTH_MAX)).toEqual([])
+  })
+
+  test('count a student once for all their codes, and as having met what they made', () =>
+    expect(
+      countMistakes('quorum-store', [
+        { met: ['earlyRead', 'earlyAck'], made: ['earlyRead', 'earlyAck', 'earlyAck'] },
+        { met: ['earlyAck'], made: [] },
+        { met: [], made: ['earlyRead'] },
+      ]),
+    ).toEqual([{ code: 'replyBeforeQuorum', met: 3, made: 2 }]))
+})
+
+describe('the slide', () => {
+  test('has the three most common mistakes, of which the unsafe ones weigh most', () => {
+    const rounds = [
+      summary(1, { noOverlap: [1, 1], delay: [20, 31], needlessRefusal: [20, 31], replyBeforeQuorum: [14, 31] }),
+      summary(2, { replyBeforeQuorum: [3, 33], noWriteBack: [6, 20] }),
+      summary(3, { replyBeforeQuorum: [0, 30] }),
+    ]
+    expect(linesOf(lessonTrends(rounds))).toEqual([
+      'replyBeforeQuorum: 14 of 31, then 3 of 33, then 0 of 30',
+      'needlessRefusal: 20 of 31',
+      'noWriteBack: 6 of 20',
+    ])
+  })
+
+  test('says that a situation did not come up again, unless the next round could not have had it', () => {
+    const metAfter = (next: RoundSummary) =>
+      lessonTrends([summary(1, { noWriteBack: [6, 20] }), next])[0]?.rounds.map(({ met }) => met)
+    const { mistakes: _, ...uncounted } = summary(2, {})
+    expect(metAfter(summary(2, {}))).toEqual([20, 0])
+    expect(metAfter(summary(2, {}, { stage: 'challenge' }))).toEqual([20])
+    expect(metAfter(summary(2, {}, { missionId: 'paxos' }))).toEqual([20])
+    expect(metAfter(uncounted)).toEqual([20])
+  })
+
+  test('has what the class avoided only if nobody made a mistake', () => {
+    const linesWith = (made: number) => linesOf(lessonTrends([summary(1, { delay: [made, 9], noWriteBack: [0, 8] })]))
+    expect(linesWith(0)).toEqual(['noWriteBack: 0 of 8', 'delay: 0 of 9'])
+    expect(linesWith(1)).toEqual(['delay: 1 of 9'])
+  })
+
+  test('leaves out the rounds of earlier lessons', () => {
+    const context = { missions, connected: [], nowMs: 0 }
+    const commit = (change: ClassChange) => (change.ok ? change.record : fail(change.reason.code))
+    const begun = commit(beginSession({ ...createClassRecord(firstMission, 'A'), round: 1 }, firstLesson, context))
+    const summaries = [summary(1, { delay: [9, 9] }), summary(2, { delay: [1, 9] })]
+    const ending = goToCue({ ...begun, round: 2, summaries }, { step: firstLesson.steps.length - 1, cue: 0 }, context)
+    expect(commit(ending).shown?.slide).toMatchObject({ trends: [{ rounds: [{ round: 2, made: 1 }] }] })
+  })
+
+  test('is in the last step of every built-in lesson', () => {
+    for (const { steps } of [firstLesson, conceptsLecture, ...Object.keys(missions).map(missionLesson)])
+      expect(steps.at(-1)?.cues).toContainEqual({ kind: 'mistakes' })
+  })
+})
+
+describe('the term', () => {
+  test('begins with what the class still got wrong in its last ordinary round', () => {
+    const rounds = [
+      summary(1, { replyBeforeQuorum: [20, 30], noWriteBack: [8, 30], delay: [0, 30] }),
+      summary(2, { replyBeforeQuorum: [1, 30], noWriteBack: [7, 30] }),
+      summary(3, { noWriteBack: [0, 1] }, { stage: 'challenge' }),
+    ]
+    expect(termTrends(rounds).map(({ code }) => code)).toEqual(['noWriteBack', 'replyBeforeQuorum'])
+  })
+
+  test('shows the first and the latest two of many rounds, across missions', () => {
+    const rounds = [1, 2, 3, 4].map(n =>
+      summary(n, { secondVote: [n, 9] }, { missionId: n < 3 ? 'election' : 'replicated-log' }),
+    )
+    expect(linesOf(termTrends(rounds))).toEqual(['secondVote: 1 of 9, then 3 of 9, then 4 of 9'])
+  })
+
+  test('has a kind that no longer exists only in its CSV file', () => {
+    const endedAtMs = new Date(2026, 2, 9, 23, 30).getTime()
+    const rounds = [summary(4, { toString: [5, 9] as [number, number], delay: [1, 9] }, { endedAtMs, stage: 'guided' })]
+    expect(linesOf(termTrends(rounds))).toEqual(['delay: 1 of 9'])
+    expect(
+      mistakeCsvRows(rounds)
+        .slice(1)
+        .map(row => row.join()),
+    ).toEqual([
+      '4,2026-03-09,quorum-store,guided,toString,,5,9,',
+      '4,2026-03-09,quorum-store,guided,delay,Waited when it was time to act,1,9,Quorums',
+    ])
+  })
+})
