@@ -13,6 +13,8 @@ const SUSTAINED_MS = 10_000
 const SINGLE_IDLE_MS = 30_000
 /** How long a cluster's first violation is reported, in simulated ms. Later ones are left for the debrief. */
 const FIRST_VIOLATION_MS = 60_000
+/** Minimum simulated time between two reported violations. In a large class they come faster than anybody can read. */
+const VIOLATION_GAP_MS_MIN = 15_000
 
 /** A reason why a cluster needs the instructor's attention. */
 export type AttentionItem = {
@@ -49,6 +51,23 @@ const weightOf = (item: AttentionItem): number =>
   'forMs' in item ? item.forMs : longestIdleMs(item.idle) + item.idle.length
 
 const firstViolationMs = (cause: CauseSummary): SimMs => firstViolationOf(cause).atMs
+const byTime = (a: CauseSummary, b: CauseSummary): number => firstViolationMs(a) - firstViolationMs(b)
+
+/** Returns the cause of each cluster's first violation, unless it closely follows another that is returned. */
+function findReportedCauses(clusters: readonly ObservedCluster[]): Set<CauseSummary> {
+  const firstCauses = clusters.flatMap(({ causes }) =>
+    causes
+      .filter(({ effect }) => isUnsafe(effect))
+      .toSorted(byTime)
+      .slice(0, 1),
+  )
+  const reported: CauseSummary[] = []
+  for (const cause of firstCauses.toSorted(byTime)) {
+    const previous = reported.at(-1)
+    if (previous === undefined || byTime(cause, previous) >= VIOLATION_GAP_MS_MIN) reported.push(cause)
+  }
+  return new Set(reported)
+}
 
 /**
  * Returns at most one item for each cluster that needs attention. A cluster's first violation leads for a minute,
@@ -65,6 +84,7 @@ export function findAttentionItems(
   position?: StartPosition,
 ): AttentionItem[] {
   const electionDeadlineMs = mission.faults.leaderTracker?.expectedRecoveryMs(mission.setup.timings(level)) ?? Infinity
+  const reportedCauses = findReportedCauses(clusters)
   const idleByCluster = groupBy(idle, ({ cluster }) => cluster)
   return clusters
     .flatMap((cluster): AttentionItem[] => {
@@ -80,9 +100,7 @@ export function findAttentionItems(
       }
       if (cluster.ended) return []
       const milestone = position === undefined ? null : cluster.awaitedMilestone(position, atMs)
-      const [cause] = cluster.causes
-        .filter(({ effect }) => isUnsafe(effect))
-        .toSorted((a, b) => firstViolationMs(a) - firstViolationMs(b))
+      const cause = cluster.causes.find(candidate => reportedCauses.has(candidate))
       if (cause !== undefined && atMs - firstViolationMs(cause) < FIRST_VIOLATION_MS)
         return [{ ...base, kind: 'violation', cause, forMs: atMs - firstViolationMs(cause) }]
       if (milestone !== null && base.idle.length > 0) return [{ ...base, kind: 'held-up', milestone }]

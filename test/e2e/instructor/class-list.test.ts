@@ -64,9 +64,11 @@ describe('the class list', () => {
       await unwrap(createPieceWriter({ code, key: token }, ITEM, 0).submit(makeWorksheet(`The text of ${name}`)))
     }
     await page.getByText('To confirm: 2').waitFor()
+    await page.getByRole('heading', { name: '3 on the class list, and 3 unverified names' }).waitFor()
     expect(await page.getByLabel(/^Who is Ana García/).inputValue()).toBe('')
 
     await page.getByRole('radio', { name: 'Worksheets' }).click()
+    await page.getByText('Handed in: 4 (3 on the class list)').waitFor()
     const gradeKeys = { 'Yu Wang': '4', 'Ana García': '1', 'Ana Garcia': '3', 'Bo Ek': '2' }
     for (const [name, key] of Object.entries(gradeKeys)) {
       await page.locator('.marking-list button', { hasText: name }).click()

@@ -53,7 +53,13 @@ export function ResultList(props: ResultListProps) {
       title={texts.resultsOf({ round: lobby.roundNumber })}
       ranked={[...violatedFirst].map(({ cluster }) => cluster)}
       rowsMax={RESULT_ROWS_MAX}
-      renderStatus={({ result }) => <Stars stars={result.stars} />}
+      renderStatus={({ result: { safety, stars } }, hasDetails) =>
+        hasDetails || safety.violations === 0 ? (
+          <Stars stars={stars} />
+        ) : (
+          <span class="result-safety is-violated">{formatSafety(safety, 'short')}</span>
+        )
+      }
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}

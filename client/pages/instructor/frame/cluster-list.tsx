@@ -25,8 +25,8 @@ interface ClusterListProps extends SessionProps {
   orderRef?: { current: ClusterOrder }
   /** Whether the summary counts a cluster among those that need help. */
   needsHelp?(cluster: ObservedCluster): boolean
-  /** Renders what stands to the right of a cluster's name. */
-  renderStatus(cluster: ObservedCluster): ComponentChildren
+  /** Renders what stands to the right of a cluster's name. The rows below the summary have no details. */
+  renderStatus(cluster: ObservedCluster, hasDetails: boolean): ComponentChildren
   /** Renders the second line of the first rows. Its first and last element stand at opposite ends. */
   renderDetails(cluster: ObservedCluster): ComponentChildren
   /** Shown below the rows, where a change of its height does not move them. */
@@ -59,7 +59,7 @@ export function ClusterList(props: ClusterListProps) {
         onClick={() => props.onSelect(cluster.cluster)}
       >
         <span>
-          <b>{cluster.name}</b> {props.renderStatus(cluster)}
+          <b>{cluster.name}</b> {props.renderStatus(cluster, hasDetails)}
         </span>
         {hasDetails && <span>{props.renderDetails(cluster)}</span>}
         {tables !== '' && <small>{tables}</small>}

@@ -76,6 +76,12 @@ describe('findAttentionItems', () => {
     expect(kinds(clusters, [], 85_000)).toEqual([])
   })
 
+  test('reports one violation in 15 s if a cluster has one every second', () => {
+    const clusters = Array.from({ length: 40 }, (_, cluster) => fakeCluster(cluster, ['A'], 0, [cluster * 1_000]))
+    expect(kinds(clusters, [], 59_000)).toEqual(['0 violation', '15 violation', '30 violation'])
+    expect(kinds(clusters, [], 74_000)).toEqual(['15 violation', '30 violation'])
+  })
+
   test('reports a violation for a minute and ignores ended clusters', () => {
     expect(kinds([fakeCluster(0, ['A'], 0, [40_001])], [], 100_000)).toEqual(['0 violation'])
     expect(kinds([fakeCluster(0, ['A'], 0, [40_000])], [], 100_000)).toEqual([])
