@@ -1,9 +1,19 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../needs.ts'
-import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { endedFaultIds, startedFaults } from '../server/harness/chaos.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  startRound,
+  until,
+} from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import type { TestApp } from './browser.ts'
+import { healButton, waitForStage } from './instructor/round-steps.ts'
 import { newStrictPage } from './page-pool.ts'
 import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { decisionOption, waitForBoard, waitForDebrief, waitForRound } from './student/steps.ts'
@@ -56,6 +66,15 @@ async function tabTo(page: Page, wanted: string, pressesMax = 80): Promise<void>
     await page.keyboard.press('Tab')
   }
   throw new Error(`Tab never came to "${wanted}"`)
+}
+
+/** Presses `key` until an element that matches `selector` has the focus. */
+async function pressUntilAt(page: Page, key: string, selector: string): Promise<void> {
+  for (let presses = 0; presses < 80; presses++) {
+    if ((await page.locator(`${selector}:focus`).count()) > 0) return
+    await page.keyboard.press(key)
+  }
+  throw new Error(`${key} never came to ${selector}`)
 }
 
 /** Goes through the queue until the card has the option `id`, and presses its number. */
@@ -137,6 +156,68 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Enter')
       const replay = await opened
       await replay.locator('.replay-story').waitFor()
+      expect(await clicked(page)).toBeUndefined()
+      await page.context().close()
+    },
+  )
+
+  test(
+    'lets an instructor start every fault of the stage in one cluster, and heal each',
+    { timeout: 240_000 },
+    async () => {
+      const { opened, instructor, students } = await createTestClass(app.served.url, 6)
+      await startRound(instructor, 5, false, { level: 'L2' })
+      await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+      await expectOk(students[0]!.act({ kind: 'start-election' }))
+      await until('a message', () => factsOf(instructor, 0).some(({ kind }) => kind === 'sent'))
+      await expectOk(instructor.command({ kind: 'pause' }))
+      const page = await openKeyboardOnlyPage(app, `/instructor#${opened.code}.${opened.secret}`)
+      const press = async (...keys: string[]): Promise<void> => {
+        for (const key of keys) await page.keyboard.press(key)
+      }
+      const expectAndHeal = async (fault: object): Promise<void> => {
+        await expect.poll(() => startedFaults(instructor).at(-1)).toMatchObject(fault)
+        await healButton(page, '').waitFor()
+        await pressUntilAt(page, 'Tab', '.fault-label button')
+        await press('Enter')
+        await healButton(page, '').waitFor({ state: 'detached' })
+      }
+      await waitForStage(page)
+      await tabTo(page, 'all 2 clusters')
+      await press('ArrowRight')
+      await pressUntilAt(page, 'Shift+Tab', '[data-node]')
+      await pressUntilAt(page, 'ArrowDown', '[data-message]')
+      await press('Enter')
+      await expect
+        .poll(() => factsOf(instructor, 0).filter(({ kind }) => kind === 'caught'))
+        .toMatchObject([{ how: 'lose' }])
+
+      const directions = [
+        { from: ['B', 'D'], to: ['B', 'D'] },
+        { from: ['B'], to: ['D'] },
+        { from: ['D'], to: ['B'] },
+      ]
+      const menus = {
+        '[data-node="C"]': [
+          { type: 'crash', nodes: ['C'] },
+          { type: 'pause', nodes: ['C'] },
+          { type: 'partition', params: { side: ['C'] } },
+        ],
+        '[data-link="B D"]': ['loss', 'latency'].flatMap(type => directions.map(params => ({ type, params }))),
+      }
+      for (const [target, faults] of Object.entries(menus))
+        for (const [index, fault] of faults.entries()) {
+          await pressUntilAt(page, 'ArrowRight', target)
+          await press('Enter', ...Array.from({ length: index }, () => 'ArrowRight'), 'Enter')
+          await expectAndHeal(fault)
+        }
+
+      await press('c', 'Enter', 'Tab', 'Tab', 'Enter')
+      await tabTo(page, 'Partition A C')
+      await press('Enter')
+      await expectAndHeal({ type: 'partition', params: { side: ['A', 'C'] } })
+      await expect.poll(() => endedFaultIds(instructor)).toHaveLength(10)
+      expect(startedFaults(instructor, 1)).toEqual([])
       expect(await clicked(page)).toBeUndefined()
       await page.context().close()
     },

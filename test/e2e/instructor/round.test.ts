@@ -7,6 +7,7 @@ import { leadWithoutMajority } from '../../server/harness/large-class.ts'
 import { endedFaultIds, startedFaults } from '../../server/harness/chaos.ts'
 import { startFirstLessonRound } from '../journeys/steps.ts'
 import { setUpApp } from '../browser.ts'
+import { locateOnStage } from '../stage-steps.ts'
 import { healButton, showSection, waitForStage } from './round-steps.ts'
 import { nextButton } from './steps.ts'
 
@@ -128,14 +129,12 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
 
   test('partitions a node from the rest when a loop is drawn around it', async () => {
     const { page } = await openRound(0)
-    await waitForStage(page)
-    await page.locator('.stage-twin [data-node="B"]').focus()
-    const ring = (await page.locator('.stage-focus').boundingBox())!
-    await page.mouse.move(ring.x, ring.y + 10)
+    const { x, y } = await locateOnStage(page, { node: 'B' })
+    await page.mouse.move(x - 40, y - 30)
     await page.mouse.down()
-    await page.mouse.move(ring.x, ring.y + ring.height)
-    await page.mouse.move(ring.x + ring.width, ring.y + ring.height)
-    await page.mouse.move(ring.x + ring.width, ring.y + 10)
+    await page.mouse.move(x - 40, y + 40)
+    await page.mouse.move(x + 40, y + 40)
+    await page.mouse.move(x + 40, y - 30)
     await page.mouse.up()
     await page
       .locator('.stage-twin li', { hasText: /Partition: (?:B from A C D E|A C D E from B)/ })
