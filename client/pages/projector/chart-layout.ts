@@ -31,7 +31,7 @@ const ROW_PADDING = 0.15
 const ARROW_LENGTH_MIN = 18
 const ARROW_SAMPLES = 40
 /** A histogram's height relative to a lane, the width of its bins, and the space for the count above a bar. */
-const HISTOGRAM = { lanes: 1.4, binPercent: 5, countHeight: 34 }
+const HISTOGRAM = { lanes: 1.4, binPercent: TICK_PERCENT, countHeight: 34 }
 const BAR_HEIGHT_MIN = 4
 
 type Side = 'left' | 'right'

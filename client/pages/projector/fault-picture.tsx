@@ -1,4 +1,4 @@
-// Draws a cluster with its running faults, with the marks of the instructor's stage. It shows nothing else of the nodes.
+// Draws a cluster with its running faults, with the marks of the instructor's stage. It shows no state of a node.
 // Lengths are in the units of the view box, whose origin is its centre.
 
 import type { NodeId } from '#shared/sim/model/types.ts'

@@ -7,12 +7,14 @@ import { Icon } from '../../components/icon.tsx'
 import { groupByFaults, locateFault } from './fault-groups.ts'
 import type { FaultGroup, FaultyCluster } from './fault-groups.ts'
 import { FaultPicture } from './fault-picture.tsx'
+import { isLargeClass } from './layout.ts'
 import { ServedShares } from './served-shares.tsx'
 import './running-faults.css'
 
 const t = texts.faults
 const CAPTION_NAMES_MAX = 3
 const LABELS_MAX = 4
+const SINGLE_COLUMN_ROWS_MAX = 6
 
 function GroupFigure({ group, total }: { group: FaultGroup; total: number }) {
   const { names, faults, areNodesNamed } = group
@@ -62,18 +64,19 @@ export function RunningFaults({ mission, clusters }: { mission: Mission; cluster
       ({ areNodesNamed, names }) =>
         areNodesNamed && (names.length === clusters.length || names.length <= CAPTION_NAMES_MAX),
     )
+  const hasTwoColumns = groups.length === 1 && clusters.length > SINGLE_COLUMN_ROWS_MAX && !isLargeClass(clusters)
   const notes = located.map(({ faults }) =>
     faults.flatMap(({ label, labelWithoutNodes }) => (labelWithoutNodes === undefined ? [] : label)).join(', '),
   )
   return (
     <div class="projector-faults">
+      <ServedShares clusters={clusters} notes={isPlain ? [] : notes} columnsMax={hasTwoColumns ? 2 : 1} />
       <section aria-label={t.title} style={{ '--pictures': groups.length }}>
         {groups.map((group, index) => (
           <GroupFigure key={index} group={group} total={clusters.length} />
         ))}
         {undrawn.length > 0 && <p>{t.undrawn({ count: undrawn.length })}</p>}
       </section>
-      <ServedShares clusters={clusters} notes={isPlain ? [] : notes} columnsMax={1} />
     </div>
   )
 }

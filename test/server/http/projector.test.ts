@@ -5,16 +5,16 @@ import { createTestClass, expectOk, joinAt, startRound, startTestServer, until }
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-const CRASH = { type: 'crash', params: { nodes: ['B'] } }
+const PARTITION = { type: 'partition', params: { side: ['B'] } }
 
-/** Starts a round, and crashes B in the first cluster. */
+/** Starts a round, and isolates B in the first cluster. */
 async function startClass(studentCount: number, mission = 'election', clusterSize = 3) {
   const store = { ...memoryStore(), async close() {} }
   let server = await startTestServer({ store })
   onTestFinished(() => server.stop())
   const { opened, instructor, students } = await createTestClass(server.url, studentCount)
   await startRound(instructor, clusterSize, false, { mission, level: 'L2' })
-  await expectOk(instructor.command({ kind: 'fault', cluster: 0, ...CRASH, durationMs: null }))
+  await expectOk(instructor.command({ kind: 'fault', cluster: 0, ...PARTITION, durationMs: null }))
   const view = async () =>
     (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body
   const faults = async () => (await view()).clusters.map(cluster => cluster.faults)
@@ -27,7 +27,7 @@ async function startClass(studentCount: number, mission = 'election', clusterSiz
 }
 
 describe('the faults in the projector view', () => {
-  const running = [{ ...CRASH, phase: 0 }]
+  const running = [{ ...PARTITION, phase: 0 }]
 
   test('are those of each cluster, without id or end, until the round is over', async () => {
     const { instructor, faults } = await startClass(6)
