@@ -189,7 +189,8 @@ export class RoundLifecycle {
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
     this.sendRecordings()
     this.#class.scores.sendToAll()
-    if (hadQuestion) this.#class.questions.sendToAll()
+    // After a practice round, the lesson may have moved on to a prepared question.
+    if (hadQuestion || this.#class.record.question !== undefined) this.#class.questions.sendToAll()
     this.#class.changed()
   }
 

@@ -17,12 +17,12 @@ export class TokenBucket {
     this.#refilledAtMs = nowMs
   }
 
-  /** Takes a token. Returns false if there is none. */
-  take(nowMs: number): boolean {
+  /** Takes `count` tokens. Returns false if there are fewer. */
+  take(nowMs: number, count = 1): boolean {
     this.#tokens = Math.min(this.#capacity, this.#tokens + ((nowMs - this.#refilledAtMs) * this.#perSecond) / 1_000)
     this.#refilledAtMs = nowMs
-    if (this.#tokens < 1) return false
-    this.#tokens--
+    if (this.#tokens < count) return false
+    this.#tokens -= count
     return true
   }
 }

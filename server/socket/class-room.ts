@@ -2,7 +2,7 @@ import { ClientState, getMessageBytes, Protocol, Room, ServerError as JoinError 
 import type { Client } from '@colyseus/core'
 import { WebSocket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { parseJoinOptions, createMessageParser, extractSeq } from '#shared/wire/parse.ts'
@@ -20,6 +20,7 @@ import { writeLobby } from '../class/lobby.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
+import { allowLessonMessages, isLessonCommand, TOO_BIG_CODE } from './lesson-messages.ts'
 import { networkOfSocket } from './transport.ts'
 
 const parseMessage = createMessageParser(missions)
@@ -75,8 +76,11 @@ export class ClassRoom extends Room<{ state: Lobby }> {
         this.#guard('A message', () => {
           if (dismissed.has(client)) return
           const message = isValid ? decodeMessage(bytes) : null
-          if (message !== null) this.#receive(client, message.type, message.body)
-          else this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
+          if (!isValid || message === null)
+            this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
+          else if (bytes.length > MESSAGE_BYTES_MAX && !isLessonCommand(message))
+            this.#closeConnection(client, 'malformed', TOO_BIG_CODE, { code: 'malformed-frame' })
+          else this.#receive(client, message.type, message.body, bytes.length)
         }),
       )
     }
@@ -118,6 +122,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       // a stale time.
       this.broadcastPatch()
       const who = await session.join(join.value, page)
+      if (who.role === 'instructor') allowLessonMessages(socketOf(client))
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
       setTimeout(() => {
         if (client.state === ClientState.JOINING)
@@ -147,13 +152,15 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     if (!(error.cause instanceof JoinError)) this.#session?.failures.reportBug(method, error)
   }
 
-  #receive(client: Client, type: unknown, body: unknown): void {
+  #receive(client: Client, type: unknown, body: unknown, sizeBytes: number): void {
     const joined = this.#joined.get(client.sessionId)
     const session = this.#session
     if (joined === undefined || session === null) return
     const { page, who } = joined
-    if (!session.rateLimits.takeMessage(who, performance.now())) {
-      joined.excess++
+    // A lesson counts as several messages, so that it does not raise the bytes that a page may send per second.
+    const cost = Math.ceil(sizeBytes / MESSAGE_BYTES_MAX)
+    if (!session.rateLimits.takeMessage(who, performance.now(), cost)) {
+      joined.excess += cost
       inputsCounter.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)
         this.#closeConnection(client, 'flood', CLOSE_CODES.flood, { code: 'message-flood' })
@@ -200,8 +207,8 @@ function dismiss(client: Client, code: number, reason: ServerError): void {
   client.leave(code, encodeReason(reason))
 }
 
-/** The large messages of `InstructorFeed`, which sends the same object to every page and never changes it. */
-const SHARED_TYPES: ReadonlySet<keyof MessagesToClient> = new Set(['facts', 'plans'])
+/** The large messages to instructors. Their senders pass the same object to every page and never change it. */
+const SHARED_TYPES: ReadonlySet<keyof MessagesToClient> = new Set(['facts', 'plans', 'session'])
 let lastShared: { body: unknown; frame: Uint8Array } | null = null
 
 /** Encodes a message, or reuses the frame if the same message has just been sent to another page. */

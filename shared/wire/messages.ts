@@ -384,6 +384,8 @@ export interface ProjectorCluster {
 
 /** Maximum size of a message from a page, in bytes. A larger one closes the connection with code 1009. */
 export const MESSAGE_BYTES_MAX = 8_192
+/** The only exception: the maximum size of an instructor's command that carries a lesson. */
+export const LESSON_MESSAGE_BYTES_MAX = 65_536
 
 /**
  * WebSocket close codes after which a page must not reconnect. After any other code, it reconnects with its token. The

@@ -7,7 +7,7 @@ import { boundedKeyCount, FIELDS_MAX } from '../chaos/bounded-schemas.ts'
 import { parsePlan } from '../chaos/validate-plan.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
-import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, EXPLANATION_LENGTH_MAX } from './question.ts'
+import { correctAnswerSchema, optionIndexSchema, questionFields } from './question-schemas.ts'
 import { SURVEY_SIZE_MAX } from './survey.ts'
 import { SURVEY_TIMES } from '../classroom/questions/surveys.ts'
 import { DISCLOSURES } from '../classroom/questions/question.ts'
@@ -65,12 +65,6 @@ const planSchema = (missions: MissionsById) =>
     context.addIssue({ code: 'custom', message: formatPlanError(result.error) })
     return z.NEVER
   })
-
-const option = z
-  .int()
-  .min(0)
-  .max(OPTIONS_MAX - 1)
-const correctAnswer = z.strictObject({ option, why: singleLineTextSchema(EXPLANATION_LENGTH_MAX, 0) })
 
 const commandSchema = (plan: z.ZodType<FaultPlan>) =>
   z.discriminatedUnion('kind', [
@@ -138,15 +132,10 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       student: id.nullable(),
       text: singleLineTextSchema(NOTICE_LENGTH_MAX),
     }),
-    z.strictObject({
-      kind: z.literal('ask'),
-      text: singleLineTextSchema(QUESTION_LENGTH_MAX),
-      options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
-      right: correctAnswer.exactOptional(),
-    }),
+    z.strictObject({ kind: z.literal('ask'), ...questionFields }),
     z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
     z.strictObject({ kind: z.literal('vote-again') }),
-    z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswer.nullable() }),
+    z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswerSchema.nullable() }),
     z.strictObject({ kind: z.literal('dismiss') }),
     z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
     z.strictObject({ kind: z.literal('discard-survey'), time: z.enum(SURVEY_TIMES) }),
@@ -175,7 +164,7 @@ const messageSchemas = {
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999).nullable(),
-    option,
+    option: optionIndexSchema,
     confidence: z.int().min(0).max(100).nullable(),
   }),
   survey: z.strictObject({

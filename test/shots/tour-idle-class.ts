@@ -139,6 +139,11 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
 
   await page.goto(`${url}/instructor#${code}.${secret}`)
   await page.locator('.instructor-lobby').waitFor()
+  await page.getByRole('button', { name: 'Añadir diapositivas y preguntas' }).click()
+  for (const [name, button] of Object.entries({ slide: 'Añadir una diapositiva', question: 'Añadir una pregunta' })) {
+    await page.getByRole('button', { name: button }).click()
+    await capture(`dialogs-own-${name}`, page)
+  }
   await stop('students', `/grades?class=${code}&tab=students`, 'li [aria-haspopup]')
   await stop('saved-classes', '/instructor', '.saved-classes')
   await stop('demo', '/demo', '.demo-tour')

@@ -60,6 +60,7 @@ export async function tourInstructorDialogs({
 }: ClassTourContext): Promise<void> {
   await showSection(instructorView, 'lesson')
   await instructorView.getByRole('button', { name: 'Lessons', exact: true }).click()
+  await instructorView.getByText('A lesson for each mission').click()
   await instructorView.getByRole('button', { name: 'Start: Mission lesson: Election, 50 minutes' }).click()
   await instructorView.locator('.session-strip [aria-current="step"]').waitFor()
   await capture('instructor-session', instructorView, true)

@@ -4,7 +4,7 @@ import { Icon } from '../icon.tsx'
 import './vote-result.css'
 
 export interface VoteResultProps {
-  question: QuestionView
+  question: Pick<QuestionView, 'options' | 'tally' | 'ownAnswer' | 'firstVote' | 'correctAnswer'>
   /** Shows, for each option, the confidence of the students who chose it. */
   withConfidence?: boolean
   /** Omits the explanation of the correct answer. */

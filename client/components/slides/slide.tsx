@@ -11,6 +11,7 @@ import { QrCode } from '../class/qr-code.tsx'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { FittedTextSlide } from './text-slide.tsx'
 import './slides.css'
 
 /** The missions whose glossaries define the key terms that the lesson's glossary lacks. */
@@ -69,6 +70,8 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
   switch (slide.kind) {
     case 'card':
       return isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
+    case 'text':
+      return <FittedTextSlide slide={slide} />
     case 'blank':
       return <div class="slide slide-blank" role="img" aria-label={texts.blank} />
     case 'code':

@@ -1,9 +1,11 @@
 // Stores an instructor's session plans in the browser, one per line, and encodes them in URLs:
 // `/instructor#session=...`.
 
+import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { parseSessionPlan, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
+import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { tryOr } from './safe-storage.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
 
@@ -34,6 +36,16 @@ function rewrite(title: string | undefined, ...added: SessionPlan[]): boolean {
 
 /** Saves a plan, replacing any with the same title. Returns false if storage is unavailable. */
 export const saveSessionPlan = (plan: SessionPlan): boolean => rewrite(plan.title, plan)
+
+/** Returns `plan`, with a number after its title if saving it would replace any plan other than itself or `base`. */
+export function withFreeTitle(plan: SessionPlan, base: SessionPlan): SessionPlan {
+  const others = loadSessionPlans().filter(saved => !isDeepEqual(saved, base) && !isDeepEqual(saved, plan))
+  const taken = new Set(others.map(({ title }) => title))
+  const wanted = plan.title ?? ''
+  let title = wanted
+  for (let n = 2; taken.has(title); n++) title = `${wanted.slice(0, TITLE_LENGTH_MAX - ` ${n}`.length)} ${n}`
+  return { ...plan, title }
+}
 
 export const deleteSessionPlan = ({ title }: SessionPlan): boolean => rewrite(title)
 

@@ -110,7 +110,7 @@ export function planDurationMs(plan: Pick<FaultPlan, 'steps'>): number {
 }
 
 /** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
-export function planFileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
+export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): string {
   const slug = title
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')

@@ -21,12 +21,12 @@ export class UserRateLimits {
   readonly #openings = new RateLimiter(VIEW_OPENINGS)
   readonly #tableChanges = new RateLimiter(TABLE_CHANGES)
 
-  /** Counts a message. Returns false if it exceeds the limit. */
-  takeMessage(who: Identity, nowMs: number): boolean {
+  /** Counts a message `cost` times. Returns false if it exceeds the limit. */
+  takeMessage(who: Identity, nowMs: number, cost = 1): boolean {
     const key = who.role === 'instructor' ? who.rank : who.id
     const bucket = this.#messages.get(key) ?? new TokenBucket(...MESSAGE_RATES[who.role], nowMs)
     this.#messages.set(key, bucket)
-    return bucket.take(nowMs)
+    return bucket.take(nowMs, cost)
   }
 
   /** Counts the opening of an instructor view. Resolves to false if it exceeds the limit. */

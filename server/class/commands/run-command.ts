@@ -28,7 +28,14 @@ import { validateCustomPlan } from './plan-commands.ts'
 import { moveToSeat, removeFromRoster, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
-import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#shared/lesson/sessions/transitions.ts'
+import {
+  beginSession,
+  blankProjector,
+  editSession,
+  goToCue,
+  shortenStep,
+  showSlide,
+} from '#shared/lesson/sessions/transitions.ts'
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -56,7 +63,7 @@ async function runSessionCommand(
     const connected = studentsToSeat(record, context.connectedIds)
     return applySessionCommand(record, command, { missions, connected, nowMs: context.recordStore.wallMs() })
   })
-  // A step that starts a briefing dismisses the question.
+  // A cue can ask a question, or dismiss one.
   if (context.record.question !== previousQuestion) context.questions.sendToAll()
   return refusal
 }
@@ -69,6 +76,8 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
       return blankProjector(record, command.on, moment.nowMs)
     case 'session':
       return beginSession(record, command.plan, moment)
+    case 'session-edit':
+      return editSession(record, command, moment)
     case 'session-go':
       return goToCue(record, { step: command.step, cue: command.cue }, moment)
     case 'session-shorten':
@@ -156,6 +165,7 @@ export async function runCommand(
     case 'show':
     case 'blank':
     case 'session':
+    case 'session-edit':
     case 'session-go':
     case 'session-shorten':
       return runSessionCommand(context, commandId, command)

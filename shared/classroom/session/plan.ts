@@ -2,6 +2,7 @@
 // through. The built-in plans are in `shared/lesson/sessions`.
 
 import type { Level, Stage } from '../../sim/model/types.ts'
+import type { Question } from '../questions/question.ts'
 import type { ResultPart, Slide } from './slides.ts'
 
 export const SESSION_FORMAT = 'netsplit-session/1'
@@ -82,7 +83,11 @@ export type Cue = { late?: LateCuePolicy } & (
   | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
   /** The instructor opens the lab, which is another page. */
   | { kind: 'lab' }
+  | QuestionCue
 )
+
+/** A question that the instructor prepared. Its vote opens when the lesson reaches it. */
+export type QuestionCue = { kind: 'question' } & Pick<Question, 'text' | 'options' | 'right'>
 
 export type RoundCue = Extract<Cue, { kind: 'round' }>
 
@@ -100,6 +105,8 @@ export const CUE_KINDS = [
   'mistakes',
   'terms',
   'home',
+  'text',
+  'question',
 ] as const satisfies readonly Cue['kind'][]
 
 /** The position of a cue in a plan. Both indices start at 0. */
@@ -107,6 +114,9 @@ export interface CuePosition {
   step: number
   cue: number
 }
+
+/** For each cue of an edited plan, in order, its index among all cues before the edit. Null for a new cue. */
+export type CueOrigins = readonly (number | null)[]
 
 /** A session in progress. Times are Unix ms on the server's clock. */
 export interface RunningSession {
@@ -126,9 +136,11 @@ export interface RunningSession {
 }
 
 export const STEPS_MAX = 16
-export const CUES_MAX = 12
+export const CUES_MAX = 60
 export const STEP_MINUTES_MAX = 120
 /** Maximum length of an instructor's text for a step, in characters. */
 export const STEP_TEXT_LENGTH_MAX = 200
 /** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */
-export const SESSION_BYTES_MAX = 7_000
+export const SESSION_BYTES_MAX = 60_000
+/** Maximum number of JSON values in a plan and its `CueOrigins`. The server decodes at most 2,048 in a message. */
+export const SESSION_VALUES_MAX = 2_000

@@ -30,6 +30,17 @@ export interface ResultSlide {
   frame?: number
 }
 
+/** A slide that the instructor wrote. Pages must treat `markdown` as hostile. */
+export interface TextSlide {
+  kind: 'text'
+  title: string
+  markdown: string
+}
+
+/** Maximum lengths in a `TextSlide`, in characters. */
+export const SLIDE_TITLE_LENGTH_MAX = 100
+export const SLIDE_MARKDOWN_LENGTH_MAX = 1_500
+
 export type Slide =
   /** The class code, as large as possible. */
   | { kind: 'code' }
@@ -47,6 +58,7 @@ export type Slide =
   /** A demonstration of the mission by a cluster of bots. */
   | { kind: 'demo'; missionId: string }
   | ResultSlide
+  | TextSlide
 
 /**
  * The current slide, shown since `sinceMs` (Unix ms on the server's clock). `isBlanked` blanks only the projector view:

@@ -24,6 +24,15 @@ export const cueAt = ({ steps }: SessionPlan, { step, cue }: CuePosition): Cue |
 export const cuePositionsOf = ({ steps }: SessionPlan): CuePosition[] =>
   steps.flatMap(({ cues }, step) => cues.map((_, cue) => ({ step, cue })))
 
+/** Returns whether a cue is a slide or question that the instructor wrote. */
+export const isOwnMaterial = (cue: Cue) => cue.kind === 'text' || cue.kind === 'question'
+
+/** Returns the slides and questions that the instructor wrote, in order. */
+export const ownMaterialOf = ({ steps }: SessionPlan) => steps.flatMap(({ cues }) => cues.filter(isOwnMaterial))
+
+/** Returns whether the session is at a prepared question. */
+export const isAtQuestion = ({ plan, at }: RunningSession): boolean => cueAt(plan, at)?.kind === 'question'
+
 export const isSkipped = ({ plan, shortened }: PlanWithShortenedSteps, position: CuePosition): boolean =>
   shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip'
 

@@ -1,9 +1,10 @@
 // Serialises and validates session plan files.
 
 import { z } from 'zod'
-import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT } from '../../classroom/session/plan.ts'
-import type { SessionPlan } from '../../classroom/session/plan.ts'
+import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT, SESSION_VALUES_MAX } from '../../classroom/session/plan.ts'
+import type { CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import { sessionPlanSchema } from '../../wire/session/schemas.ts'
+import { cuePositionsOf } from './cues.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
 import { upgradeSessionPlan } from '../../sim/model/stored-names.ts'
@@ -12,7 +13,7 @@ import { upgradeSessionPlan } from '../../sim/model/stored-names.ts'
 z.config({ jitless: true })
 
 /** Maximum length of a file in characters: enough for the largest plan with any indentation. */
-export const SESSION_TEXT_MAX = 65_536
+export const SESSION_TEXT_MAX = 262_144
 
 /** The constraint that a field violates. Bounds apply to a string's length, a list's length or a number. */
 export type FieldConstraint =
@@ -20,15 +21,17 @@ export type FieldConstraint =
   | { is: 'max' | 'min'; of: 'text' | 'list' | 'number'; bound: number }
   | { is: 'one-of'; values: readonly string[] }
   | { is: 'absent'; name: string }
+  | { is: 'distinct' }
 
-/**
- * `step` counts from 1, and is null for a field outside the steps. `field` is the path from that step, or from the
- * root.
- */
-export type SessionPlanError =
-  | { code: 'not-json' | 'not-a-plan' | 'too-large' }
-  | { code: 'field'; step: number | null; field: string; expected: FieldConstraint }
-  | ({ code: 'unknown' } & UnknownId)
+/** An error has the indices of the step and the cue that it is in, if any. `field` is the path from there. */
+export type SessionPlanError = Partial<CuePosition> &
+  (
+    | { code: 'not-a-plan' | 'too-large' }
+    /** `line` counts from 1, and is null if the browser does not report it. */
+    | { code: 'not-json'; line: number | null }
+    | { code: 'field'; field: string; expected: FieldConstraint }
+    | ({ code: 'unknown' } & UnknownId)
+  )
 
 export type SessionParseResult = { ok: true; plan: SessionPlan } | { ok: false; error: SessionPlanError }
 
@@ -47,6 +50,8 @@ function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
       return { is: 'one-of', values: issue.values.map(String) }
     case 'invalid_union':
       return { is: 'one-of', values: CUE_KINDS }
+    case 'custom':
+      return { is: 'distinct' }
     case 'unrecognized_keys':
       return { is: 'absent', name: (issue.keys[0] ?? '').slice(0, 60) }
     default:
@@ -55,14 +60,25 @@ function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
 }
 
 function fieldError(issue: z.core.$ZodIssue): SessionPlanError {
-  const [first, second, ...rest] = issue.path
-  const isInStep = first === 'steps' && typeof second === 'number'
+  // The path into a cue is `steps`, an index, `cues`, an index.
+  const [, step, , cue] = issue.path
+  const place = { ...(typeof step === 'number' && { step }), ...(typeof cue === 'number' && { cue }) }
+  const path = issue.path.slice(2 * Object.keys(place).length)
   return {
     code: 'field',
-    step: isInStep ? second + 1 : null,
-    field: (isInStep ? rest : issue.path).map(part => (typeof part === 'number' ? part + 1 : String(part))).join('.'),
+    ...place,
+    field: path.map(part => (typeof part === 'number' ? part + 1 : String(part))).join('.'),
     expected: constraintOf(issue),
   }
+}
+
+function fitsInMessage(plan: SessionPlan): boolean {
+  let valueCount = cuePositionsOf(plan).length
+  const json = JSON.stringify(plan, (_key, value: unknown) => {
+    valueCount++
+    return value
+  })
+  return valueCount <= SESSION_VALUES_MAX && new TextEncoder().encode(json).length <= SESSION_BYTES_MAX
 }
 
 /** Parses a plan from a file or link, or returns its first error. Never throws. */
@@ -72,8 +88,9 @@ export function parseSessionPlan(text: string): SessionParseResult {
   try {
     // Windows editors may add a byte order mark.
     value = JSON.parse(text.replace(/^\uFEFF/, ''))
-  } catch {
-    return { ok: false, error: { code: 'not-json' } }
+  } catch (error) {
+    const line = /line (\d+) column/.exec(String(error))?.[1]
+    return { ok: false, error: { code: 'not-json', line: line === undefined ? null : Number(line) } }
   }
   if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== SESSION_FORMAT)
     return { ok: false, error: { code: 'not-a-plan' } }
@@ -82,6 +99,5 @@ export function parseSessionPlan(text: string): SessionParseResult {
   const plan = parsed.data
   const unknown = findUnknownIdInPlan(plan)
   if (unknown !== null) return { ok: false, error: { code: 'unknown', ...unknown } }
-  const isTooLarge = new TextEncoder().encode(JSON.stringify(plan)).length > SESSION_BYTES_MAX
-  return isTooLarge ? { ok: false, error: { code: 'too-large' } } : { ok: true, plan }
+  return fitsInMessage(plan) ? { ok: true, plan } : { ok: false, error: { code: 'too-large' } }
 }

@@ -6,8 +6,11 @@ import { startBriefing, setFaultPlan, configureRound } from '../../classroom/cla
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
 import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
+import { openQuestion } from '../../classroom/questions/questions.ts'
 import type {
   Cue,
+  CueOrigins,
+  QuestionCue,
   CuePosition,
   RoundCue,
   RunningSession,
@@ -22,6 +25,7 @@ import { lessonTrends } from '../mistakes/trends.ts'
 import {
   cueAt,
   earlierRoundsOf,
+  isAtQuestion,
   isSameCue,
   isSkipped,
   cuePositionsFrom,
@@ -83,7 +87,7 @@ export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number
  * the session.
  */
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
-  const { session: _before, ...rest } = record
+  const { session: _before, ...rest } = withoutPreparedQuestion(record)
   const { missions, nowMs } = context
   if (plan === null) return showSlide(rest, null, nowMs)
   const error = findUnknownIdInPlan(plan) === null ? validateRounds(missions, record, plan) : UNKNOWN_ID
@@ -112,6 +116,60 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
   return record.phase === 'round'
     ? acceptChange(syncSession(missions, started, nowMs))
     : goToCue(started, position, context)
+}
+
+/**
+ * Replaces the plan of the running session. The position, the played rounds and the shortened steps follow their cues.
+ * If the current cue was removed, the position is the closest earlier one that remains. The screens change only if the
+ * current cue or the briefed round did.
+ */
+export function editSession(
+  record: ClassRecord,
+  { plan, origins }: { plan: SessionPlan; origins: CueOrigins },
+  context: SessionContext,
+): ClassChange {
+  const before = record.session
+  if (before === undefined) return rejectChange(NO_SESSION)
+  const error = findUnknownIdInPlan(plan) === null ? validateRounds(context.missions, record, plan) : UNKNOWN_ID
+  if (error !== null) return rejectChange(error)
+  const oldPositions = cuePositionsOf(before.plan)
+  const byOrigin = new Map(cuePositionsOf(plan).map((position, index) => [origins[index], position]))
+  const follow = (isWanted: (old: CuePosition, index: number) => boolean): CuePosition[] =>
+    oldPositions.flatMap((old, index) => (isWanted(old, index) ? (byOrigin.get(index) ?? []) : []))
+  const currentIndex = oldPositions.findIndex(old => isSameCue(old, before.at))
+  const shortenedCues = follow(
+    old => before.shortened.includes(old.step) && cueAt(before.plan, old)?.late !== undefined,
+  )
+  const session = {
+    ...before,
+    plan,
+    at: follow((_, index) => index <= currentIndex).at(-1) ?? { step: 0, cue: 0 },
+    played: before.played.flatMap(round => follow(old => isSameCue(old, round))),
+    shortened: [...new Set(shortenedCues.map(({ step }) => step))],
+  }
+  const isBriefing = record.phase === 'briefing' && record.shown === undefined
+  const onScreens = (running: RunningSession): string =>
+    JSON.stringify([
+      cueAt(running.plan, running.at),
+      isBriefing && [running.plan.mission, roundCueAt(running.plan, nextUnplayedRound(running, running.at))],
+    ])
+  return record.phase === 'round' || onScreens(session) === onScreens(before)
+    ? acceptChange({ ...record, session })
+    : goToCue({ ...withoutPreparedQuestion(record), session }, session.at, context)
+}
+
+/** Removes the question from all screens if it belongs to the current cue. */
+function withoutPreparedQuestion(record: ClassRecord): ClassRecord {
+  const { question: _question, ...rest } = record
+  return record.phase !== 'round' && record.session !== undefined && isAtQuestion(record.session) ? rest : record
+}
+
+/** Opens the vote on a prepared question, in place of any other. */
+function askPrepared(
+  { question: _before, ...record }: ClassRecord,
+  { text, options, right }: QuestionCue,
+): ClassChange {
+  return openQuestion(record, { n: (record.questions ?? 0) + 1, text, options, ...(right && { right }) })
 }
 
 /**
@@ -180,7 +238,7 @@ const movedTo = (running: RunningSession, position: CuePosition, nowMs: number):
   sinceMs: position.step === running.at.step ? running.sinceMs : nowMs,
 })
 
-/** Moves to a cue between rounds and performs it: shows its slide, or sets up its round and starts the briefing. */
+/** Moves to a cue between rounds and performs it: shows its slide, asks its question, or briefs its round. */
 export function goToCue(
   record: ClassRecord,
   position: CuePosition,
@@ -190,7 +248,7 @@ export function goToCue(
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   const session = movedTo(record.session, position, nowMs)
   const cue = cueAt(session.plan, position)
-  const moved = { ...record, session }
+  const moved = { ...withoutPreparedQuestion(record), session }
   if (cue === undefined) return rejectChange(NO_CUE)
   const round = nextUnplayedRound(session, position)
   // Paging back through a finished round leaves its results on all screens.
@@ -198,9 +256,10 @@ export function goToCue(
     cue.kind === 'round'
       ? wasPlayed(session, position)
       : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
-  return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
-    ? briefRound(missions, moved, session, round, connected)
-    : showSlide(moved, slideOf(record, session, cue), nowMs)
+  if ((cue.kind === 'rules' || cue.kind === 'round') && !isOver)
+    return briefRound(missions, moved, session, round, connected)
+  const change = showSlide(moved, slideOf(record, session, cue), nowMs)
+  return change.ok && cue.kind === 'question' ? askPrepared(change.record, cue) : change
 }
 
 function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide | null {
@@ -215,6 +274,9 @@ function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide 
       return slide.part === 'story' ? storySlideAt(running.plan, running.at) : slide
     case 'card':
       return { kind: 'card', card: slide.card }
+    case 'question':
+      // Every page receives the slide, so it must not hold the right answer.
+      return { kind: 'text', title: slide.text, markdown: '' }
     case 'demo':
       return { kind: 'demo', missionId: running.plan.mission.missionId }
     case 'sentences':

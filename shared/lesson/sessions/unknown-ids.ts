@@ -1,4 +1,4 @@
-import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
+import type { Cue, CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { courseEntries } from '../../missions/registry.ts'
 import { CONCEPT_CARD_IDS } from '../cards/ids.ts'
@@ -30,8 +30,12 @@ export function findUnknownId(item: Slide | Cue): UnknownId | null {
   return 'missionId' in item ? firstUnknown('mission', [item.missionId]) : null
 }
 
-/** Returns the first unknown id in a plan, or null. */
-export const findUnknownIdInPlan = ({ mission, steps }: SessionPlan): UnknownId | null =>
-  firstUnknown('mission', [mission.missionId]) ??
-  steps.flatMap(({ cues }) => cues.flatMap(cue => findUnknownId(cue) ?? []))[0] ??
-  null
+/** Returns the first unknown id in a plan, with the position of its cue if it is in one, or null. */
+export function findUnknownIdInPlan({ mission, steps }: SessionPlan): (UnknownId & Partial<CuePosition>) | null {
+  for (const [step, { cues }] of steps.entries())
+    for (const [cue, item] of cues.entries()) {
+      const unknown = findUnknownId(item)
+      if (unknown !== null) return { ...unknown, step, cue }
+    }
+  return firstUnknown('mission', [mission.missionId])
+}

@@ -1,4 +1,4 @@
-import type { CuePosition, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
+import type { CueOrigins, CuePosition, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 
 /** Instructor commands that control the session plan and the slides. */
@@ -15,6 +15,8 @@ export type SessionCommand =
    * session.
    */
   | { kind: 'session'; plan: SessionPlan | null }
+  /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
+  | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
   /** Moves to a cue and performs it, between rounds. */
   | ({ kind: 'session-go' } & CuePosition)
   /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */

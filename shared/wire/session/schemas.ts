@@ -13,9 +13,16 @@ import {
   LATE_CUE_POLICIES,
 } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
-import { RESULT_PARTS, STORY_FRAME_MAX, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
+import {
+  RESULT_PARTS,
+  SLIDE_MARKDOWN_LENGTH_MAX,
+  SLIDE_TITLE_LENGTH_MAX,
+  STORY_FRAME_MAX,
+  SUMMARY_SENTENCE_COUNT,
+} from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { LEVELS, STAGES } from '../../sim/model/types.ts'
+import { questionFields } from '../question-schemas.ts'
 import { singleLineTextSchema } from '../single-line-text.ts'
 
 const HOME_SHEETS_MAX = 8
@@ -53,6 +60,22 @@ const slide = z.discriminatedUnion('kind', [
 ]) satisfies z.ZodType<Slide>
 
 const late = { late: z.enum(LATE_CUE_POLICIES).exactOptional() }
+const text = variant('text').extend({
+  title: singleLineTextSchema(SLIDE_TITLE_LENGTH_MAX),
+  markdown: z
+    .string()
+    .max(SLIDE_MARKDOWN_LENGTH_MAX)
+    .transform(markdown => markdown.replace(/(?![\n\t])\p{Cc}/gu, '')),
+  ...late,
+})
+const question = variant('question')
+  .extend({ ...questionFields, ...late })
+  .superRefine(({ options, right }, context) => {
+    if (new Set(options).size < options.length)
+      context.addIssue({ code: 'custom', path: ['options'], message: 'must differ from each other' })
+    if (right !== undefined && right.option >= options.length)
+      context.addIssue({ code: 'too_big', path: ['right', 'option'], origin: 'number', maximum: options.length - 1 })
+  })
 const cue = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.enum(['code', 'blank', 'terms', 'sentences', 'mistakes', 'demo', 'rules', 'lab']),
@@ -62,6 +85,8 @@ const cue = z.discriminatedUnion('kind', [
   sheet.extend(late),
   home.extend(late),
   result.extend(late),
+  text,
+  question,
   variant('round').extend({
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX),
     stage: z.enum(STAGES).exactOptional(),
@@ -98,6 +123,10 @@ export const sessionCommandSchemas = [
   variant('show').extend({ slide: slide.nullable() }),
   variant('blank').extend({ on: z.boolean() }),
   variant('session').extend({ plan: sessionPlanSchema.nullable() }),
+  variant('session-edit').extend({
+    plan: sessionPlanSchema,
+    origins: z.array(indexBelow(STEPS_MAX * CUES_MAX).nullable()).max(STEPS_MAX * CUES_MAX),
+  }),
   variant('session-go').extend({ step: indexBelow(STEPS_MAX), cue: indexBelow(CUES_MAX) }),
   variant('session-shorten').extend({ step: indexBelow(STEPS_MAX), on: z.boolean() }),
 ] as const

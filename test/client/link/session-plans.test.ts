@@ -6,9 +6,10 @@ import {
   encodeSessionFragment,
   readSessionFile,
   decodeSessionFragment,
+  withFreeTitle,
 } from '#client/link/storage/session-plans.ts'
 import { formatSessionPlanError } from '#client/pages/instructor/session/plans/format-error.ts'
-import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import { CUES_MAX } from '#shared/classroom/session/plan.ts'
 import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { conceptsLecture as lesson, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
@@ -16,7 +17,8 @@ import { courseEntries } from '#shared/missions/registry.ts'
 const missionLessons = courseEntries.map(({ id }) => missionLesson(id))
 const withStep = (step: object): string =>
   JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
-const longStep = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
+const slide = { kind: 'text', title: 'Long', markdown: 'ñ'.repeat(1_500) }
+const question = { kind: 'question', text: 'Safe?', options: ['Yes', 'No'] }
 
 test('a plan round-trips through a file and a link', async () => {
   for (const plan of [lesson, firstLesson, ...missionLessons, { ...lesson, title: 'Año “2”' }]) {
@@ -36,31 +38,46 @@ test.each([
   ['a picture', '\u0089PNG', 'a JSON file was expected'],
   ['a chaos plan', '{"format":"netsplit-plan/1"}', 'its "format" must be "netsplit-session/1"'],
   ['nothing', 'null', 'its "format" must be'],
-  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The lesson plan: "steps" must have at least 1 entry.'],
+  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The lesson: "steps" must have at least 1 entry.'],
   ['no minutes', withStep({ minutes: 0 }), 'Step 2: "minutes" must be 1 or more.'],
   ['half minutes', withStep({ minutes: 1.5 }), 'Step 2: "minutes" must be a whole number.'],
   ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],
   ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
-  ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2: "cues.1.kind" must be one of: card, sheet,'],
+  ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2, item 1: "kind" must be one of: card, sheet,'],
+  [
+    'a slide without a title',
+    withStep({ cues: [slide, { ...slide, title: ' ' }] }),
+    'item 2: "title" must not be empty.',
+  ],
+  ['one option', withStep({ cues: [{ ...question, options: ['Yes'] }] }), '"options" must have at least 2 entries.'],
+  ['equal options', withStep({ cues: [{ ...question, options: ['Yes', 'Yes '] }] }), 'the same entry twice'],
+  [
+    'an answer that is no option',
+    withStep({ cues: [{ ...question, right: { option: 2, why: '' } }] }),
+    '"right.option" must be 1 or less.',
+  ],
   [
     'another card',
     withStep({ cues: [{ kind: 'card', card: 'zab' }] }),
-    'There is no card "zab". Use one of: definition,',
+    'Step 2, item 1: there is no card "zab". Use one of: definition,',
   ],
   [
     'a mission to come',
     JSON.stringify({ ...lesson, mission: { ...lesson.mission, missionId: 'warp' } }),
     'no mission "warp"',
   ],
-  [
-    'more than a message holds',
-    JSON.stringify({ ...lesson, steps: Array.from({ length: STEPS_MAX }, () => longStep) }),
-    `${SESSION_BYTES_MAX} bytes`,
-  ],
-  ['a book', ' '.repeat(100_000), 'too large'],
+  ['more than a message holds', withStep({ cues: Array.from({ length: CUES_MAX }, () => slide) }), '60 kB'],
+  ['a book', ' '.repeat(300_000), 'too large'],
 ])('rejects %s with an explanation', (_what, text, expected) => {
   const result = parseSessionPlan(text)
   expect(result.ok || formatSessionPlanError(result.error)).toContain(expected)
+})
+
+test('numbers a title that another saved plan has', () => {
+  const saved = { ...lesson, title: 'Monday' }
+  const edited = { ...firstLesson, title: 'Monday' }
+  vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(saved) })
+  expect([firstLesson, saved].map(base => withFreeTitle(edited, base).title)).toEqual(['Monday 2', 'Monday'])
 })
 
 test('stores plans by title and preserves one that this version cannot read', () => {

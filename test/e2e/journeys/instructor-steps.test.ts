@@ -15,7 +15,7 @@ import {
 import { openClass, startIdleRound } from './steps.ts'
 import { isMissing } from '../../needs.ts'
 
-const LOBBY_CONTROLS_MAX = 12
+const LOBBY_CONTROLS_MAX = 14
 const DEBRIEF_CONTROLS_MAX = 14
 const CLUSTERS = 8
 const NODES = 3
@@ -38,7 +38,7 @@ describe.skipIf(isMissing('headless'))('the instructor view outside a round', ()
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(max)
   }
 
-  test('has at most twelve controls in the lobby', async () => {
+  test('has at most fourteen controls in the lobby', async () => {
     const { page } = await openLobby(7)
     await page.getByText('Print the lesson notes').waitFor()
     await expectControlsAtMost(page, LOBBY_CONTROLS_MAX)

@@ -54,11 +54,16 @@ describe('the built-in lessons', () => {
     await page.locator('.runbook-list li', { hasText: '1:55' }).getByText('minority').first().waitFor()
     await startRound('Round 1')
     await space('Pause and ask')
-    await ada.first('question', ({ question }) => question?.text.includes('minority') === true)
+    const { question: asked } = await ada.first(
+      'question',
+      ({ question }) => question?.text.includes('minority') === true,
+    )
+    expect(asked?.correctAnswer).toBeNull()
     await space('Show the votes')
+    await space('Show the answer')
+    await ada.first('question', ({ question }) => question?.disclosure === 'answer')
     await space('Resume')
     await reachStep('Debrief')
-    expect(ada.all('question').filter(({ question }) => question?.correctAnswer)).toEqual([])
     await projector.locator('.result-mark').waitFor()
     expect(await projector.locator('.result-previous').count()).toBe(0)
 
@@ -92,7 +97,7 @@ describe('the built-in lessons', () => {
     const titles = new Set<string | null>()
     async function expectOnePage(): Promise<void> {
       for (const format of ['A4', 'Letter']) {
-        await page.locator('.activity-panel > button.link').click()
+        await page.locator('.lesson-links > :last-child').click()
         const title = await page.locator('.lesson-notes h1').textContent()
         titles.add(title)
         const pdf = (await page.pdf({ format })).toString('latin1')

@@ -13,10 +13,10 @@ export async function tourSession({ url, capture, visit }: TourContext): Promise
   const go = (step: number, cue: number): Promise<void> =>
     expectOk(instructor.command({ kind: 'session-go', step, cue }))
   await openSessionPlans(instructorView)
-  await instructorView.getByRole('button', { name: 'Change: Concepts lecture, 60 minutes' }).click()
-  await instructorView.getByRole('button', { name: 'Concepts 1, 10 min' }).click()
+  await instructorView.getByRole('button', { name: 'Edit: Concepts lecture, 60 minutes' }).click()
+  await instructorView.getByRole('radio', { name: 'Concepts 1, 10 min' }).click()
   await capture('session-editor', instructorView)
-  await instructorView.getByRole('button', { name: 'All lesson plans' }).click()
+  await instructorView.getByRole('button', { name: 'All lessons' }).click()
   await capture('session-plans', instructorView)
   await instructorView.getByRole('button', { name: 'Start: Concepts lecture, 60 minutes' }).click()
   await instructorView.getByRole('button', { name: 'Run something else' }).waitFor()

@@ -40,7 +40,7 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
   await capture('asking-again-projector', projector, true)
   await student.keyboard.press('3')
   await allSend('answer', index => ({ question: 2, option: index === 0 ? 1 : 2, confidence: 95 }))
-  await instructorView.getByText('90% are right. Show the answer.').waitFor()
+  await instructorView.getByText('90% are right. Go on to the answer.').waitFor()
   await press('Show the answer')
   for (const page of [student, projector]) await page.getByText('Only the effect that checks').waitFor()
   await capture('asking-answer', student, true)

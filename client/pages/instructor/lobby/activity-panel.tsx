@@ -4,6 +4,7 @@ import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { Button } from '../../../components/index.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
+import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planNameAndLength } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
@@ -34,7 +35,15 @@ export function ActivityPanel({ session, lobby }: SessionProps) {
         ))}
       </div>
       <MissionField session={session} current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
-      {plan === null ? <StageField session={session} lobby={lobby} /> : <PrintNotesLink plan={plan} />}
+      {plan === null ? (
+        <StageField session={session} lobby={lobby} />
+      ) : (
+        <div class="lesson-links">
+          <EditLessonLink session={session} plan={plan} />
+          <AllLessonsLink session={session} />
+          <PrintNotesLink plan={plan} />
+        </div>
+      )}
     </section>
   )
 }
@@ -83,7 +92,10 @@ export function RunningPlanPanel({ session, lobby, running }: SessionProps & { r
   return (
     <section class="activity-panel">
       <h2>{planNameAndLength(running.plan)}</h2>
-      <PrintNotesLink plan={running.plan} />
+      <div class="lesson-links">
+        <EditLessonLink session={session} plan={running.plan} />
+        <PrintNotesLink plan={running.plan} />
+      </div>
       <Button onClick={() => void endPlan()}>{texts.change}</Button>
     </section>
   )

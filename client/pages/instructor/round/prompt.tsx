@@ -1,5 +1,5 @@
-// What the bottom bar says and does during a round. Space alone asks a question that is due, closes the vote and
-// resumes the round. In a session, only the question that its plan calls for is due, and its answer is not shown.
+// What the bottom bar says and does during a round. Space alone asks a question that is due, shows the votes and
+// the answer, and resumes the round. In a session, only the question that its plan calls for is due.
 
 import { useState } from 'preact/hooks'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
@@ -37,8 +37,7 @@ export function useRoundPrompt({ session, lobby }: SessionProps): Pick<BottomBar
   if (question !== null) {
     askedTexts.add(question.text)
     if (question.text === plannedQuestion) markPausedVoteAsked(lobby)
-    const visible = question.text === plannedQuestion ? { ...question, correctAnswer: null } : question
-    return { prompt: { kind: 'ask', text: question.text }, action: nextPollAction(session, visible, pause) }
+    return { prompt: { kind: 'ask', text: question.text }, action: nextPollAction(session, question, pause) }
   }
   if (isSliderChallenge(lobby) && lobby.paused && lobby.elapsedMs === 0)
     return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: { ...pause, label: stageTexts.run } }

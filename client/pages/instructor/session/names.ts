@@ -65,6 +65,10 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
       })
     case 'result':
       return texts.results[cue.part]
+    case 'text':
+      return cue.title || texts.cues.text
+    case 'question':
+      return cue.text || texts.cues.question
     default:
       return texts.cues[cue.kind]
   }

@@ -12,6 +12,8 @@ import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import {
   cueAt,
   cuePositionsFrom,
+  isAtQuestion,
+  isOwnMaterial,
   isPracticeNext,
   resultPartsFrom,
   storySlideAt,
@@ -171,6 +173,11 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   const slide = played?.cause === 'pending' ? undefined : played?.cause?.slide
   if (question !== null) {
     if (slide !== undefined && part !== null && isVoteOn(slide, question)) return causeVoteActions(props, question)
+    const running = session.runningPlan.value
+    if (running !== null && isAtQuestion(running)) {
+      const next = nextPollAction(session, question, advance)
+      return { next, skip: question.open ? { ...advance, label: texts.next.skipVote } : null }
+    }
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
@@ -243,7 +250,8 @@ function advancePlanAction({ session, lobby }: SessionProps, running: RunningSes
   if (isUnplayedRound(position)) return moveAction(session, texts.next.brief, { kind: 'session-go', ...position })
   const cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined) {
-    const label = cue.kind === 'rules' ? texts.next.brief : cueName(plan, cue)
+    const name = isOwnMaterial(cue) ? texts.next[cue.kind] : cueName(plan, cue)
+    const label = cue.kind === 'rules' ? texts.next.brief : name
     return moveAction(session, label, { kind: 'session-go', ...next })
   }
   // The grades page has student names, which must not be projected.

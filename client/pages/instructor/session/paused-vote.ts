@@ -1,5 +1,4 @@
-// A lesson pauses its first round for one vote. The answer is withheld until the debrief, so that it does not spoil the
-// rest of the round.
+// A lesson pauses its first round for one vote. The notes repeat its answer in the debrief.
 
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'

@@ -5,6 +5,7 @@ import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { LazyMistakesSlide, SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import { FlowingTextSlide } from '../../../components/slides/text-slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
@@ -74,6 +75,8 @@ function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView):
   switch (slide.kind) {
     case 'card':
       return <SlideBox>{isConceptCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
+    case 'text':
+      return <FlowingTextSlide key={sinceMs} slide={slide} />
     case 'sentences':
       return (
         <SlideBox>

@@ -1,3 +1,4 @@
+import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestClass, factsOf, startRound } from '../../../server/harness/classroom.ts'
@@ -53,6 +54,7 @@ const commandBuilders: {
   blank: () => ({ kind: 'blank', on: true }),
   session: () => ({ kind: 'session', plan: null }),
   'session-go': () => ({ kind: 'session-go', step: 0, cue: 0 }),
+  'session-edit': () => ({ kind: 'session-edit', plan: conceptsLecture, origins: [] }),
   'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
   end: () => ({ kind: 'end' }),
   close: () => ({ kind: 'close' }),

@@ -1,13 +1,15 @@
 import { useState } from 'preact/hooks'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { PreparedQuestion } from '#shared/lesson/questions/mission-questions.ts'
-import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
+import { OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { Button, SegmentedControl } from '../../../../components/index.ts'
 import { texts } from '#text/lesson-controls'
 import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
 import type { CorrectAnswer } from './correct-answer-field.tsx'
+import { OptionsField } from './options-field.tsx'
 
 const t = texts.poll
 type OptionSource = 'nodes' | 'yes-no' | 'free'
@@ -22,10 +24,17 @@ export function askQuestion(session: InstructorSession, { text, options, correct
   })
 }
 
-/**
- * Form for polling the class with one of the mission's questions or a custom one. `initialText` selects the question to
- * start with.
- */
+/** Returns the questions that the instructor prepared for the running lesson, followed by the mission's. */
+function preparedQuestions(session: InstructorSession): PreparedQuestion[] {
+  const mission = session.mission()
+  const running = session.runningPlan.value
+  const own = (running === null ? [] : ownMaterialOf(running.plan))
+    .filter(cue => cue.kind === 'question')
+    .map(({ text, options, right }) => ({ text, options, ...(right && { correctAnswer: right }) }))
+  return [...own, ...(mission === null ? [] : missionQuestions(mission))]
+}
+
+/** Form for polling the class with a prepared question or a new one. `initialText` selects the one to start with. */
 export function PollForm({
   session,
   initialText,
@@ -35,8 +44,7 @@ export function PollForm({
   initialText: string
   inRound: boolean
 }) {
-  const mission = session.mission()
-  const presets = mission === null ? [] : missionQuestions(mission)
+  const presets = preparedQuestions(session)
   const findPreset = (questionText: string): PreparedQuestion | undefined =>
     presets.find(item => item.text === questionText)
   const [text, setText] = useState(initialText === '' ? (presets[0]?.text ?? '') : initialText)
@@ -45,6 +53,8 @@ export function PollForm({
   const [correctAnswer, setCorrectAnswer] = useState<CorrectAnswer>(
     findPreset(text)?.correctAnswer ?? NO_CORRECT_ANSWER,
   )
+  // Two questions of a lesson may have the same text, so the list goes by index.
+  const [presetIndex, setPresetIndex] = useState(presets.findIndex(item => item.text === text))
   const nodes = selectedCluster(session)?.nodes ?? []
   const rawOptions = (
     optionSource === 'nodes' ? nodes : optionSource === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : customOptions
@@ -72,18 +82,20 @@ export function PollForm({
           <span>{t.ready}</span>
           <select
             class="field"
-            value={findPreset(text)?.text ?? ''}
+            value={presets[presetIndex]?.text === text ? presetIndex : -1}
             onChange={event => {
-              const item = findPreset(event.currentTarget.value)
+              const index = Number(event.currentTarget.value)
+              const item = presets[index]
+              setPresetIndex(index)
               setText(item?.text ?? '')
               setCustomOptions(item?.options ?? ['', ''])
               setCorrectAnswer(item?.correctAnswer ?? NO_CORRECT_ANSWER)
               setOptionSource('free')
             }}
           >
-            <option value="">{t.own}</option>
-            {presets.map(item => (
-              <option key={item.text} value={item.text}>
+            <option value={-1}>{t.own}</option>
+            {presets.map((item, index) => (
+              <option key={index} value={index}>
                 {item.text}
               </option>
             ))}
@@ -114,29 +126,7 @@ export function PollForm({
         ]}
       />
       {optionSource === 'free' ? (
-        <div class="ask-options-free">
-          {customOptions.map((item, optionIndex) => (
-            <label key={optionIndex}>
-              <span class="sr-only">{t.option({ n: optionIndex + 1 })}</span>
-              <input
-                class="field"
-                value={item}
-                placeholder={t.option({ n: optionIndex + 1 })}
-                maxLength={OPTION_LENGTH_MAX}
-                onInput={event =>
-                  setCustomOptions(
-                    customOptions.map((old, index) => (index === optionIndex ? event.currentTarget.value : old)),
-                  )
-                }
-              />
-            </label>
-          ))}
-          {customOptions.length < OPTIONS_MAX && (
-            <Button kind="quiet" onClick={() => setCustomOptions([...customOptions, ''])}>
-              {t.more}
-            </Button>
-          )}
-        </div>
+        <OptionsField options={customOptions} onChange={setCustomOptions} />
       ) : (
         <p class="ask-options-set">
           {options.map((item, optionIndex) => (

@@ -1,7 +1,8 @@
-// The notes of a session plan on one sheet of paper: when each step starts, what happens in it, and what to say.
+// The notes of a session plan on one sheet of paper: when each step starts, what happens in it, and what to say. The
+// instructor's own slides and questions follow on further sheets.
 
 import { render } from 'preact'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { QuestionCue, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../../localized/missions.ts'
@@ -10,7 +11,9 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/session'
 import { cueName, currentGuidance, describeLateChanges, missionName, planNameAndLength, stepName } from '../names.ts'
 import { pausedVoteOf } from '../paused-vote.ts'
-import { isChallengeCue } from '#shared/lesson/sessions/cues.ts'
+import { Markdown } from '../../../../components/slides/markdown.tsx'
+import { texts as voteTexts } from '#text/vote'
+import { isChallengeCue, ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
 import './lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
@@ -70,7 +73,30 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
         </p>
       )}
       <p>{texts.notes.keys}</p>
+      {ownMaterialOf(plan).map((cue, index) => (
+        <section key={index}>
+          <h2>{cueName(plan, cue)}</h2>
+          {cue.kind === 'text' ? <Markdown source={cue.markdown} /> : <Answers {...cue} />}
+        </section>
+      ))}
     </>
+  )
+}
+
+function Answers({ options, right }: QuestionCue) {
+  return (
+    <div class="markdown">
+      <ol>
+        {options.map(option => (
+          <li key={option}>{option}</li>
+        ))}
+      </ol>
+      {right !== undefined && (
+        <p>
+          <b>{voteTexts.right}:</b> {options[right.option]}. {right.why}
+        </p>
+      )}
+    </div>
   )
 }
 
@@ -92,7 +118,7 @@ function StepRows({ plan, step }: { plan: SessionPlan; step: number }) {
             )}
             <td>
               <b>{cueName(plan, cue)}</b>
-              {cue.kind !== 'card' && <small>{students}</small>}
+              {cue.kind !== 'card' && cue.kind !== 'text' && <small>{students}</small>}
             </td>
             <td>{frameTexts.quote({ sentence: talkingPoints })}</td>
           </tr>

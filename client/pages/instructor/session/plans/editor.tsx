@@ -1,169 +1,300 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import { SESSION_FAULTS, STEPS_MAX } from '#shared/classroom/session/plan.ts'
-import type { SessionMission, SessionPlan } from '#shared/classroom/session/plan.ts'
+import { CUE_KINDS, SESSION_FAULTS, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import type { SessionMission, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
+import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/session/slides.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import { cueAt, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
 import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import type { SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
+import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { Button, CopyableLink, Notice } from '../../../../components/index.ts'
+import { AddressNotice } from '../../../../components/class/address-notice.tsx'
+import { Button, CopyableLink } from '../../../../components/index.ts'
+import { Icon } from '../../../../components/icon.tsx'
+import { Menu } from '../../../../components/menu.tsx'
 import { getPublicUrl } from '../../../../link/api/origins.ts'
+import { discardDraft, findDraft, storeDraft } from '../../../../link/storage/lesson-drafts.ts'
+import type { LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
-import { loadSessionPlans, saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
+import { encodeSessionFragment, saveSessionPlan, withFreeTitle } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { planFileName } from '../../../../model/faults/upcoming-steps.ts'
 import { texts as common } from '#text/common'
+import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
-import { missionName, planName, stepName } from '../names.ts'
-import { withStartPosition, newCue, replaceItem } from './edits.ts'
-import { formatSessionPlanError } from './format-error.ts'
+import type { InstructorSession } from '../../state/session.ts'
+import { cueName, missionName, planName, stepName } from '../names.ts'
+import {
+  addCue,
+  addStep,
+  createDraft,
+  moveSelected,
+  newCue,
+  originsOf,
+  planOfDraft,
+  removeSelected,
+  withStartPosition,
+  withSteps,
+} from './edits.ts'
 import { TextField, OrderControls, SelectField } from './fields.tsx'
-import { StepFields } from './step-fields.tsx'
-import { AddressNotice } from '../../../../components/class/address-notice.tsx'
+import { formatSessionPlanError } from './format-error.ts'
+import { CueFields, StepFields } from './step-fields.tsx'
 
 const t = texts.edit
 
 interface SessionPlanEditorProps {
+  session: InstructorSession
   initialPlan: SessionPlan
-  onStart(plan: SessionPlan): void
+  /** Called once the class runs the edited lesson. */
+  onDone(): void
   onBack(): void
 }
 
 /**
- * The plan being edited and the JSON of its original. Kept at module level, so that closing the dialog with Escape
- * loses no edits.
+ * Edits a lesson. Every change is stored as a draft. Before the lesson is saved, shared or started, it passes the same
+ * validation as a file.
  */
-let unsavedDraft: { initialPlan: string; plan: SessionPlan } | null = null
-
-/**
- * Edits a session plan. Before it is saved, shared or started, the plan passes the same validation as an imported file.
- */
-export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanEditorProps) {
-  const [plan, setPlan] = useState(() =>
-    unsavedDraft?.initialPlan === JSON.stringify(initialPlan)
-      ? unsavedDraft.plan
-      : { ...initialPlan, title: planName(initialPlan) },
-  )
-  const [index, setIndex] = useState(0)
+export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: SessionPlanEditorProps) {
+  const running = session.runningPlan.value
+  const isRunning = (plan: SessionPlan): boolean => running !== null && isDeepEqual(running.plan, plan)
+  const draftOf = (plan: SessionPlan): LessonDraft =>
+    createDraft(
+      plan,
+      plan.title ?? t.ownTitle({ title: planName(plan) }).slice(0, TITLE_LENGTH_MAX),
+      running !== null && isRunning(plan) ? running.at : { step: 0, cue: 0 },
+    )
+  const [draft, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
+  /** The draft before the latest change, if that change removed something. */
+  const [undoDraft, setUndoDraft] = useState<LessonDraft | null>(null)
   const [feedback, setFeedback] = useState<{ text: string } | { link: string } | null>(null)
-  /** State before the latest change, if that change removed something. Used for undo. */
-  const [beforeRemoval, setBeforeRemoval] = useState<{ plan: SessionPlan; index: number } | null>(null)
-  const feedbackRef = useRef<HTMLDivElement>(null)
-  const ownVersions = useRef([JSON.stringify(initialPlan)])
-  const { steps } = plan
-  const step = steps[index]
-  const parsed = parseSessionPlan(JSON.stringify(plan))
-  const refusal = parsed.ok ? null : formatSessionPlanError(parsed.error)
-  useLayoutEffect(() => {
-    if (feedback !== null) feedbackRef.current?.scrollIntoView({ block: 'nearest' })
-  }, [feedback])
-  const change = (patch: Partial<SessionPlan>): void => {
-    unsavedDraft = { initialPlan: JSON.stringify(initialPlan), plan: { ...plan, ...patch } }
-    setPlan(unsavedDraft.plan)
+  const { base, plan } = draft
+  const change = (next: LessonDraft): void => {
+    setDraft(next)
+    setUndoDraft(null)
+    setFeedback(storeDraft(next) ? null : { text: t.notSaved })
+  }
+  const remove = (): void => {
+    change(removeSelected(draft))
+    setUndoDraft(draft)
+  }
+  const discard = (): void => {
+    discardDraft(base)
+    setDraft(draftOf(base))
+    setUndoDraft(draft)
     setFeedback(null)
-    setBeforeRemoval(cuePositionsOf(unsavedDraft.plan).length < cuePositionsOf(plan).length ? { plan, index } : null)
   }
-  const reorder = (next: SessionPlan['steps'], stepIndex: number): void => {
-    change({ steps: next })
-    setIndex(stepIndex)
-  }
+  /** Passes the valid lesson to `act`, or else selects the first error and describes it. */
   const withPlan = (act: (valid: SessionPlan) => unknown) => (): void => {
-    if (parsed.ok) act(parsed.plan)
+    const parsed = parseSessionPlan(JSON.stringify(planOfDraft(draft)))
+    if (parsed.ok) return void act(parsed.plan)
+    const { step, cue } = parsed.error
+    if (step !== undefined) setDraft({ ...draft, selected: { step, cue } })
+    setFeedback({ text: describeError(plan, parsed.error) })
   }
   const save = (valid: SessionPlan): void => {
-    // Saving replaces the plan of the same title, which must be the one that was opened or last saved here.
-    const replaced = loadSessionPlans().find(({ title }) => title === valid.title)
-    if (replaced !== undefined && ![...ownVersions.current, JSON.stringify(valid)].includes(JSON.stringify(replaced)))
-      return setFeedback({ text: t.titleTaken })
-    const isStored = saveSessionPlan(valid)
-    if (isStored) unsavedDraft = null
-    ownVersions.current.push(JSON.stringify(valid))
-    setFeedback({ text: isStored ? t.saved : t.notSaved })
+    const titled = withFreeTitle(valid, base)
+    if (!saveSessionPlan(titled)) return setFeedback({ text: t.notSaved })
+    discardDraft(base)
+    setDraft({ ...draftOf(titled), selected: draft.selected })
+    setUndoDraft(null)
+    setFeedback({ text: t.saved })
   }
+  const run = async (valid: SessionPlan): Promise<void> => {
+    const titled = withFreeTitle(valid, base)
+    const isAccepted = await session.command(
+      isRunning(base)
+        ? { kind: 'session-edit', plan: titled, origins: originsOf(draft) }
+        : { kind: 'session', plan: titled },
+    )
+    if (!isAccepted) return setFeedback({ text: session.notice.peek() ?? '' })
+    if (findDraft(base) !== undefined) save(titled)
+    onDone()
+  }
+  const download = (valid: SessionPlan): void =>
+    saveFile(planFileName(planName(valid), 'lesson'), [encodeSessionPlan(valid)], 'application/json')
   const share = async (valid: SessionPlan): Promise<void> => {
     const fragment = await encodeSessionFragment(valid)
     setFeedback(fragment === null ? { text: t.tooLong } : { link: `${getPublicUrl()}/instructor${fragment}` })
   }
   return (
     <div class="plan-editor">
-      <TextField label={t.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
-      <MissionFields
-        mission={plan.mission}
-        onChange={mission =>
-          change({
-            mission,
-            // Start positions belong to a mission, so clear them when the mission changes.
-            steps:
-              mission.missionId === plan.mission.missionId
-                ? steps
-                : steps.map(item => ({ ...item, cues: item.cues.map(cue => withStartPosition(cue, undefined)) })),
-          })
-        }
-      />
-      <div class="plan-steps" role="group" aria-label={t.total({ minutes: plannedMinutes(plan) })}>
-        {steps.map(({ minutes }, stepIndex) => (
-          <Button key={stepIndex} pressed={stepIndex === index} onClick={() => setIndex(stepIndex)}>
-            {texts.step({ name: stepName(plan, stepIndex), minutes })}
-          </Button>
-        ))}
-        {steps.length < STEPS_MAX && (
-          <Button
-            kind="quiet"
-            icon="plus"
-            onClick={() => reorder([...steps, { kind: 'concepts', minutes: 5, cues: [newCue('card')] }], steps.length)}
-          >
-            {t.addStep}
-          </Button>
-        )}
-      </div>
       <div class="plan-row">
-        <h3>{t.step({ n: index + 1 })}</h3>
-        <span class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</span>
-        {beforeRemoval !== null && (
-          <Button icon="undo" onClick={() => reorder(beforeRemoval.plan.steps, beforeRemoval.index)}>
-            {t.undo}
-          </Button>
-        )}
-        <OrderControls name={t.step({ n: index + 1 })} list={steps} index={index} onChange={reorder} />
-      </div>
-      {step !== undefined && (
-        <StepFields
-          plan={plan}
-          step={step}
-          stepIndex={index}
-          onChange={next => change({ steps: replaceItem(steps, index, next) })}
+        <AddButtons draft={draft} onChange={change} />
+        <TextField
+          label={t.name}
+          value={plan.title ?? ''}
+          max={TITLE_LENGTH_MAX}
+          onChange={title => change({ ...draft, plan: { ...plan, title } })}
         />
-      )}
-      {refusal !== null && <Notice kind="error">{refusal}</Notice>}
-      <div class="instructor-row">
-        <Button kind="primary" icon="play" disabledReason={refusal} onClick={withPlan(onStart)}>
-          {texts.choose.begin}
-        </Button>
-        <Button disabledReason={refusal} onClick={withPlan(save)}>
-          {t.save}
-        </Button>
-        <Button
-          icon="save"
-          disabledReason={refusal}
-          onClick={withPlan(valid =>
-            saveFile(planFileName(planName(valid), 'session'), [encodeSessionPlan(valid)], 'application/json'),
-          )}
-        >
-          {t.file}
-        </Button>
-        <Button icon="share" disabledReason={refusal} onClick={withPlan(share)}>
-          {t.link}
-        </Button>
-        <Button kind="quiet" icon="left" onClick={onBack}>
-          {t.back}
-        </Button>
       </div>
-      <div ref={feedbackRef}>
+      <div class="plan-columns">
+        <Outline draft={draft} onChange={setDraft} />
+        <SelectedEntry draft={draft} onChange={change} onRemove={remove} />
+      </div>
+      <footer>
         <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
         {feedback !== null && 'link' in feedback && <CopyableLink label={t.linkLabel} url={feedback.link} />}
         {feedback !== null && 'link' in feedback && <AddressNotice use="later" />}
-      </div>
+        <div class="instructor-row">
+          <Button kind="primary" icon="play" onClick={withPlan(run)}>
+            {isRunning(base) ? t.apply : t.start}
+          </Button>
+          {!isRunning(base) && <Button onClick={withPlan(save)}>{t.save}</Button>}
+          <Button icon="save" onClick={withPlan(download)}>
+            {t.file}
+          </Button>
+          <Button kind="quiet" icon="share" onClick={withPlan(share)}>
+            {t.link}
+          </Button>
+          <Button kind="quiet" icon="left" onClick={onBack}>
+            {t.back}
+          </Button>
+          {undoDraft !== null ? (
+            <Button icon="undo" onClick={() => change(undoDraft)}>
+              {t.undo}
+            </Button>
+          ) : (
+            findDraft(base) !== undefined && (
+              <Button kind="quiet" onClick={discard}>
+                {t.discard}
+              </Button>
+            )
+          )}
+        </div>
+      </footer>
     </div>
+  )
+}
+
+/** Describes an error without the field names of the file, if it is in a slide or question. */
+function describeError(plan: SessionPlan, error: SessionPlanError): string {
+  const kind = cueAt(plan, { step: error.step ?? -1, cue: error.cue ?? -1 })?.kind
+  if (kind === 'text') return t.invalidSlide({ max: SLIDE_MARKDOWN_LENGTH_MAX })
+  return kind === 'question' ? controlTexts.poll.needs : formatSessionPlanError(error)
+}
+
+interface DraftProps {
+  draft: LessonDraft
+  onChange(draft: LessonDraft): void
+}
+
+function AddButtons({ draft, onChange }: DraftProps) {
+  const builtIn = CUE_KINDS.map(newCue).filter(cue => !isOwnMaterial(cue))
+  return (
+    <>
+      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('text')))}>
+        {t.addSlide}
+      </Button>
+      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('question')))}>
+        {t.addQuestion}
+      </Button>
+      <Menu label={t.addCue}>
+        {builtIn.map(cue => (
+          <Button key={cue.kind} kind="quiet" onClick={() => onChange(addCue(draft, cue))}>
+            {texts.cues[cue.kind]}
+          </Button>
+        ))}
+        {draft.plan.steps.length < STEPS_MAX && (
+          <Button kind="quiet" onClick={() => onChange(addStep(draft, newCue('text')))}>
+            {t.addStep}
+          </Button>
+        )}
+      </Menu>
+    </>
+  )
+}
+
+/** Lists the steps and their cues. They are radio buttons, so the list is one tab stop and the arrow keys select. */
+function Outline({ draft, onChange }: DraftProps) {
+  const { plan, selected } = draft
+  const list = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    list.current?.querySelector(':checked')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const radio = (step: number, cue?: number) => (
+    <input
+      type="radio"
+      name="lesson-outline"
+      checked={step === selected.step && cue === selected.cue}
+      onChange={() => onChange({ ...draft, selected: { step, cue } })}
+    />
+  )
+  return (
+    <div class="plan-entries" ref={list} role="radiogroup" aria-label={t.outline}>
+      <p class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</p>
+      {plan.steps.map(({ minutes, cues }, step) => (
+        <div key={step}>
+          <label>
+            {radio(step)}
+            <b>{texts.step({ name: stepName(plan, step), minutes })}</b>
+          </label>
+          {cues.map((cue, index) => (
+            <label key={index}>
+              {radio(step, index)}
+              {cueName(plan, cue)}
+              {isOwnMaterial(cue) && <Icon name={cue.kind === 'text' ? 'book' : 'help'} />}
+            </label>
+          ))}
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** The fields of the selected step or cue. */
+function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove(): void }) {
+  const { plan } = draft
+  const { step: stepIndex, cue: cueIndex = -1 } = draft.selected
+  const step = plan.steps[stepIndex]
+  const cue = step?.cues[cueIndex]
+  const section = useRef<HTMLElement>(null)
+  const cueCount = originsOf(draft).length
+  // The author of a new slide or question can type at once.
+  useLayoutEffect(() => {
+    const field = section.current?.querySelector<HTMLInputElement>('.plan-material input')
+    if (field?.value === '') field.focus()
+  }, [cueCount])
+  if (step === undefined) return null
+  const heading = cue === undefined ? t.step({ n: stepIndex + 1 }) : texts.cues[cue.kind]
+  const changeStep = (next: SessionStep): void => onChange(withSteps(draft, plan.steps.with(stepIndex, next)))
+  const changeMission = (mission: SessionMission): void => {
+    // Start positions belong to a mission, so clear them when the mission changes.
+    const steps =
+      mission.missionId === plan.mission.missionId
+        ? plan.steps
+        : plan.steps.map(item => ({ ...item, cues: item.cues.map(old => withStartPosition(old, undefined)) }))
+    onChange({ ...draft, plan: { ...plan, mission, steps } })
+  }
+  return (
+    <section class="plan-step" ref={section}>
+      <div class="plan-row">
+        <h3>{heading}</h3>
+        <OrderControls
+          name={cue === undefined ? heading : cueName(plan, cue)}
+          onMove={direction => onChange(moveSelected(draft, direction))}
+          onRemove={removeSelected(draft).plan.steps.length > 0 ? onRemove : null}
+        />
+      </div>
+      {cue === undefined ? (
+        <StepFields plan={plan} step={step} stepIndex={stepIndex} onChange={changeStep} />
+      ) : (
+        <CueFields
+          cue={cue}
+          missionId={plan.mission.missionId}
+          onChange={next => changeStep({ ...step, cues: step.cues.with(cueIndex, next) })}
+        />
+      )}
+      {(cue === undefined || !isOwnMaterial(cue)) && (
+        <>
+          <p class="plan-hint">{t.hint}</p>
+          <details>
+            <summary>{t.missionSettings}</summary>
+            <MissionFields mission={plan.mission} onChange={changeMission} />
+          </details>
+        </>
+      )}
+    </section>
   )
 }
 

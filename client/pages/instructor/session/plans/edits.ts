@@ -1,25 +1,115 @@
-// Immutable edits to the lists of a session plan.
+// Immutable edits to the draft of a lesson. Each returns the new draft, in which the affected entry is selected.
 
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import type { Cue } from '#shared/classroom/session/plan.ts'
+import { STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import type { Cue, CueOrigins, QuestionCue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
+import { isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
+import type { DraftCue, LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
 
 export const SHEET_MINUTES_DEFAULT = 7
 
-/** Returns the list with one entry swapped with its predecessor (-1) or successor (1). */
-export function moveItem<T>(list: readonly T[], index: number, direction: 1 | -1): readonly T[] {
-  const [item, neighbour] = [list[index], list[index + direction]]
-  if (item === undefined || neighbour === undefined) return list
-  return list.map((entry, i) => (i === index ? neighbour : i === index + direction ? item : entry))
+/** Starts a draft of `base` under the given title. */
+export function createDraft(base: SessionPlan, title: string, selected: LessonDraft['selected']): LessonDraft {
+  let origin = 0
+  const steps = base.steps.map(step => ({ ...step, cues: step.cues.map(cue => ({ ...cue, origin: origin++ })) }))
+  return { base, plan: { ...base, title, steps }, selected }
 }
 
-export const replaceItem = <T>(list: readonly T[], index: number, entry: T): readonly T[] =>
-  list.map((old, i) => (i === index ? entry : old))
+export const originsOf = ({ plan }: LessonDraft): CueOrigins =>
+  plan.steps.flatMap(({ cues }) => cues.map(({ origin }: DraftCue) => origin ?? null))
 
-export const removeItem = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, i) => i !== index)
+/** Returns the plan of a draft, which may be invalid. */
+export function planOfDraft({ plan }: LessonDraft): SessionPlan {
+  const finish = ({ origin: _origin, ...cue }: DraftCue): Cue =>
+    cue.kind === 'question' ? withoutEmptyOptions(cue) : cue
+  return { ...plan, steps: plan.steps.map(step => ({ ...step, cues: step.cues.map(finish) })) }
+}
+
+/** Drops the options that were left empty. The right answer follows its option. */
+export function withoutEmptyOptions({ right, ...question }: QuestionCue): QuestionCue {
+  const options = question.options.filter(option => option.trim() !== '')
+  const option = options.indexOf(question.options[right?.option ?? -1] ?? '')
+  return { ...question, options, ...(right && option >= 0 && { right: { ...right, option } }) }
+}
+
+export const withSteps = (
+  draft: LessonDraft,
+  steps: readonly SessionStep[],
+  selected = draft.selected,
+): LessonDraft => ({
+  ...draft,
+  plan: { ...draft.plan, steps },
+  selected,
+})
+
+/** Replaces the cues of a step, which gains or loses a minute with each of the instructor's slides and questions. */
+function withCues(step: SessionStep, cues: readonly Cue[]): SessionStep {
+  const minutes = step.minutes + cues.filter(isOwnMaterial).length - step.cues.filter(isOwnMaterial).length
+  return { ...step, cues, minutes: Math.min(STEP_MINUTES_MAX, Math.max(1, minutes)) }
+}
+
+/** Adds a step with one cue after the selected step. */
+export function addStep(draft: LessonDraft, cue: Cue): LessonDraft {
+  const step = draft.selected.step + 1
+  const steps = draft.plan.steps.toSpliced(step, 0, { kind: 'concepts', minutes: 1, cues: [cue] })
+  return withSteps(draft, steps, { step, cue: 0 })
+}
+
+/** Adds a cue after the selected one, or at the start of the selected step. */
+export function addCue(draft: LessonDraft, added: Cue): LessonDraft {
+  const { steps } = draft.plan
+  const { step, cue = -1 } = draft.selected
+  const current = steps[step]
+  // What follows the class code is no part of joining.
+  const isAfterJoining = current?.cues[cue]?.kind === 'code' && cue === current.cues.length - 1
+  if (current === undefined || (isAfterJoining && steps.length < STEPS_MAX)) return addStep(draft, added)
+  const changed = withCues(current, current.cues.toSpliced(cue + 1, 0, added))
+  return withSteps(draft, steps.with(step, changed), { step, cue: cue + 1 })
+}
+
+/** Removes the selected step or cue. A step is removed with its last cue. */
+export function removeSelected(draft: LessonDraft): LessonDraft {
+  const { steps } = draft.plan
+  const { step, cue } = draft.selected
+  const current = steps[step]
+  if (cue === undefined || current === undefined || current.cues.length === 1)
+    return withSteps(draft, steps.toSpliced(step, 1), { step: Math.max(0, step - 1) })
+  const changed = withCues(current, current.cues.toSpliced(cue, 1))
+  return withSteps(draft, steps.with(step, changed), { step, cue: Math.max(0, cue - 1) })
+}
+
+/**
+ * Moves the selected step or cue earlier (-1) or later (1), if there is room. A cue at the edge of its step enters the
+ * neighbouring step, and the only cue of a step moves with it.
+ */
+export function moveSelected(draft: LessonDraft, direction: 1 | -1): LessonDraft {
+  const { steps } = draft.plan
+  const { step, cue = -1 } = draft.selected
+  const current = steps[step]
+  if (current === undefined) return draft
+  const moved = current.cues[cue]
+  const passed = current.cues[cue + direction]
+  if (moved !== undefined && passed !== undefined) {
+    const cues = current.cues.with(cue, passed).with(cue + direction, moved)
+    return withSteps(draft, steps.with(step, { ...current, cues }), { step, cue: cue + direction })
+  }
+  const target = step + direction
+  const neighbour = steps[target]
+  if (neighbour === undefined) return draft
+  if (moved === undefined || current.cues.length === 1)
+    return withSteps(draft, steps.with(step, neighbour).with(target, current), { ...draft.selected, step: target })
+  const index = direction === 1 ? 0 : neighbour.cues.length
+  const entered = withCues(neighbour, neighbour.cues.toSpliced(index, 0, moved))
+  return withSteps(draft, removeSelected(draft).plan.steps.with(target, entered), { step: target, cue: index })
+}
 
 /** Returns a cue (one item of a step, such as a card or a round) of this kind, with default values. */
 export function newCue(kind: Cue['kind']): Cue {
   switch (kind) {
+    case 'text':
+      return { kind, title: '', markdown: '' }
+    case 'question':
+      return { kind, text: '', options: ['', ''] }
     case 'card':
       return { kind, card: 'definition' }
     case 'sheet':

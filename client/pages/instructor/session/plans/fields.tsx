@@ -2,7 +2,6 @@
 
 import { Button } from '../../../../components/index.ts'
 import { texts } from '#text/session'
-import { moveItem, removeItem } from './edits.ts'
 
 interface SelectFieldProps<T extends string> {
   label: string
@@ -70,33 +69,25 @@ export function TextField(props: { label: string; value: string; max: number; on
   )
 }
 
-interface OrderControlsProps<T> {
+interface OrderControlsProps {
   name: string
-  list: readonly T[]
-  index: number
-  /** `index` is the entry's new index, or that of its neighbour after a removal. */
-  onChange(list: readonly T[], index: number): void
+  onMove(direction: 1 | -1): void
+  /** Null if the entry cannot be removed. */
+  onRemove: (() => void) | null
 }
 
-/** Buttons that move or remove a list entry. The only remaining entry cannot be removed. */
-export function OrderControls<T>({ name, list, index, onChange }: OrderControlsProps<T>) {
-  const move = (direction: 1 | -1): void => {
-    if (list[index + direction] !== undefined) onChange(moveItem(list, index, direction), index + direction)
-  }
+/** Buttons that move or remove a step or cue. */
+export function OrderControls({ name, onMove, onRemove }: OrderControlsProps) {
   return (
     <span class="plan-order">
-      <Button kind="quiet" icon="down" label={texts.edit.up({ what: name })} onClick={() => move(-1)}>
-        {''}
+      <Button kind="quiet" icon="down" label={texts.edit.up({ what: name })} onClick={() => onMove(-1)}>
+        {texts.edit.upKey}
       </Button>
-      <Button kind="quiet" icon="down" label={texts.edit.down({ what: name })} onClick={() => move(1)}>
-        {''}
+      <Button kind="quiet" icon="down" label={texts.edit.down({ what: name })} onClick={() => onMove(1)}>
+        {texts.edit.downKey}
       </Button>
-      {list.length > 1 && (
-        <Button
-          kind="quiet"
-          label={texts.edit.remove({ what: name })}
-          onClick={() => onChange(removeItem(list, index), Math.max(0, index - 1))}
-        >
+      {onRemove !== null && (
+        <Button kind="quiet" label={texts.edit.remove({ what: name })} onClick={onRemove}>
           {texts.edit.removeKey}
         </Button>
       )}

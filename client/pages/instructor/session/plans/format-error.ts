@@ -14,25 +14,35 @@ function formatExpectation(expected: FieldConstraint): string {
       return formatText(t[expected.is][expected.of], expected)
     case 'one-of':
       return t.oneOf({ values: expected.values.join(', ') })
+    case 'distinct':
+      return t.distinct
     case 'absent':
       return t.absent({ name: expected.name })
   }
+}
+
+function formatPlace({ step, cue }: SessionPlanError): string {
+  if (step === undefined) return t.inPlan
+  return cue === undefined ? t.inStep({ step: step + 1 }) : t.inCue({ step: step + 1, cue: cue + 1 })
 }
 
 /** Describes a session plan's validation error: where it is and what was expected. */
 export function formatSessionPlanError(error: SessionPlanError): string {
   switch (error.code) {
     case 'not-json':
-      return t['not-json']
+      return error.line === null ? t['not-json'] : t.badLine({ line: error.line })
     case 'not-a-plan':
       return t['not-a-plan']({ format: SESSION_FORMAT })
     case 'too-large':
-      return t['too-large']({ bytes: SESSION_BYTES_MAX })
+      return t['too-large']({ kilobytes: SESSION_BYTES_MAX / 1000 })
     case 'unknown':
-      return t.unknown({ what: t.what[error.what], value: error.unknownName, known: error.known.join(', ') })
-    case 'field': {
-      const where = error.step === null ? t.inPlan : t.inStep({ step: error.step })
-      return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`
-    }
+      return t.unknown({
+        place: formatPlace(error),
+        what: t.what[error.what],
+        value: error.unknownName,
+        known: error.known.join(', '),
+      })
+    case 'field':
+      return `${formatPlace(error)}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`
   }
 }

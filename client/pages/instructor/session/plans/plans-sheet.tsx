@@ -4,6 +4,7 @@ import type { Slide } from '#shared/classroom/session/slides.ts'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
 import {
@@ -13,12 +14,14 @@ import {
   saveSessionPlan,
   decodeSessionFragment,
 } from '../../../../link/storage/session-plans.ts'
+import { lessonDrafts } from '../../../../link/storage/lesson-drafts.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
-import { conceptCardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
+import { editedLesson } from '../edit-link.tsx'
+import { conceptCardName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { SessionPlanEditor } from './editor.tsx'
 import { formatSessionPlanError } from './format-error.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
@@ -28,7 +31,8 @@ const t = texts.choose
 
 /** Modal dialog for choosing, importing and editing session plans. It can also project any card or worksheet. */
 export function PlansSheet({ session, lobby }: SessionProps) {
-  const [edited, setEdited] = useState<SessionPlan | null>(null)
+  const edited = editedLesson.value
+  const setEdited = (plan: SessionPlan | null): void => void (editedLesson.value = plan)
   const [imported, setImported] = useState<SessionPlan | null>(null)
   const [error, setError] = useState<string | null>(null)
   const [savedPlans, setSavedPlans] = useState(loadSessionPlans)
@@ -36,15 +40,16 @@ export function PlansSheet({ session, lobby }: SessionProps) {
   const running = session.runningPlan.value
   const close = (): void => {
     session.sheet.value = null
+    setEdited(null)
   }
   const command = async (...args: Parameters<typeof session.command>): Promise<void> => {
     await session.command(...args)
     // Close even on failure: the dialog would cover the error notice.
     close()
   }
-  const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
+  const start = (plan: SessionPlan): void => void command({ kind: 'session', plan })
   const handleImport = (result: SessionParseResult | null, source: string, unreadableText: string): void => {
-    setImported(result?.ok === true ? result.plan : null)
+    if (result?.ok === true) setImported(result.plan)
     setError(
       result?.ok === true
         ? null
@@ -73,9 +78,18 @@ export function PlansSheet({ session, lobby }: SessionProps) {
       onClose={close}
     >
       {edited !== null ? (
-        <SessionPlanEditor initialPlan={edited} onStart={start} onBack={leaveEditor} />
+        <SessionPlanEditor session={session} initialPlan={edited} onDone={close} onBack={leaveEditor} />
       ) : (
         <div class="session-plans">
+          <FilePicker
+            label={t.open}
+            kind="button button-plain"
+            icon="open"
+            accept=".json,application/json"
+            onFile={file =>
+              void readSessionFile(file).then(result => handleImport(result, file.name, texts.wrong.unreadable))
+            }
+          />
           {error !== null && <Notice kind="error">{error}</Notice>}
           {imported !== null && (
             <>
@@ -90,15 +104,18 @@ export function PlansSheet({ session, lobby }: SessionProps) {
               <Button icon="again" onClick={() => start(running.plan)}>
                 {t.restart}
               </Button>
-              <Button icon="cross" onClick={() => start(null)}>
-                {t.stop}
-              </Button>
             </div>
           )}
-          <ul>{[firstLesson, conceptsLecture].map(plan => renderRow(plan))}</ul>
-          {lobby.phase !== 'round' && <SlidePicker onShow={slide => void command({ kind: 'show', slide })} />}
-          <h3>{t.own}</h3>
+          {savedPlans.length + lessonDrafts.value.length > 0 && <h3>{t.own}</h3>}
           <ul>
+            {lessonDrafts.value.map(({ base, plan }, index) => (
+              <li key={index}>
+                <div>
+                  <b>{t.draft({ title: planName(plan) })}</b>
+                </div>
+                <Button onClick={() => setEdited(base)}>{t.resume}</Button>
+              </li>
+            ))}
             {savedPlans.map(plan =>
               renderRow(plan, () => {
                 deleteSessionPlan(plan)
@@ -121,17 +138,18 @@ export function PlansSheet({ session, lobby }: SessionProps) {
               </Button>
             </div>
           )}
-          <FilePicker
-            label={t.open}
-            kind="button button-plain"
-            icon="open"
-            accept=".json,application/json"
-            onFile={file =>
-              void readSessionFile(file).then(result => handleImport(result, file.name, texts.wrong.unreadable))
-            }
-          />
-          <h3>{t.course}</h3>
-          <ul>{courseEntries.map(({ id }) => renderRow(missionLesson(id)))}</ul>
+          <h3>{t.builtIn}</h3>
+          <ul>{[firstLesson, conceptsLecture].map(plan => renderRow(plan))}</ul>
+          <details>
+            <summary>{t.course}</summary>
+            <ul>{courseEntries.map(({ id }) => renderRow(missionLesson(id)))}</ul>
+          </details>
+          {lobby.phase !== 'round' && (
+            <details>
+              <summary>{t.showOne}</summary>
+              <SlidePicker onShow={slide => void command({ kind: 'show', slide })} />
+            </details>
+          )}
         </div>
       )}
     </Dialog>
@@ -147,14 +165,13 @@ interface PlanRowProps {
 
 function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
   const name = planNameAndLength(plan)
-  const mainCues = plan.steps
-    .flatMap(({ cues }) => cues)
-    .filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
+  const material = ownMaterialOf(plan)
+  const slides = material.filter(({ kind }) => kind === 'text').length
   return (
     <li>
       <div>
         <b>{name}</b>
-        <p class="quiet">{[...new Set(mainCues.map(cue => cueName(plan, cue)))].join(' · ')}</p>
+        {material.length > 0 && <p class="quiet">{t.material({ slides, questions: material.length - slides })}</p>}
       </div>
       {onRemove !== undefined && (
         <Button kind="quiet" label={t.removeOne({ title: name })} onClick={onRemove}>

@@ -1,25 +1,19 @@
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
-import {
-  CUE_KINDS,
-  CUES_MAX,
-  STEP_KINDS,
-  STEP_MINUTES_MAX,
-  STEP_TEXT_LENGTH_MAX,
-} from '#shared/classroom/session/plan.ts'
+import { STEP_KINDS, STEP_MINUTES_MAX, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts } from '#text/session'
-import { builtInGuidance, conceptCardName, cueName, sheetName } from '../names.ts'
-import { withStartPosition, newCue, replaceItem } from './edits.ts'
-import { TextField, MinutesField, OrderControls, SelectField } from './fields.tsx'
+import { builtInGuidance, conceptCardName, sheetName } from '../names.ts'
+import { withStartPosition } from './edits.ts'
+import { TextField, MinutesField, SelectField } from './fields.tsx'
+import { QuestionFields, SlideFields } from './material-fields.tsx'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
 
@@ -32,9 +26,8 @@ interface StepProps {
   onChange(step: SessionStep): void
 }
 
-/** Edits one step of a session plan: its kind, duration, guidance text and cues. */
+/** Edits one step of a session plan: its kind, duration and guidance text. */
 export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
-  const { cues } = step
   const builtIn = builtInGuidance(plan, { step: stepIndex, cue: 0 })
   const change = (patch: Partial<SessionStep>): void => onChange({ ...step, ...patch })
   return (
@@ -61,47 +54,17 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
         max={STEP_TEXT_LENGTH_MAX}
         onChange={talkingPoints => change({ say: talkingPoints })}
       />
-      <ol>
-        {cues.map((cue, index) => (
-          <li key={index} class="plan-row">
-            <CueFields cue={cue} onChange={next => change({ cues: replaceItem(cues, index, next) })} />
-            {cue.kind === 'round' && !isChallengeCue(cue) && (
-              <PositionField
-                mission={getMissionIfLoaded(plan.mission.missionId) ?? { setup: {} }}
-                value={cue.position}
-                labels={instructorTexts.setup.position}
-                onChange={id => change({ cues: replaceItem(cues, index, withStartPosition(cue, id)) })}
-              />
-            )}
-            <OrderControls
-              name={cueName(plan, cue)}
-              list={cues}
-              index={index}
-              onChange={next => change({ cues: next })}
-            />
-          </li>
-        ))}
-      </ol>
-      {cues.length < CUES_MAX && (
-        <Button kind="quiet" icon="plus" onClick={() => change({ cues: [...cues, newCue('card')] })}>
-          {t.addCue}
-        </Button>
-      )}
     </div>
   )
 }
 
-function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
+/** Edits one cue of a plan for the mission `missionId`. */
+export function CueFields({ cue, missionId, onChange }: { cue: Cue; missionId: string; onChange(cue: Cue): void }) {
   const { late = 'keep', ...baseCue } = cue
   return (
-    <>
-      <SelectField
-        label={t.shows}
-        value={cue.kind}
-        options={CUE_KINDS}
-        nameOf={kind => texts.cues[kind]}
-        onChange={kind => onChange(newCue(kind))}
-      />
+    <div class="plan-row">
+      {cue.kind === 'text' && <SlideFields slide={cue} onChange={onChange} />}
+      {cue.kind === 'question' && <QuestionFields question={cue} onChange={onChange} />}
       {cue.kind === 'card' && (
         <SelectField
           label={t.card}
@@ -149,6 +112,12 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
       )}
       {cue.kind === 'round' && !isChallengeCue(cue) && (
         <>
+          <PositionField
+            mission={getMissionIfLoaded(missionId) ?? { setup: {} }}
+            value={cue.position}
+            labels={instructorTexts.setup.position}
+            onChange={id => onChange(withStartPosition(cue, id))}
+          />
           <CheckField
             label={t.practice}
             isOn={cue.isPractice}
@@ -167,7 +136,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
       {cue.kind === 'home' && (
         <HomeworkSheetsField sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />
       )}
-    </>
+    </div>
   )
 }
 

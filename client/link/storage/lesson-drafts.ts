@@ -1,0 +1,43 @@
+// Stores the unsaved edits of lessons in the browser, one draft for each lesson that was opened in the editor.
+
+import { signal } from '@preact/signals'
+import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
+import { isDeepEqual } from '#shared/sim/engine/disk.ts'
+import { tryOr } from './safe-storage.ts'
+
+/** A cue in a draft. `origin` is its index among all cues of the draft's base, and absent if it is new. */
+export type DraftCue = Cue & { origin?: number }
+
+export interface LessonDraft {
+  /** The lesson as it was opened. */
+  base: SessionPlan
+  /** The edited lesson, which may be invalid. Its cues are `DraftCue`s. */
+  plan: SessionPlan
+  /** The selected cue, or a whole step. */
+  selected: { step: number; cue?: number | undefined }
+}
+
+const STORAGE_KEY = 'netsplit-lesson-drafts'
+
+const load = (fallback: readonly LessonDraft[]): readonly LessonDraft[] =>
+  tryOr<readonly LessonDraft[]>(() => [...JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]')], fallback)
+
+/** The drafts, newest first. If storage is unavailable, they last until the page is closed. */
+export const lessonDrafts = signal(load([]))
+
+export const findDraft = (base: SessionPlan): LessonDraft | undefined =>
+  lessonDrafts.value.find(draft => isDeepEqual(draft.base, base))
+
+function replaceDraft(base: SessionPlan, ...added: LessonDraft[]): boolean {
+  // Another tab may have stored the draft of another lesson.
+  lessonDrafts.value = [...added, ...load(lessonDrafts.peek()).filter(draft => !isDeepEqual(draft.base, base))]
+  return tryOr(() => {
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(lessonDrafts.peek()))
+    return true
+  }, false)
+}
+
+/** Stores a draft in place of any with the same base. Returns false if storage is unavailable. */
+export const storeDraft = (draft: LessonDraft): boolean => replaceDraft(draft.base, draft)
+
+export const discardDraft = (base: SessionPlan): boolean => replaceDraft(base)

@@ -1,0 +1,30 @@
+import { signal } from '@preact/signals'
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import { findDraft } from '../../../link/storage/lesson-drafts.ts'
+import { texts } from '#text/session'
+import type { InstructorSession } from '../state/session.ts'
+
+/** The lesson that the dialog of lessons edits, or null while it lists them. */
+export const editedLesson = signal<SessionPlan | null>(null)
+
+/** Opens a lesson in the editor. If the lesson has a draft, says that starting the lesson would not include it. */
+export function EditLessonLink({ session, plan }: { session: InstructorSession; plan: SessionPlan }) {
+  const open = (): void => {
+    editedLesson.value = plan
+    session.sheet.value = 'session'
+  }
+  return (
+    <button type="button" class="link" aria-haspopup="dialog" onClick={open}>
+      {findDraft(plan) === undefined ? texts.edit.open : texts.edit.openDraft}
+    </button>
+  )
+}
+
+/** Opens the list of lessons, which can also open a file. */
+export function AllLessonsLink({ session }: { session: InstructorSession }) {
+  return (
+    <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'session')}>
+      {texts.choose.other}
+    </button>
+  )
+}

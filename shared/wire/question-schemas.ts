@@ -1,0 +1,21 @@
+// Schemas for a question to the class, whether it is asked at once or prepared in a lesson.
+
+import { z } from 'zod'
+import { EXPLANATION_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from './question.ts'
+import { singleLineTextSchema } from './single-line-text.ts'
+
+export const optionIndexSchema = z
+  .int()
+  .min(0)
+  .max(OPTIONS_MAX - 1)
+
+export const correctAnswerSchema = z.strictObject({
+  option: optionIndexSchema,
+  why: singleLineTextSchema(EXPLANATION_LENGTH_MAX, 0),
+})
+
+export const questionFields = {
+  text: singleLineTextSchema(QUESTION_LENGTH_MAX),
+  options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
+  right: correctAnswerSchema.exactOptional(),
+}

@@ -1,0 +1,36 @@
+import { describe, expect, test } from 'vitest'
+import {
+  addCue,
+  createDraft,
+  moveSelected,
+  originsOf,
+  planOfDraft,
+  removeSelected,
+  withoutEmptyOptions,
+} from '#client/pages/instructor/session/plans/edits.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+
+const slide = { kind: 'text', title: 'Welcome', markdown: '' } as const
+const draftAt = (step: number) => createDraft(firstLesson, 'Mine', { step, cue: 0 })
+
+describe('the draft of a lesson', () => {
+  test('moves a slide into the next step, with its minute', () => {
+    const draft = moveSelected(addCue(draftAt(1), slide), 1)
+    expect(planOfDraft(draft).steps.slice(1, 3)).toMatchObject([
+      firstLesson.steps[1],
+      { minutes: 4, cues: [slide, { kind: 'round' }] },
+    ])
+    expect(originsOf(draft).slice(0, 4)).toEqual([0, 1, null, 2])
+  })
+
+  test.each([0, 1, 4])('is unchanged by adding a slide at step %i and removing it', step =>
+    expect(planOfDraft(removeSelected(addCue(draftAt(step), slide))).steps).toEqual(firstLesson.steps),
+  )
+
+  test('does not move the first entry up', () => expect(moveSelected(draftAt(0), -1)).toEqual(draftAt(0)))
+
+  test('keeps the right answer when it drops an empty option', () =>
+    expect(
+      withoutEmptyOptions({ kind: 'question', text: '?', options: ['A', ' ', 'B'], right: { option: 2, why: '' } }),
+    ).toMatchObject({ options: ['A', 'B'], right: { option: 1 } }))
+})

@@ -1,0 +1,117 @@
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { CUES_MAX } from '#shared/classroom/session/plan.ts'
+import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
+import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { httpRequest } from '../harness/played-class.ts'
+import { memoryStore } from '../store/memory.ts'
+
+const slide = (title: string, markdown = ''): Cue => ({ kind: 'text', title, markdown })
+const right = { option: 2, why: 'SECRET reason' }
+const question: Cue = { kind: 'question', text: 'A majority of five?', options: ['1', '2', '3', '4', '5'], right }
+const round: Cue = { kind: 'round', minutes: 5 }
+
+const lessonOf = (...cues: Cue[]): SessionPlan => ({
+  ...firstLesson,
+  steps: Array.from({ length: Math.ceil(cues.length / CUES_MAX) }, (_, step) => ({
+    kind: 'concepts',
+    minutes: 5,
+    cues: cues.slice(step * CUES_MAX, (step + 1) * CUES_MAX),
+  })),
+})
+
+async function startLesson(...cues: Cue[]) {
+  const server = await startTestServer({ store: memoryStore() })
+  onTestFinished(() => server.stop())
+  const { opened, instructor, students } = await createTestClass(server.url, 1)
+  const send = (command: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(command))
+  await send({ kind: 'session', plan: lessonOf(...cues) })
+  const running = () => instructor.all('session').at(-1)?.running
+  return { ...opened, url: server.url, instructor, student: students[0]!, send, running }
+}
+
+describe('a lesson with own material', () => {
+  test('sends neither a right answer nor a later slide to students or the projector', async () => {
+    const { url, code, secret, student, send } = await startLesson(question, slide('SECRET slide'))
+    await send({ kind: 'close-question' })
+    await student.first('question', message => message.question?.disclosure === 'votes')
+    await until('the slide', () => student.lobby.shown.includes('majority'))
+    const projected = await httpRequest(url, `/api/projector/${code}`, { keys: [secret] })
+    expect(
+      JSON.stringify([student.all('question'), student.all('session'), student.lobby, projected.body]),
+    ).not.toContain('SECRET')
+    await send({ kind: 'close-question', disclosure: 'answer' })
+    await student.first('question', message => message.question?.correctAnswer?.why === right.why)
+    await send({ kind: 'session-go', step: 0, cue: 1 })
+    await until('the end of the question', () => student.all('question').at(-1)?.question === null)
+  })
+
+  test('asks a question that follows the practice round', async () => {
+    const { student, send } = await startLesson({ ...round, isPractice: true }, question)
+    await send({ kind: 'start', chaos: true })
+    await send({ kind: 'end' })
+    await expect.poll(() => student.all('question').at(-1)?.question?.text).toBe(question.text)
+  })
+
+  test('survives a restart with its open question', async () => {
+    const store = memoryStore()
+    const plan = lessonOf(question, slide('Later', '- a\n- b'))
+    const first = await startTestServer({ store: { ...store, close: () => Promise.resolve() } })
+    const { opened, instructor } = await createTestClass(first.url, 0)
+    await expectOk(instructor.command({ kind: 'session', plan }))
+    await first.stop()
+    const second = await startTestServer({ store })
+    onTestFinished(() => second.stop())
+    const back = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+    expect((await back.first('session')).running?.plan).toEqual(plan)
+    expect((await back.first('question')).question).toMatchObject({ open: true, correctAnswer: right })
+  })
+})
+
+describe('editing the running lesson', () => {
+  test('keeps the position, the clock, the played round and the open vote', async () => {
+    const { instructor, send, running } = await startLesson(round, question)
+    await send({ kind: 'start', chaos: true })
+    await send({ kind: 'end' })
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await send({ kind: 'session-go', step: 0, cue: 1 })
+    const beganMs = running()?.beganMs
+    await send({ kind: 'session-edit', plan: lessonOf(slide('New'), round, question), origins: [null, 0, 1] })
+    await expect.poll(running).toMatchObject({ at: { cue: 2 }, played: [{ cue: 1 }], beganMs })
+    expect(instructor.all('question').at(-1)?.question).toMatchObject({ n: 1, open: true })
+  })
+
+  test('shows the slide before a current question that was removed', async () => {
+    const { student, send } = await startLesson(slide('One'), slide('Two'), question, slide('Three'))
+    await send({ kind: 'session-go', step: 0, cue: 2 })
+    await send({ kind: 'session-edit', plan: lessonOf(slide('One'), slide('Two'), slide('Three')), origins: [0, 1, 3] })
+    await expect.poll(() => student.lobby.shown).toContain('Two')
+    await expect.poll(() => student.all('question').at(-1)?.question).toBeNull()
+  })
+})
+
+describe('the size of a message', () => {
+  test.each([
+    ['slides', 35, slide('Full', 'x'.repeat(1_500))],
+    ['questions', 130, question],
+  ])('allows for the largest valid file of %s, which has over %i', async (_kind, countMin, cue) => {
+    const cues: Cue[] = []
+    while (parseSessionPlan(JSON.stringify(lessonOf(...cues, cue))).ok) cues.push(cue)
+    expect(cues.length).toBeGreaterThan(countMin)
+    const { send } = await startLesson(...cues)
+    await send({ kind: 'session-edit', plan: lessonOf(...cues), origins: [...cues.keys()] })
+  })
+
+  test.each([
+    ['student', 'session', MESSAGE_BYTES_MAX],
+    ['instructor', 'ask', MESSAGE_BYTES_MAX],
+    ['instructor', 'session', LESSON_MESSAGE_BYTES_MAX],
+  ] as const)('closes the connection of the %s whose command %s exceeds %i bytes', async (role, kind, bytes) => {
+    const { room } = (await startLesson(slide('One')))[role]
+    const closed = new Promise(resolve => room.onLeave(resolve))
+    room.send('command', { seq: 9, command: { kind, text: 'x'.repeat(bytes) } })
+    expect(await closed).toBe(1009)
+  })
+})
