@@ -19,6 +19,9 @@ const LANE_GAP = 16
 const HALF_WAVE = 14
 const TOOTH_HEIGHT = 23
 
+/** Such a fault is drawn thinly, so that one on a single link stands out. Only its label names no nodes. */
+const isEverywhere = ({ labelWithoutNodes }: DrawnFault): boolean => labelWithoutNodes === undefined
+
 const actsOn = ({ links }: DrawnFault, from: NodeId, to: NodeId): boolean =>
   links.some(link => link[0] === from && link[1] === to)
 
@@ -93,7 +96,7 @@ function Link({ a, b, faults }: { a: PlacedNode; b: PlacedNode; faults: readonly
         return (
           <g
             key={lane}
-            class="fault-picture-mark"
+            class={isEverywhere(fault) ? 'fault-picture-mark is-thin' : 'fault-picture-mark'}
             data-mark={fault.mark}
             data-link={[a.id, b.id].toSorted().join(' ')}
             transform={`translate(0 ${y})`}

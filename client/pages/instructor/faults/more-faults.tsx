@@ -6,18 +6,20 @@ import { Icon } from '../../../components/index.ts'
 import { groupByFaultGroup, suggestedFaultsOf } from '../../../model/faults/groups.ts'
 import { disallowedReason } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
+import { ProjectorFaultsSwitch } from '../class/projector-faults-switch.tsx'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
+import type { SessionProps } from '../state/session.ts'
 import { faults } from './fault-commands.ts'
 
 const texts = all.faults
 
-interface MoreFaultsProps {
+interface MoreFaultsProps extends SessionProps {
   mission: Mission
   onChoose: (type: string) => void
 }
 
 /** Offers the faults that suit the mission, and folds the others away. Choosing one opens its settings. */
-export function MoreFaults({ mission, onChoose }: MoreFaultsProps) {
+export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProps) {
   const panel = useRef<HTMLElement>(null)
   useKeyboardFocus(panel, '.fault-key')
   const suggested = suggestedFaultsOf(mission)
@@ -53,6 +55,7 @@ export function MoreFaults({ mission, onChoose }: MoreFaultsProps) {
           ))}
         </div>
       </details>
+      <ProjectorFaultsSwitch session={session} lobby={lobby} />
     </section>
   )
 }

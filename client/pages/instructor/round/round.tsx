@@ -168,7 +168,14 @@ function CentreColumn(props: ToolProps) {
         isExpanded={isListingFaults || tool?.kind === 'fault-form'}
         onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
       />
-      {isListingFaults && <MoreFaults mission={mission} onChoose={type => setTool({ kind: 'fault-form', type })} />}
+      {isListingFaults && (
+        <MoreFaults
+          session={session}
+          lobby={lobby}
+          mission={mission}
+          onChoose={type => setTool({ kind: 'fault-form', type })}
+        />
+      )}
     </div>
   )
 }
