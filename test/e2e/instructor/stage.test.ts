@@ -3,7 +3,8 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Json } from '#shared/sim/model/types.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
-import { findAxeViolations, setUpApp } from '../browser.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { setUpApp } from '../browser.ts'
 import { newContext } from '../page-pool.ts'
 import { clickOnStage, locateOnStage } from '../stage-steps.ts'
 
@@ -40,8 +41,8 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     })
     await page.goto(`${app.served.url}/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
     await page.locator('.stage-label').nth(4).waitFor()
-    const inject = (type: string, params: Json) =>
-      expectOk(instructor.command({ kind: 'fault', cluster: 0, type, params, durationMs: 120_000 }))
+    const inject = (type: string, params: Json, durationMs = 120_000) =>
+      expectOk(instructor.command({ kind: 'fault', cluster: 0, type, params, durationMs }))
     return { page, instructor, inject }
   }
 
@@ -151,7 +152,7 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     const { page, inject } = await openStage()
     await inject('loss', { from: ['B'], to: ['D'], share: 100 })
     await inject('loss', { from: IDS, to: IDS, share: 30 })
-    await inject('crash', { nodes: ['C'] })
+    await inject('crash', { nodes: ['C'] }, 30_000)
     await inject('partition', { side: ['A', 'E'] })
     await inject('partition', { side: ['D'] })
     await page.locator('.fault-label').nth(4).waitFor()
