@@ -1,6 +1,7 @@
 // Arranges the history of a class for its home.
 
 import type { LessonSummary } from '#shared/classroom/history.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { ClassHistory, PastRound } from '#shared/wire/rounds.ts'
 
 /** A lesson or, without `lesson`, the consecutive rounds of one day that belong to none. */
@@ -19,7 +20,7 @@ export function pastLessonsOf({ lessons, rounds }: ClassHistory): PastLesson[] {
   const groups = lessons.map((lesson): PastLesson => ({ lesson, atMs: lesson.beganMs, rounds: [] }))
   for (const played of rounds) {
     const { round } = played
-    const atMs = played.summary?.endedAtMs ?? played.startedAtMs
+    const atMs = played.startedAtMs
     const group = groups.find(({ lesson, ...day }) =>
       lesson === undefined
         ? day.rounds.at(-1)?.round === round - 1 && dayOf(day.atMs) === dayOf(atMs)
@@ -31,4 +32,26 @@ export function pastLessonsOf({ lessons, rounds }: ClassHistory): PastLesson[] {
   const earlierRoundsOf = (group: PastLesson): number =>
     group.lesson?.earlierRounds ?? (group.rounds[0]?.round ?? 1) - 1
   return groups.toSorted((a, b) => earlierRoundsOf(a) - earlierRoundsOf(b)).toReversed()
+}
+
+/**
+ * Returns the first mission after the latest taught one that the class has not been taught, or else the first that it
+ * has skipped. A mission is taught by a lesson, or by several rounds on one day: earlier versions stored no lessons.
+ */
+export function nextInCourse(entries: readonly CourseEntry[], past: readonly PastLesson[]): CourseEntry | undefined {
+  const taught = past.flatMap(({ lesson, rounds }) => {
+    const missions = rounds.map(({ mission }) => mission).toReversed()
+    return lesson?.missionId ?? missions.filter((id, index) => missions.lastIndexOf(id) > index)
+  })
+  const latest = entries.findIndex(({ id }) => id === taught[0])
+  return [...entries.slice(latest + 1), ...entries].find(({ id }) => !taught.includes(id))
+}
+
+/** Returns the indices of a round's clusters, the most instructive first: violations, and then the fewest stars. */
+export function rankClusters({ clusters, summary }: PastRound): number[] {
+  const rankOf = (index: number): number => {
+    if (index === summary?.firstViolation?.cluster) return -2
+    return summary?.unsafeClusters.includes(index) ? -1 : (summary?.stars[index] ?? 0)
+  }
+  return [...clusters.keys()].toSorted((a, b) => rankOf(a) - rankOf(b))
 }

@@ -27,6 +27,7 @@ import type { REMOVAL_REASONS } from './attendance/connections.ts'
 import { FailureHandler } from './failures.ts'
 import { IdleStudents } from './attendance/idle-students.ts'
 import { Newcomers } from './attendance/newcomers.ts'
+import { LessonTimeout } from './lesson-timeout.ts'
 import { Questions } from './questions.ts'
 import { RecordStore } from './record-store.ts'
 import { handleMessage } from './receive.ts'
@@ -100,6 +101,7 @@ export class ClassSession implements CommandContext {
   readonly commandDeduplicator: CommandDeduplicator
   readonly #rounds: RoundLifecycle
   readonly roundLoader: RoundLoader
+  readonly lessonTimeout: LessonTimeout
   readonly quota: DiskQuota
   /**
    * The client network (derived from an IP address) to which this class's memory usage is charged: that of the
@@ -144,6 +146,7 @@ export class ClassSession implements CommandContext {
     this.commandDeduplicator = new CommandDeduplicator(this)
     this.#rounds = new RoundLifecycle(this, () => config.now())
     this.roundLoader = new RoundLoader(this, this.#rounds, config.memory, () => config.now())
+    this.lessonTimeout = new LessonTimeout(this, this.#rounds)
   }
 
   get record(): ClassRecord {
@@ -201,6 +204,8 @@ export class ClassSession implements CommandContext {
   }
 
   async #admit(options: JoinOptions, page: Page): Promise<Identity> {
+    const ending = this.lessonTimeout.check()
+    if (ending !== null) await Promise.race([ending, sleep(JOIN_WAIT_MS_MAX)])
     if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
     const who = this.#requireAdmission(options)
     this.network ||= page.network ?? ''
@@ -372,6 +377,7 @@ export class ClassSession implements CommandContext {
 
   /** Handles a message from a page and replies to it. */
   receive(who: Identity, page: Page, message: BrowserMessage): Promise<void> {
+    if (message.type === 'command') this.lessonTimeout.recordCommand()
     return handleMessage(this, who, page, message)
   }
 

@@ -9,6 +9,7 @@ import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
+import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -42,6 +43,7 @@ export function lobbyFields({
       record.phase === 'round'
         ? isPracticeRound(record, record.round)
         : record.session !== undefined && isPracticeNext(record.session),
+    isBetweenLessons: isBetweenLessons(record),
     missionId: record.setup.missionId,
     stage: record.setup.stage ?? '',
     level: record.setup.level,

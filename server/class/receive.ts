@@ -9,6 +9,7 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import type { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { CommandContext } from './commands/run-command.ts'
+import type { LessonTimeout } from './lesson-timeout.ts'
 import { instructorAuthor, replyWith, studentAuthor } from './reply.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
@@ -52,6 +53,7 @@ interface ReceiveContext extends CommandContext {
   readonly commandDeduplicator: CommandDeduplicator
   readonly idle: IdleStudents
   readonly rateLimits: UserRateLimits
+  readonly lessonTimeout: LessonTimeout
 }
 
 const UNCHECKED = 'a forbidden message was let through'
@@ -66,6 +68,8 @@ export async function handleMessage(
   switch (message.type) {
     case 'ping':
       page.send('pong', { n: message.body.n })
+      // A page that stays open overnight does not join again.
+      void session.lessonTimeout.check()
       return
     case 'resync':
       session.roundLoader.request(who.role)

@@ -30,7 +30,7 @@ interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly seats: Seats
 }
 
-function firstViolationOf(round: Round | null): FirstViolation | undefined {
+function findFirstViolation(round: Round | null): FirstViolation | undefined {
   const [first] = (round?.clusters ?? [])
     .flatMap(({ results }, cluster) => results.causes().map(({ atMs, effect }) => ({ cluster, atMs, effect })))
     .toSorted(compareCauses)
@@ -43,6 +43,8 @@ function firstViolationOf(round: Round | null): FirstViolation | undefined {
 export class RoundLifecycle {
   /** The current or most recent round, or null if it is not in memory. */
   current: Round | null = null
+  /** Called when a round has ended and its results are in the class record. */
+  onResultsStored = (): void => {}
   readonly #class: Dependencies
   readonly #now: () => number
   /** Number of finished rounds whose results are still being stored. */
@@ -174,13 +176,14 @@ export class RoundLifecycle {
     const shortlist = this.#class.scores.shortlist()
     const details = {
       endedAtMs: this.#class.recordStore.wallMs(),
-      firstViolation: firstViolationOf(this.current),
+      firstViolation: findFirstViolation(this.current),
       mistakes: this.#class.scores.mistakeCounts(),
     }
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(record =>
       startDebrief(withResults(withShortlist(record, shortlist), results, details)),
     )
+    this.onResultsStored()
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.

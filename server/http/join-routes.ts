@@ -81,6 +81,7 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
     const session = classes.find(code)
     if (session === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    await session.lessonTimeout.check()
     response.setHeader('Cache-Control', 'no-store').json(buildProjectorView(session, await countSubmissions(session)))
   })
 

@@ -4,6 +4,7 @@ import { publicFaults } from '#shared/seat/visibility.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
@@ -17,7 +18,9 @@ export function isProjectorKey(record: ClassRecord | null, instructorSecretHash:
 }
 
 /** Counts the students who have submitted the displayed worksheet. Null if none is displayed or the store fails. */
-export async function countSubmissions({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
+export async function countSubmissions({ id, store, record }: ClassSession): Promise<number | null> {
+  const { shown } = record
+  const round = roundNumberOf(record, record.round)
   if (shown?.slide.kind !== 'sheet') return null
   const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: formatOccasion({ round }) })
   try {

@@ -4,6 +4,7 @@ import { hasHomework } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { isListed } from '#shared/classroom/seats.ts'
+import { lessonsOf } from '#shared/lesson/sessions/ending.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
@@ -270,9 +271,10 @@ export class ClassRegistry {
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // Check the last use too, because every class is empty just after a restart.
     const { usedAtMs } = (await this.#store.readRetention(classId)) ?? { usedAtMs: null }
-    // A class with submitted work, homework or a class list will meet again, so it stays open for its retention period.
+    // A class with work, homework, a class list or a lesson will meet again, so it stays open for its retention period.
     const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
-    const isCourse = hasHomework(record) || (record?.students.some(isListed) ?? false)
+    const isCourse =
+      record !== null && (hasHomework(record) || record.students.some(isListed) || lessonsOf(record).length > 0)
     const openDays = hasWork ? workRetentionDays(this.retentionDays) : isCourse ? this.retentionDays : 0
     return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }

@@ -41,6 +41,8 @@ export interface ClassRecord {
   lessons?: readonly LessonSummary[]
   /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */
   applied: readonly (number | string)[]
+  /** When the latest of those commands was applied, in Unix ms. */
+  commandedAtMs?: number
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
   keys?: { coInstructorHash: string; projectorHash: string }
   /** Seatings of the latest rounds, oldest first. Absent in records that predate this field. */

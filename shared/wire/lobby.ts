@@ -39,6 +39,7 @@ export const Lobby = schema(
     roundNumber: t.number(),
     /** Whether the running round is practice, or between rounds, whether the next one is. */
     isPractice: t.boolean(),
+    isBetweenLessons: t.boolean(),
     missionId: t.string(),
     /** Empty if the round has no stage. */
     stage: t.string(),

@@ -117,7 +117,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
     const played = await playedClass(app.served.url, 1)
     const page = await app.visit(`/instructor#${played.opened.code}.${played.co}`)
     await showClassActions(page)
-    await page.getByRole('button', { name: 'Replays' }).click()
+    await page.getByRole('button', { name: 'Stored data' }).click()
     await page.getByText('Only the instructor who opened the class can do this.').waitFor()
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
   })

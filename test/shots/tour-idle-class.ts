@@ -1,5 +1,6 @@
 // Parts of the tour in which nothing happens by itself, so that a stop may take any length of time.
 
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
@@ -88,6 +89,11 @@ export async function tourIdleClass(tour: TourContext): Promise<void> {
   await stop('instructor', 'debrief', '.between-rounds')
   await stop('projector', 'debrief', '.projector-chart')
   const { recordings } = await instructor.first('recordings')
+  await command({ kind: 'session', plan: null })
+  await stop('instructor', 'home', '.past-round')
+  await command({ kind: 'session', plan: firstLesson })
+  await command({ kind: 'session-go', step: 1, cue: 0 })
+  await stop('instructor', 'lesson', '.between-rounds')
   for (const page of Object.values(pages)) await page.close()
   await tourReplay(tour, recordings[0]?.id ?? '')
 }
@@ -146,5 +152,6 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
   }
   await stop('students', `/grades?class=${code}&tab=students`, 'li [aria-haspopup]')
   await stop('saved-classes', '/instructor', '.saved-classes')
+  await stop('recent-classes', '/', '.join-others section > .link')
   await stop('demo', '/demo', '.demo-tour')
 }

@@ -4,17 +4,17 @@ import { texts } from '#text/instructor'
 
 /**
  * Returns the URL of the grading page. The instructor key (`secret`) goes in the URL fragment unless this browser has
- * saved it.
+ * saved it. `exercise` selects one in the tab `homework`, or with `new` the form that sets one.
  */
-export const gradesPath = (code: string, secret: string, tab?: string): string =>
-  pathTo(
-    `/grades?class=${code}${tab === undefined ? '' : `&tab=${tab}`}${findSavedClass(code)?.secret === secret ? '' : `#${secret}`}`,
-  )
+export function gradesPath(code: string, secret: string, tab?: string, exercise?: string): string {
+  const query = new URLSearchParams({ class: code, ...(tab && { tab }), ...(exercise && { exercise }) }).toString()
+  return pathTo(`/grades?${query}${findSavedClass(code)?.secret === secret ? '' : `#${secret}`}`)
+}
 
 /** Links to a class's submissions. Opens a new tab, because the instructor view keeps running and may be projected. */
-export function GradesLink({ code, secret, kind: className }: { code: string; secret: string; kind?: string }) {
+export function GradesLink({ code, secret }: { code: string; secret: string }) {
   return (
-    <a class={className} href={gradesPath(code, secret)} target="_blank" rel="noreferrer">
+    <a href={gradesPath(code, secret)} target="_blank" rel="noreferrer">
       {texts.bar.grades}
     </a>
   )

@@ -4,6 +4,7 @@ import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
 import { language } from '#language'
 import { texts as common } from '#text/common'
+import { texts as stageTexts } from '#text/stages'
 import { Button } from '../controls.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -13,8 +14,6 @@ export interface RoundListProps {
   /** The class code. `secret` is an instructor key or a seat token. */
   code: string
   secret: string
-  /** Looks up a mission's title by id. Omit it if the page has no titles. */
-  missionTitle?: (id: string, stage: PlayedRound['stage']) => string | undefined
   /** Omits this round and later ones, which the page shows elsewhere. */
   beforeRound?: number
   /** Rendered above the list, unless the list is empty. */
@@ -23,8 +22,23 @@ export interface RoundListProps {
   children?: ComponentChildren
 }
 
+/** Links to the replay and the report of the recording `id`, which the cluster `name` played. */
+export function ClusterLinks({ id, name, round }: { id: string; name: string; round: number }) {
+  const values = { cluster: name, n: round }
+  return (
+    <>
+      <a href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer" aria-label={texts.replayOf(values)}>
+        {texts.replay}
+      </a>
+      <a href={pathTo(`/report/${id}`)} target="_blank" rel="noreferrer" aria-label={texts.reportOf(values)}>
+        {texts.report}
+      </a>
+    </>
+  )
+}
+
 /** Lists the rounds of a class, latest first, with links to each cluster's replay and report. */
-export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, header, children }: RoundListProps) {
+export function RoundList({ code, secret, beforeRound = Infinity, header, children }: RoundListProps) {
   const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null)
   const [attempts, setAttempts] = useState(0)
   useEffect(() => {
@@ -53,10 +67,10 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
     <>
       {header}
       <ol class="rounds">
-        {visibleRounds.map(({ round, mission, stage, startedAtMs, clusters }) => (
+        {visibleRounds.map(({ round, stage, startedAtMs, clusters }) => (
           <li key={round}>
             <h3>
-              {texts.round({ n: round })} <span class="quiet">{missionTitle?.(mission, stage)}</span>
+              {texts.round({ n: round })} <span class="quiet">{stage && stageTexts.names[stage]}</span>
             </h3>
             {startedAtMs !== undefined && (
               <p class="quiet">
@@ -69,22 +83,7 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
                   <b>
                     {name} {stars !== undefined && <small class="quiet">{texts.stars({ stars })}</small>}
                   </b>
-                  <a
-                    href={pathTo(`/replay/${id}`)}
-                    target="_blank"
-                    rel="noreferrer"
-                    aria-label={texts.replayOf({ cluster: name, n: round })}
-                  >
-                    {texts.replay}
-                  </a>
-                  <a
-                    href={pathTo(`/report/${id}`)}
-                    target="_blank"
-                    rel="noreferrer"
-                    aria-label={texts.reportOf({ cluster: name, n: round })}
-                  >
-                    {texts.report}
-                  </a>
+                  <ClusterLinks id={id} name={name} round={round} />
                 </li>
               ))}
             </ul>

@@ -1,4 +1,5 @@
 import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
+import { texts } from '#text/common'
 import { fetchClassJson } from './access.ts'
 import type { ClassAccess } from './access.ts'
 import type { ApiResult } from './http.ts'
@@ -15,8 +16,10 @@ export async function fetchRounds(code: string, key: string): Promise<readonly P
 }
 
 /** Fetches the lessons and finished rounds of a class with their summaries. Needs an instructor key. */
-export const fetchHistory = (access: ClassAccess): Promise<ApiResult<ClassHistory>> =>
-  fetchClassJson(access, '/history')
+export async function fetchHistory(access: ClassAccess): Promise<ApiResult<ClassHistory>> {
+  const result = await fetchClassJson<ClassHistory>(access, '/history')
+  return !result.ok && result.isNotFound ? { ...result, reason: texts.rounds.deleted } : result
+}
 
 /** Fetches all finished rounds with their seat assignments. Needs an instructor key. */
 export const fetchSeatings = (access: ClassAccess): Promise<ApiResult<SeatedRounds>> =>

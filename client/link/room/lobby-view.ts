@@ -35,6 +35,8 @@ export interface LobbyView {
   roundNumber: number
   /** Whether the running round is practice, or between rounds, whether the next one is. */
   isPractice: boolean
+  /** Whether the class has met before, and has nothing in progress. */
+  isBetweenLessons?: boolean
   missionId: string
   stage?: Stage | undefined
   level: Level
@@ -84,6 +86,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     round: state.round,
     roundNumber: state.roundNumber,
     isPractice: state.isPractice,
+    isBetweenLessons: state.isBetweenLessons,
     missionId: state.missionId,
     clusterSize: state.clusterSize,
     minutes: state.minutes,

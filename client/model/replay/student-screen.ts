@@ -1,4 +1,4 @@
-import { plannedDurationMs } from '#shared/recording/format.ts'
+import { displayedRound, plannedDurationMs } from '#shared/recording/format.ts'
 import { signal } from '@preact/signals'
 import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import type { MetricsUpdate, MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
@@ -36,7 +36,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     code: '',
     phase: 'round',
     round: header.round,
-    roundNumber: header.round,
+    roundNumber: displayedRound(header),
     isPractice: false,
     missionId: header.missionId,
     level: settings.level,

@@ -28,6 +28,6 @@ export function findPieceInUrl<Piece extends PieceRef>(pieces: readonly Piece[])
 /** Removes the piece from the URL, so that returning to its tab does not open it again. */
 export function clearPieceFromUrl(): void {
   const url = new URL(location.href)
-  for (const name of ['item', 'student']) url.searchParams.delete(name)
+  for (const name of ['item', 'student', 'exercise']) url.searchParams.delete(name)
   replaceUrl(url)
 }

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact'
+import type { ComponentChildren, ComponentProps } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
@@ -11,9 +11,7 @@ import { texts } from '#text/instructor'
 import { initialQuestion } from './lesson/poll/initial-question.ts'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { BetweenRoundsPage } from './between-rounds/page.tsx'
-import { GradesLink } from '../../components/class/grades-link.tsx'
-import { CloseClassSheet, RetentionControls, classTitleOf } from './class/close-class.tsx'
-import { ClassLinkReminder } from './class/link-reminder.tsx'
+import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/close-class.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { isOneScreenMode, toggleOneScreenMode } from './session/navigation.ts'
@@ -27,7 +25,8 @@ import './session/session.css'
 import { LobbyPage } from './lobby/lobby.tsx'
 import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { RoundView } from './round/round.tsx'
-import { PlayedRounds, RoundsSheet } from './class/rounds.tsx'
+import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
+import type { ClassHome } from './home/home.tsx'
 import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
@@ -119,17 +118,24 @@ function InClass({ code, secret }: { code: string; secret: string }) {
 function PhasePage(props: SessionProps) {
   const { session, lobby } = props
   useWakeLock(lobby.phase === 'round')
+  const showsHome = useShowsHome(props)
   const isOneScreen = isOneScreenMode.value
   const oneScreen = useLoaded(() => (isOneScreen ? import('./session/one-screen.tsx') : undefined), [isOneScreen])
   useShortcutKeys(event => {
     const key = readKey(event).toLowerCase()
-    if (event.target instanceof HTMLSelectElement) return
+    if (showsHome || event.target instanceof HTMLSelectElement) return
     if (key === 'w' || (key === 'escape' && isOneScreen)) toggleOneScreenMode()
   })
+  if (showsHome) return <LazyHome {...props} />
   if (isOneScreen) return oneScreen && <oneScreen.OneScreenView {...props} />
   if (lobby.phase === 'round') return <RoundView {...props} />
   const isJoining = lobby.shown === undefined ? lobby.phase === 'lobby' : lobby.shown.slide.kind === 'code'
   return isJoining && session.question.value === null ? <LobbyPage {...props} /> : <BetweenRoundsPage {...props} />
+}
+
+function LazyHome(props: ComponentProps<typeof ClassHome>) {
+  const module = useLoaded(() => import('./home/home.tsx'), [])
+  return module && <module.ClassHome {...props} />
 }
 
 /** Renders whichever modal dialog (`session.sheet`) is open, in any phase. */
@@ -147,8 +153,10 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
       return <LazyPlansSheet session={session} lobby={lobby} />
     case 'share':
       return <ShareSheet session={session} lobby={lobby} />
-    case 'rounds':
-      return <RoundsSheet session={session} />
+    case 'retention':
+      return <RetentionSheet session={session} />
+    case 'end-lesson':
+      return <EndLessonDialog session={session} />
     case 'end':
       return lobby.phase === 'round' ? null : <CloseClassSheet session={session} />
     case null:
@@ -239,22 +247,13 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
     if (findSavedClass(code)?.secret !== secret) void storeSecretIfValid(code, secret)
   }, [])
   return (
-    <div class="instructor-wait">
-      <TopBar />
-      <main>
-        <ClassLinkReminder session={session} when="has-work" />
-        <h1>{texts.link.over}</h1>
-        <p>{texts.link.closed}</p>
-        <PlayedRounds session={session} head={<p>{texts.link.stays}</p>}>
-          <p class="quiet">{texts.link.noRounds}</p>
-        </PlayedRounds>
-        <p>
-          <GradesLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
-        </p>
-        <RetentionControls session={session} />
-        <OpenAnotherClassButton kind="primary" />
-      </main>
-    </div>
+    <LazyHome session={session} lobby={null}>
+      <header>
+        <h2>{texts.link.over}</h2>
+        <p>{texts.link.workGoesOn}</p>
+      </header>
+      <OpenAnotherClassButton kind="primary" />
+    </LazyHome>
   )
 }
 

@@ -7,6 +7,7 @@ import { Icon } from '../../components/icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { preload } from '../../link/loader/lazy-import.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/join'
 import { chooseLanguage, language } from '../../boot/language.ts'
 import { LANGUAGES } from '#text/languages'
@@ -18,6 +19,8 @@ import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 const WIDE_WINDOW = '(min-width: 60em)'
 /** The picture waits until nobody has typed for this long, so that it never slows down a student who is joining. */
 const PICTURE_DELAY_MS = 1_000
+/** The form that opens a class lists the others too. */
+const RECENT_CLASSES_MAX = 3
 
 /** Loads the picture, which brings the simulation and Phaser with it, after the rest of the page. */
 export function DeferredPicture() {
@@ -64,6 +67,7 @@ export function LanguageButtons() {
  */
 export function JoinPage({ code }: { code: string }) {
   const [isInstructor, setIsInstructor] = useState(false)
+  const classes = isInstructor ? [] : loadSavedClasses().slice(0, RECENT_CLASSES_MAX)
   return (
     <div class="join">
       <main>
@@ -78,7 +82,12 @@ export function JoinPage({ code }: { code: string }) {
       <footer class="join-others">
         <section>
           <h2>{texts.teaching}</h2>
-          <p>{texts.teachingNote}</p>
+          {classes.length === 0 && <p>{texts.teachingNote}</p>}
+          {classes.map(saved => (
+            <a class="link" href={pathTo(`/instructor#${saved.code}`)}>
+              {saved.title}
+            </a>
+          ))}
           <div>
             <a class="button button-light" href={pathTo('/demo')}>
               <Icon name="play" /> {texts.demo}
@@ -101,9 +110,11 @@ export function JoinPage({ code }: { code: string }) {
         <p class="join-links">
           <SignOutStatus />
           <LanguageButtons />
-          <a class="link" href={pathTo('/privacy')}>
-            {texts.privacy}
-          </a>
+          {(['cards', 'lab', 'privacy'] as const).map(page => (
+            <a class="link" href={pathTo(`/${page}`)}>
+              {texts[page]}
+            </a>
+          ))}
           <span translate={false}>v{VERSION}</span>
         </p>
       </footer>

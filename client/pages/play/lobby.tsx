@@ -149,7 +149,7 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
             </OwnRounds>
           )}
           {lobby.roundNumber > 0 && <ClassSheetLinks code={game.code} />}
-          {mission && (
+          {mission && !lobby.isBetweenLessons && (
             <p class="three-mission">
               {texts.nextMission}: <b>{mission.title}</b>
             </p>

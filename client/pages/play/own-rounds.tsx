@@ -16,7 +16,6 @@ import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
-import { texts as stageTexts } from '#text/stages'
 
 /** Short enough that homework set at the end of a lesson appears before the students leave. */
 const POLL_INTERVAL_MS = 20_000
@@ -76,7 +75,6 @@ export function OwnRounds({
       code={code}
       secret={token}
       beforeRound={beforeRound}
-      missionTitle={(_, stage) => stage && stageTexts.names[stage]}
       header={<h2>{beforeRound === Infinity ? joinTexts.ownRounds : texts.earlierRounds}</h2>}
     >
       {children}

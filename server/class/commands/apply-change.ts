@@ -32,7 +32,9 @@ export async function applyChangeSilently(
     // A duplicate of the command may have been queued before the original completed.
     if (record.applied.includes(commandId(origin))) return { ok: true, record }
     const changed = update(record)
-    return changed.ok ? { ok: true, record: recordAppliedCommand(changed.record, origin) } : changed
+    if (!changed.ok) return changed
+    const commandedAtMs = context.recordStore.wallMs()
+    return { ok: true, record: { ...recordAppliedCommand(changed.record, origin), commandedAtMs } }
   }, afterPersist)
   return result.ok ? null : result.reason
 }

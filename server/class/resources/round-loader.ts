@@ -339,7 +339,7 @@ export class RoundLoader implements MemoryTenant {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStoredRound(this.#class, playing)
       this.#class.connections.notifyInstructors({
-        reason: { code, round: playing.round, time: formatClock(endMs, 'mm:ss') },
+        reason: { code, round: playing.roundNumber ?? playing.round, time: formatClock(endMs, 'mm:ss') },
         kind: 'warning',
       })
       this.#rounds.notifyEnded()

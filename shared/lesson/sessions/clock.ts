@@ -7,6 +7,9 @@ import type { PlanWithShortenedSteps } from './cues.ts'
 /** A session is late once it is this far behind its plan. */
 export const LATE_THRESHOLD_MS = 60_000
 
+/** A lesson ends by itself this long after the last command of an instructor. It is twice the longest step. */
+export const ABANDONED_AFTER_MS = 4 * 3_600_000
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
 
 export const plannedMinutes = ({ steps }: Pick<SessionPlan, 'steps'>): number =>
@@ -25,6 +28,15 @@ function shortenedMinutes({ minutes, cues }: SessionStep): number {
     return cue.late === 'skip' ? share : share / 2
   })
   return cues.every(({ late }) => late === 'skip') ? 0 : Math.max(1, Math.round(minutes - sum(saved)))
+}
+
+/**
+ * Returns the whole minutes since the session began. Null if it is hours past its end, as on a page that has lost the
+ * server which would have ended it.
+ */
+export function elapsedMinutes({ plan, beganMs }: RunningSession, nowMs: number): number | null {
+  const minutes = Math.max(0, Math.floor((nowMs - beganMs) / 60_000))
+  return (minutes - plannedMinutes(plan)) * 60_000 < ABANDONED_AFTER_MS ? minutes : null
 }
 
 /** Returns a step's length, allowing for shortening. */

@@ -124,3 +124,22 @@ export const isPracticeNext = (running: RunningSession): boolean =>
 /** Returns how many rounds the class had played before this session. `roundNumber` is that of its latest round. */
 export const earlierRoundsOf = ({ earlierRounds, plan, played }: RunningSession, roundNumber: number): number =>
   earlierRounds ?? roundNumber - played.filter(position => roundCueAt(plan, position)?.isPractice !== true).length
+
+/**
+ * Returns the number in the term that the first round of a step had or will have. `roundNumber` is that of the class's
+ * latest round. Null if the step has no round, or the round was passed over.
+ */
+export function roundNumberOfStep(running: RunningSession, step: number, roundNumber: number): number | null {
+  const isCounted = (position: CuePosition): boolean => {
+    const cue = roundCueAt(running.plan, position)
+    return cue !== undefined && cue.isPractice !== true
+  }
+  const ordinalIn = (positions: readonly CuePosition[]): number =>
+    positions.filter(isCounted).findIndex(position => position.step === step) + 1
+  const played = ordinalIn(running.played)
+  if (played > 0) return earlierRoundsOf(running, roundNumber) + played
+  const ahead = ordinalIn(
+    [running.at, ...cuePositionsFrom(running, running.at, 1)].filter(at => !wasPlayed(running, at)),
+  )
+  return ahead > 0 ? roundNumber + ahead : null
+}

@@ -1,24 +1,49 @@
-// The end of a lesson.
+// The end of a lesson. The class returns to the lobby without clusters, as it was before its first lesson, and only its
+// history remains. Single rounds end in the same way. See docs/decisions/34-a-lesson-ends.md.
 
 import type { ClassRecord } from '../../classroom/class-record.ts'
+import { HISTORY_LENGTH_MAX } from '../../classroom/history.ts'
 import type { LessonSummary } from '../../classroom/history.ts'
 import { roundNumberOf } from '../../classroom/practice.ts'
-import { earlierRoundsOf } from './cues.ts'
+import { setupOfStage } from '../../classroom/stage-setup.ts'
+import type { MissionsById } from '../../sim/model/missions-by-id.ts'
+import { cuePositionsFrom, earlierRoundsOf } from './cues.ts'
 
-/** Returns the lessons of a class, oldest first. The one in progress is included once it has started a round. */
-export function lessonsOf(record: ClassRecord): readonly LessonSummary[] {
+/** Returns whether an open class has anything that `endLesson` would end. */
+export const isInProgress = ({ phase, session, clusters, shown, question }: ClassRecord): boolean =>
+  phase !== 'closed' && (clusters.length > 0 || (session ?? shown ?? question) !== undefined)
+
+/** Returns whether a class has met before, and has nothing in progress. */
+export const isBetweenLessons = (record: ClassRecord): boolean =>
+  !isInProgress(record) && (record.round > 0 || lessonsOf(record).length > 0)
+
+/**
+ * Returns the lessons of a class, oldest first. The one in progress extends to `lastRound`. It counts once it has a
+ * round or has reached its last cue, so that a false start leaves no trace.
+ */
+export function lessonsOf(record: ClassRecord, lastRound?: number): readonly LessonSummary[] {
   const { session, lessons = [] } = record
   if (session === undefined) return lessons
   const { ready, title, mission } = session.plan
   const roundNumber = roundNumberOf(record, record.round)
   const earlierRounds = earlierRoundsOf(session, roundNumber)
-  const current = {
-    ready,
-    ...(title !== undefined && { title }),
-    missionId: mission.missionId,
-    beganMs: session.beganMs,
-    earlierRounds,
-    roundCount: roundNumber - earlierRounds,
+  const roundCount = (lastRound ?? roundNumber) - earlierRounds
+  if (roundCount <= 0 && cuePositionsFrom(session, session.at, 1).length > 0) return lessons
+  const current = { ready, missionId: mission.missionId, beganMs: session.beganMs, earlierRounds, roundCount }
+  return [...lessons, title === undefined ? current : { ...current, title }].slice(-HISTORY_LENGTH_MAX)
+}
+
+/** Ends the lesson, and discards the settings that it made. A round in progress continues as a single round. */
+export function endLesson(missions: MissionsById, record: ClassRecord): ClassRecord {
+  const { session, plan, shown: _slide, ...rest } = record
+  const ended = { ...rest, lessons: lessonsOf(record), ...(session === undefined && plan && { plan }) }
+  if (record.phase === 'round' || record.phase === 'closed') return ended
+  const { question: _question, setup, ...idle } = ended
+  const mission = session && missions[setup.missionId]
+  return {
+    ...idle,
+    phase: 'lobby',
+    clusters: [],
+    setup: mission === undefined ? setup : setupOfStage(mission, 'guided', setup.clusterSize),
   }
-  return current.roundCount > 0 ? [...lessons, current] : lessons
 }

@@ -40,6 +40,7 @@ import {
   storySlideAt,
   wasPlayed,
 } from './cues.ts'
+import { endLesson, lessonsOf } from './ending.ts'
 import { faultPlanFor } from './round-faults.ts'
 import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
 import type { ServerError } from '../../wire/errors.ts'
@@ -87,9 +88,8 @@ export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number
  * the session.
  */
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
-  const { session: _before, ...rest } = withoutPreparedQuestion(record)
   const { missions, nowMs } = context
-  if (plan === null) return showSlide(rest, null, nowMs)
+  if (plan === null) return acceptChange(endLesson(missions, record))
   const error = findUnknownIdInPlan(plan) === null ? validateRounds(missions, record, plan) : UNKNOWN_ID
   if (error !== null) return rejectChange(error)
   const firstRound = cuePositionsOf(plan).find(at => {
@@ -100,8 +100,10 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
   const position = isPlayingForResult && firstRound !== undefined ? firstRound : { step: 0, cue: 0 }
   const lastSynced = { round: record.round, isPlaying: false }
   const earlierRounds = roundNumberOf(record, record.round) - Number(isPlayingForResult)
+  const cleared = withoutPreparedQuestion(record)
   const started = {
-    ...rest,
+    ...(cueAt(plan, position)?.kind === 'code' ? openLobby(missions, cleared, plan) : cleared),
+    lessons: lessonsOf(record, earlierRounds),
     session: {
       plan,
       at: position,
@@ -116,6 +118,14 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
   return record.phase === 'round'
     ? acceptChange(syncSession(missions, started, nowMs))
     : goToCue(started, position, context)
+}
+
+/** Prepares the step in which students join: it leaves an earlier debrief, and announces the plan's mission. */
+function openLobby(missions: MissionsById, record: ClassRecord, { mission }: SessionPlan): ClassRecord {
+  const idle = record.phase === 'debrief' ? endLesson(missions, record) : record
+  if (idle.setup.missionId === mission.missionId) return idle
+  const configured = configureCue(missions, idle, mission, { kind: 'round', minutes: ROUND_MINUTES_DEFAULT })
+  return configured.ok ? configured.record : idle
 }
 
 /**

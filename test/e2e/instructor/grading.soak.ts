@@ -50,7 +50,7 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
     )
     const page = await app.visit(`/instructor#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()
-    await page.goto(app.served.url + (await page.getByRole('link', { name: 'Grades' }).getAttribute('href')))
+    await page.goto(app.served.url + (await page.getByRole('link', { name: 'Worksheets' }).getAttribute('href')))
     await page.getByRole('radio', { name: 'Students' }).click()
     await page.getByRole('button', { name: 'Personal link' }).click()
     await page.getByRole('button', { name: 'Make a new link' }).click()

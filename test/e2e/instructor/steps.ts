@@ -73,11 +73,17 @@ export async function chooseSingleRound(page: Page, missionId: string, faultSour
   await hideAdvanced(page)
 }
 
-/** Shows the actions on the whole class, such as Share: in the lobby's menu, or else under Advanced. */
+/** Goes to the class home from a briefing, a debrief, or the lobby of a class that has played. */
+export async function showClassHome(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Class home' }).click()
+  await page.locator('.past-lessons').waitFor()
+}
+
+/** Opens the menu with the actions on the whole class, such as Share: in the lobby, or else on the class home. */
 export async function showClassActions(page: Page): Promise<void> {
-  await page.locator('.instructor-lobby, .between-rounds').waitFor()
-  if (await page.locator('.instructor-lobby').isVisible()) await page.locator('.topbar .menu > button').click()
-  else await showDrawerSection(page, 'Class')
+  await page.locator('.instructor-lobby, .between-rounds, .class-home').waitFor()
+  if (await page.locator('.between-rounds').isVisible()) await showClassHome(page)
+  await page.locator('.topbar .menu > button').click()
 }
 
 /** Opens the dialog with the session plans, outside a round. */

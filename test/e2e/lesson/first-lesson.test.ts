@@ -84,7 +84,7 @@ describe('the built-in lessons', () => {
     await reachStep('Compare')
     await projector.locator('.result-change .result-arrow').waitFor()
     await projector.getByText('This round was harder').waitFor()
-    await expectSentence('Round 2 was harder')
+    await expectSentence('That round was harder')
     await nextButton(page).filter({ hasText: 'CAP' }).waitFor()
   })
 

@@ -213,7 +213,11 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await shoot('home')
     for (const sheet of ['time-budget', 'explain'] as const) await submit(sheet, sheetTitle(sheet))
 
-    const [gradingPage] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the grades')])
+    await next('End the lesson')
+    const [gradingPage] = await Promise.all([
+      instructorView.context().waitForEvent('page'),
+      instructorView.getByRole('link', { name: 'Worksheets' }).click(),
+    ])
     for (const sheet of DELIVERABLES) {
       const sheetSelect = gradingPage.locator('.marking-head select')
       await sheetSelect.selectOption(`sheet.${sheet}.r1`)

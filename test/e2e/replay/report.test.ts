@@ -18,7 +18,7 @@ import { mockRecordingsApi, encodeClassRecordings, NAMES } from './report-class.
 import { startRoundWithStudents } from '../student/seated.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { openDetails, waitForDebrief } from '../student/steps.ts'
-import { hideAdvanced, showClassActions, showDrawerSection } from '../instructor/steps.ts'
+import { hideAdvanced, showClassActions, showClassHome, showDrawerSection } from '../instructor/steps.ts'
 import { endRound, showSection } from '../instructor/round-steps.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { explore } from './steps.ts'
@@ -267,16 +267,17 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     const report = (page: Page) => page.getByRole('link', { name: 'Report on Heron, round 1' })
     expect(await report(student).getAttribute('href')).toBe(reportPath)
     await fits(student)
-    await showClassActions(instructor)
-    await instructor.getByRole('button', { name: 'Replays' }).press('Enter')
-    expect(
-      await instructor
-        .getByRole('dialog', { name: 'Rounds of this class' })
-        .getByRole('link', { name: 'Replay of Heron, round 1' })
-        .getAttribute('href'),
-    ).toBe(replayPath)
+    const listClusters = async (): Promise<void> => {
+      await instructor.locator('.past-lessons').waitFor()
+      for (const button of await instructor.locator('.past-round button').all()) await button.press('Enter')
+    }
+    await showClassHome(instructor)
+    await listClusters()
+    expect(await instructor.getByRole('link', { name: 'Replay of Heron, round 1' }).getAttribute('href')).toBe(
+      replayPath,
+    )
     await fits(instructor)
-    await instructor.keyboard.press('Escape')
+    await instructor.getByRole('button', { name: 'Back to the class' }).click()
     await fits(instructor)
 
     await instructor.getByRole('button', { name: 'Start the briefing' }).click()
@@ -293,11 +294,13 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     await instructor.getByRole('button', { name: 'Yes, close for everybody' }).click()
     for (const page of [instructor, student]) {
       await page.getByRole('heading', { name: /^The class is over/ }).waitFor()
+      if (page === instructor) await listClusters()
       expect(await report(page).getAttribute('href')).toBe(reportPath)
       expect(await page.getByRole('link', { name: /^Replay of Heron/ }).count()).toBe(2)
       await fits(page)
       // The links survive a reload.
       await page.reload()
+      if (page === instructor) await listClusters()
       expect(await report(page).getAttribute('href')).toBe(reportPath)
     }
     await student.goto(`${app.served.url}/?code=${code}`)

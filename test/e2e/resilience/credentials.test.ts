@@ -9,7 +9,7 @@ import { createSignInLinks } from './sign-in-links.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import { firstWrite, SHEET } from '../../attack/cases/work/fixtures.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { showClassActions } from '../instructor/steps.ts'
+import { showAdvanced, showClassActions } from '../instructor/steps.ts'
 
 describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs', () => {
   const app = setUpApp('keys')
@@ -94,6 +94,10 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
       await page.goto(`${app.served.url}/instructor#${code}.${secret}`)
       await showClassActions(page)
       await collectLinks('/projector')
+      await collectLinks('tab=term')
+      await page.keyboard.press('Escape')
+      await page.getByRole('button', { name: 'Back to the class' }).click()
+      await showAdvanced(page)
       await page.getByRole('button', { name: /^Ask/ }).first().click()
       await page.getByRole('radio', { name: 'Before and after' }).click()
       await collectLinks('tab=survey')

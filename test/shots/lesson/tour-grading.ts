@@ -2,7 +2,7 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import type { TourContext } from '../tour-context.ts'
-import { showClassActions, showDrawerSection } from '../../e2e/instructor/steps.ts'
+import { showClassHome, showDrawerSection } from '../../e2e/instructor/steps.ts'
 
 const STUDENTS = 14
 const SUBMISSION_COUNT = 11
@@ -12,8 +12,8 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
   const { code, secret } = opened
   const page = await visit(`/instructor#${code}.${secret}`)
-  await showClassActions(page)
-  const gradingLink = page.getByRole('link', { name: 'Grades' })
+  await showClassHome(page)
+  const gradingLink = page.getByRole('link', { name: 'Worksheets' })
   await gradingLink.waitFor()
   await capture('grades-way', page)
   await page.goto(url + ((await gradingLink.getAttribute('href')) ?? ''))

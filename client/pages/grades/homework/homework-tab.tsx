@@ -35,9 +35,14 @@ function Exercises(props: GradesTabProps) {
     return mission === null ? [] : [{ exercise, mission }]
   })
   const linkedPiece = findPieceInUrl(work.pieces)
+  const linkedId = new URLSearchParams(location.search).get('exercise')
   const initialTask =
-    tasks.find(({ exercise }) => linkedPiece !== undefined && belongsToExercise(exercise, linkedPiece.item)) ?? tasks[0]
-  const [view, setView] = useState<View>(initialTask === undefined ? 'form' : { exercise: initialTask.exercise.id })
+    tasks.find(({ exercise }) =>
+      linkedPiece === undefined ? exercise.id === linkedId : belongsToExercise(exercise, linkedPiece.item),
+    ) ?? tasks[0]
+  const [view, setView] = useState<View>(
+    initialTask === undefined || linkedId === 'new' ? 'form' : { exercise: initialTask.exercise.id },
+  )
   const task = typeof view === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === view.exercise)
   const queue = useImportQueue(props, tasks)
   useEffect(startPollingOrigins, [])

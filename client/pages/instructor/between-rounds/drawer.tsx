@@ -4,7 +4,6 @@ import { Button, SegmentedControl } from '../../../components/index.ts'
 import { texts as allTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
-import { ClassSection } from '../class/class-actions.tsx'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { ProjectorConceptCards } from '../lesson/projector-cards.tsx'
 import { isBlanked, toggleBlank, toggleOneScreenMode } from '../session/navigation.ts'
@@ -22,18 +21,17 @@ type Section = keyof typeof texts.sections
 
 interface DrawerProps extends SessionProps {
   played: PlayedRound | null
-  /** The lobby has its own mission menu, class menu and link to the projector view. */
+  /** The lobby has its own mission menu. */
   isInLobby?: boolean
 }
 
 /** The contents of the Advanced drawer outside a round: a row of tools, and one section at a time. */
 export function BetweenRoundsDrawer(props: DrawerProps) {
-  const { session, lobby, isInLobby = false } = props
+  const { session, lobby } = props
   const sections: readonly Section[] = [
     ...(lobby.phase === 'debrief' ? (['results', 'questions'] as const) : []),
     'round',
     'lesson',
-    ...(isInLobby ? [] : (['class'] as const)),
   ]
   const [chosen, setChosen] = useState<Section | null>(null)
   const section = sections.find(candidate => candidate === chosen) ?? sections[0] ?? 'round'
@@ -103,8 +101,6 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
           {lobby.shown?.slide.kind === 'card' && <LazyCardTools {...props} />}
         </>
       )
-    case 'class':
-      return <ClassSection {...props} />
   }
 }
 

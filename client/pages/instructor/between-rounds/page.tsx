@@ -1,12 +1,13 @@
 // The instructor view during the briefing and between rounds: the clusters, a preview of the projector view, and notes.
 
 import { useState } from 'preact/hooks'
-import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import { elapsedMinutes, plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { texts } from '#text/between-rounds'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import type { Prompt } from '../frame/bottom-bar.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
+import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
 import { currentGuidance } from '../session/names.ts'
@@ -31,7 +32,13 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   return (
     <InstructorFrame
       {...props}
-      topRight={session.runningPlan.value !== null && <LessonClock session={session} />}
+      topRight={
+        <>
+          <LessonClock session={session} />
+          <EndLessonButton session={session} />
+          <HomeButton />
+        </>
+      }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
       prompt={currentPrompt(props)}
       action={next}
@@ -78,8 +85,8 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
 function LessonClock({ session }: { session: InstructorSession }) {
   subscribeToTicks(session)
   const running = session.runningPlan.value
-  if (running === null) return null
-  const minute = Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000))
+  const minute = running && elapsedMinutes(running, session.serverMs())
+  if (running === null || minute === null) return null
   return <span class="quiet">{texts.minuteOf({ minute, total: plannedMinutes(running.plan) })}</span>
 }
 

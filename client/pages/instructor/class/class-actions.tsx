@@ -1,4 +1,6 @@
-import { GradesLink, gradesPath } from '../../../components/class/grades-link.tsx'
+import type { ComponentChildren } from 'preact'
+import { useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
+import { Menu } from '../../../components/menu.tsx'
 import { Button, ConnectionBadge, Icon } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
@@ -11,9 +13,29 @@ import { SignOutButton } from '../../../components/identity/sign-out.tsx'
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400
 
-/** The controls that concern the class as a whole, for the lobby's menu and the Advanced drawer. */
-export function ClassActions({ session, lobby }: SessionProps) {
-  const { code, secret, sheet, link } = session
+/** The name of the class, which opens `children` and its actions. Asks the owner to save their link until they have. */
+export function ClassMenu({ session, lobby, children }: SessionProps & { children?: ComponentChildren }) {
+  const isLinkSaved = useIsLinkSaved(session.code, session.secret)
+  const needsSaving = session.links.value !== null && !isLinkSaved
+  return (
+    <>
+      <Menu label={lobby.title}>
+        {needsSaving && (
+          <Button kind="quiet" icon="save" opensDialog onClick={() => (session.sheet.value = 'share')}>
+            {texts.bar.saveLink}
+          </Button>
+        )}
+        {children}
+        <ClassActions session={session} lobby={lobby} />
+      </Menu>
+      {needsSaving && <small class="lobby-save-hint">{texts.bar.saveLinkHint}</small>}
+    </>
+  )
+}
+
+/** The controls that concern the class as a whole. */
+function ClassActions({ session, lobby }: SessionProps) {
+  const { sheet, link } = session
   const rttMs = link.rttMs.value
   const liveState = (rttMs ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'
   return (
@@ -21,15 +43,6 @@ export function ClassActions({ session, lobby }: SessionProps) {
       <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'share')}>
         {directTexts.share.title}
       </Button>
-      <GradesLink code={code} secret={secret} kind="button button-quiet" />
-      <a class="button button-quiet" href={gradesPath(code, secret, 'students')} target="_blank" rel="noreferrer">
-        {texts.lobby.classList}
-      </a>
-      {lobby.roundNumber > 0 && (
-        <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'rounds')}>
-          {texts.bar.rounds}
-        </Button>
-      )}
       <Button kind="quiet" onClick={toggleTheme}>
         {theme.value === 'dark' ? texts.bar.light : texts.bar.dark}
       </Button>
@@ -37,9 +50,14 @@ export function ClassActions({ session, lobby }: SessionProps) {
         {soundOn.value ? texts.bar.soundOff : texts.bar.soundOn}
       </Button>
       {lobby.phase !== 'round' && (
-        <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'end')}>
-          {texts.bar.close}
-        </Button>
+        <>
+          <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'retention')}>
+            {texts.bar.data}
+          </Button>
+          <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'end')}>
+            {texts.bar.close}
+          </Button>
+        </>
       )}
       <SignOutButton />
       <ConnectionBadge state={link.state.value === 'live' ? liveState : 'gone'} latencyMs={rttMs} />
@@ -47,7 +65,7 @@ export function ClassActions({ session, lobby }: SessionProps) {
   )
 }
 
-/** The section of the Advanced drawer that replaces the lobby's menu. */
+/** The section of Advanced that replaces the class menu during a round. */
 export function ClassSection(props: SessionProps) {
   return (
     <div class="instructor-row">

@@ -65,3 +65,17 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
     </Dialog>
   )
 }
+
+/** Offers the retention controls for a class that stays open. */
+export function RetentionSheet({ session }: { session: InstructorSession }) {
+  return (
+    <Dialog
+      name="retention"
+      title={texts.bar.data}
+      closeLabel={directTexts.close}
+      onClose={() => (session.sheet.value = null)}
+    >
+      <RetentionControls session={session} />
+    </Dialog>
+  )
+}

@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'preact/hooks'
 import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { behindMs, LATE_THRESHOLD_MS } from '#shared/lesson/sessions/clock.ts'
+import { behindMs, elapsedMinutes, LATE_THRESHOLD_MS } from '#shared/lesson/sessions/clock.ts'
 import { cuePositionsFrom } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { readKey } from '../../../model/read-key.ts'
 import { texts } from '#text/instructor-frame'
 import { isHandledElsewhere } from '../round/shortcuts.ts'
-import { stepName } from '../session/names.ts'
+import { runningStepName } from '../session/names.ts'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -28,7 +28,6 @@ export interface BottomBarProps extends SessionProps {
 
 /** Shows the current step, one sentence to say and the next action. */
 export function BottomBar({ session, lobby, prompt, action, back = null, previewedPlan = null }: BottomBarProps) {
-  useSpaceKey(action)
   return (
     <footer class="frame-bottom">
       <CurrentStep session={session} lobby={lobby} previewedPlan={previewedPlan} />
@@ -45,11 +44,19 @@ export function BottomBar({ session, lobby, prompt, action, back = null, preview
           {back.label}
         </Button>
       )}
-      <button type="button" class="button button-primary frame-next" aria-keyshortcuts="Space" onClick={action.run}>
-        <span>{action.label}</span>
-        <kbd aria-hidden="true">{texts.space}</kbd>
-      </button>
+      <NextButton action={action} />
     </footer>
+  )
+}
+
+/** The page's only yellow button. Binds Space to it. */
+export function NextButton({ action }: { action: NavAction }) {
+  useSpaceKey(action)
+  return (
+    <button type="button" class="button button-primary frame-next" aria-keyshortcuts="Space" onClick={action.run}>
+      <span>{action.label}</span>
+      <kbd aria-hidden="true">{texts.space}</kbd>
+    </button>
   )
 }
 
@@ -78,7 +85,7 @@ function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { preview
   subscribeToTicks(session)
   const running = session.runningPlan.value
   const { position, name, nextName } =
-    running === null ? describePhase(lobby, previewedPlan) : describePlanStep(running, session.serverMs())
+    running === null ? describePhase(lobby, previewedPlan) : describePlanStep(running, lobby, session.serverMs())
   return (
     <p class="frame-step">
       <span class="frame-label">{position}</span> <b>{name}</b>{' '}
@@ -87,15 +94,16 @@ function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { preview
   )
 }
 
-function describePlanStep(running: RunningSession, nowMs: number): StepDescription {
+function describePlanStep(running: RunningSession, lobby: SessionProps['lobby'], nowMs: number): StepDescription {
   const { plan, at } = running
   const lateMs = behindMs(running, nowMs)
   const timing = lateMs >= LATE_THRESHOLD_MS ? texts.late({ minutes: Math.floor(lateMs / 60_000) }) : texts.onTime
   const next = cuePositionsFrom(running, at, 1).find(({ step }) => step > at.step)
+  const position = texts.stepOf({ n: at.step + 1, count: plan.steps.length })
   return {
-    position: `${texts.stepOf({ n: at.step + 1, count: plan.steps.length })}, ${timing}`,
-    name: stepName(plan, at.step),
-    nextName: next && stepName(plan, next.step),
+    position: elapsedMinutes(running, nowMs) === null ? position : `${position}, ${timing}`,
+    name: runningStepName(running, at.step, lobby),
+    nextName: next && runningStepName(running, next.step, lobby),
   }
 }
 

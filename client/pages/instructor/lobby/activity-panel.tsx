@@ -5,10 +5,11 @@ import { Button } from '../../../components/index.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
+import { EndLessonButton } from '../home/home-switch.tsx'
 import { planNameAndLength } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
-import { selectMission, updateSetup } from '../setup/round-setup.ts'
+import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps } from '../state/session.ts'
 import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
@@ -84,11 +85,7 @@ function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
 }
 
 /** Replaces the choices while a session plan is at the step in which students join. */
-export function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningSession }) {
-  const endPlan = async (): Promise<void> => {
-    await session.command({ kind: 'session', plan: null })
-    if (lobby.phase === 'briefing') updateSetup({ session, lobby }, {})
-  }
+export function RunningPlanPanel({ session, running }: Pick<SessionProps, 'session'> & { running: RunningSession }) {
   return (
     <section class="activity-panel">
       <h2>{planNameAndLength(running.plan)}</h2>
@@ -96,7 +93,11 @@ export function RunningPlanPanel({ session, lobby, running }: SessionProps & { r
         <EditLessonLink session={session} plan={running.plan} />
         <PrintNotesLink plan={running.plan} />
       </div>
-      <Button onClick={() => void endPlan()}>{texts.change}</Button>
+      {running.played.length === 0 ? (
+        <Button onClick={() => void session.command({ kind: 'session', plan: null })}>{texts.change}</Button>
+      ) : (
+        <EndLessonButton session={session} />
+      )}
     </section>
   )
 }

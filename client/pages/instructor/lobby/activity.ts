@@ -1,16 +1,23 @@
 // What the instructor has chosen to run, before it starts. The server learns of a lesson only when it begins.
 
 import { signal } from '@preact/signals'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { SessionFaults, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { SessionProps } from '../state/session.ts'
+import { texts } from '#text/instructor'
+import type { InstructorSession, SessionProps } from '../state/session.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]
 
 const choice = signal<Activity | null>(null)
+const lessonFaults = signal<SessionFaults>('mission')
+
+const withFaults = (plan: SessionPlan, faults: SessionFaults): SessionPlan => ({
+  ...plan,
+  mission: { ...plan.mission, faults },
+})
 
 export function chooseActivity(activity: Activity): void {
   choice.value = activity
@@ -22,10 +29,30 @@ export const chosenActivity = (lobby: LobbyView): Activity => choice.value ?? (l
 /** Returns the session plan of an activity, or null for a single round. */
 export function planOf(activity: Activity, lobby: LobbyView): SessionPlan | null {
   if (activity === 'single') return null
-  return activity === 'first' ? firstLesson : missionLesson(lobby.missionId)
+  return withFaults(activity === 'first' ? firstLesson : missionLesson(lobby.missionId), lessonFaults.value)
 }
 
 export const chosenPlan = (lobby: LobbyView): SessionPlan | null => planOf(chosenActivity(lobby), lobby)
+
+/** Returns the lesson that is chosen or has just started, while the class is still in the lobby. */
+export const lessonInLobby = ({ session, lobby }: SessionProps): SessionPlan | null =>
+  lobby.phase === 'lobby' && (session.runningPlan.value?.at.step ?? 0) === 0
+    ? (session.runningPlan.value?.plan ?? chosenPlan(lobby))
+    : null
+
+/** Sets the faults of `lessonInLobby`. */
+export function setLessonFaults(session: InstructorSession, faults: SessionFaults): void {
+  const running = session.runningPlan.value
+  if (running === null) lessonFaults.value = faults
+  else void session.command({ kind: 'session', plan: withFaults(running.plan, faults) })
+}
+
+/** Chooses a single round for a setting that a lesson would override, and says so if that replaces a lesson. */
+export function switchToSingleRound({ session, lobby }: SessionProps): void {
+  if (session.runningPlan.value === null && lessonInLobby({ session, lobby }) !== null)
+    session.showNotice(texts.activities.switched)
+  chooseActivity('single')
+}
 
 /** Starts the chosen activity at its briefing. The lobby has already done the step in which students join. */
 export async function startActivity({ session, lobby }: SessionProps): Promise<void> {

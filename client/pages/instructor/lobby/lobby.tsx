@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
-import { copyText, useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
+import { copyText } from '../../../components/class/instructor-link.tsx'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
 import { Button, Dialog, formatClassCode, QrCode } from '../../../components/index.ts'
 import { getPublicUrl, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
@@ -9,10 +9,10 @@ import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
-import { ClassActions, ProjectorLink } from '../class/class-actions.tsx'
+import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
-import { Menu } from '../../../components/menu.tsx'
+import { HomeButton } from '../home/home-switch.tsx'
 import { useNavigation } from '../session/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { ActivityPanel, RunningPlanPanel } from './activity-panel.tsx'
@@ -31,7 +31,8 @@ export function LobbyPage({ session, lobby }: SessionProps) {
   return (
     <InstructorFrame
       {...props}
-      topLeft={<ClassMenu {...props} />}
+      topLeft={<ClassMenu {...props}>{lobby.round === 0 && <HomeButton />}</ClassMenu>}
+      topRight={lobby.round > 0 && <HomeButton />}
       advanced={<BetweenRoundsDrawer {...props} played={played} isInLobby />}
       previewedPlan={chosenPlan(lobby)}
       prompt={{ kind: 'say', text: texts.lobby.say({ nodes: lobby.clusterSize }) }}
@@ -48,25 +49,6 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       </main>
       {session.links.value !== null && <ClassLinkReminder session={session} when="has-work" />}
     </InstructorFrame>
-  )
-}
-
-/** The name of the class, which opens its actions. Asks the owner to save their link until they have. */
-function ClassMenu({ session, lobby }: SessionProps) {
-  const isLinkSaved = useIsLinkSaved(session.code, session.secret)
-  const needsSaving = session.links.value !== null && !isLinkSaved
-  return (
-    <>
-      <Menu label={lobby.title}>
-        {needsSaving && (
-          <Button kind="quiet" icon="save" opensDialog onClick={() => (session.sheet.value = 'share')}>
-            {texts.bar.saveLink}
-          </Button>
-        )}
-        <ClassActions session={session} lobby={lobby} />
-      </Menu>
-      {needsSaving && <small class="lobby-save-hint">{texts.bar.saveLinkHint}</small>}
-    </>
   )
 }
 

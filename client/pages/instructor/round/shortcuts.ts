@@ -27,7 +27,7 @@ export function isHandledElsewhere(event: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.closest('input, select, textarea, [role="slider"], [role="radiogroup"]'))
     return readKey(event) !== 'Escape'
-  return readKey(event) === ' ' && target.closest('button:not(.stage-twin *), a') !== null
+  return readKey(event) === ' ' && target.closest('button:not(.stage-twin *), a, summary') !== null
 }
 
 /** Installs the keyboard shortcuts of a round, which Advanced lists. Space belongs to the bottom bar. */

@@ -1,11 +1,11 @@
 // Localised names and guidance for the parts of a session plan. A plan consists of steps, and each step of cues: single
 // items to show or run, such as a card, a worksheet or a round.
 
-import type { Cue, CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { cueAt, firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
+import { cueAt, firstUnskippedCueIndex, roundNumberOfStep, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/sessions/cues.ts'
 import { conceptsLecture, firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
@@ -33,7 +33,7 @@ const roundName = (missionId: string, position: string | undefined): string =>
     ? missionName(missionId)
     : (findStartPosition(getMissionIfLoaded(missionId), position)?.title ?? missionName(missionId))
 
-export function planName(plan: SessionPlan): string {
+export function planName(plan: Pick<SessionPlan, 'ready' | 'title'> & { mission: { missionId: string } }): string {
   if (plan.title !== undefined) return plan.title
   if (plan.ready === firstLesson.ready) return texts.titles.first
   if (plan.ready === conceptsLecture.ready) return texts.titles.lecture
@@ -48,6 +48,13 @@ export function stepName({ steps }: SessionPlan, index: number): string {
   const kind = steps[index]?.kind ?? 'orient'
   const sameKindIndexes = steps.flatMap((step, stepIndex) => (step.kind === kind ? [stepIndex] : []))
   return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
+}
+
+/** Like `stepName`, but a round has its number in the term, as on every other screen. */
+export function runningStepName(running: RunningSession, index: number, lobby: { roundNumber: number }): string {
+  if (running.plan.steps[index]?.kind !== 'play') return stepName(running.plan, index)
+  const number = roundNumberOfStep(running, index, lobby.roundNumber)
+  return number === null ? texts.steps.play : `${texts.steps.play} ${number}`
 }
 
 export function cueName(plan: SessionPlan, cue: Cue): string {

@@ -21,7 +21,6 @@ import {
 } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { gradesPath } from '../../../components/class/grades-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 import { readKey } from '../../../model/read-key.ts'
@@ -236,7 +235,7 @@ function advanceAction(props: NavigationProps): NavAction {
     : moveAction(session, texts.results[next.part], show(next))
 }
 
-/** Returns the action that starts the briefed round, goes to the next cue or, after the last cue, opens the grades. */
+/** Returns the action that starts the briefed round, goes to the next cue or, after the last cue, ends the lesson. */
 function advancePlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction {
   const { plan, at: position } = running
   const [next] = cuePositionsFrom(running, position, 1)
@@ -254,12 +253,7 @@ function advancePlanAction({ session, lobby }: SessionProps, running: RunningSes
     const label = cue.kind === 'rules' ? texts.next.brief : name
     return moveAction(session, label, { kind: 'session-go', ...next })
   }
-  // The grades page has student names, which must not be projected.
-  if (isOneScreenMode.value) return { label: texts.presenter.notesAgain, run: toggleOneScreenMode }
-  return {
-    label: texts.next.grades,
-    run: () => void open(gradesPath(session.code, session.secret), '_blank', 'noreferrer'),
-  }
+  return commandAction(session, texts.next.end, { kind: 'session', plan: null })
 }
 
 function backAction(props: NavigationProps): NavAction | null {

@@ -2,6 +2,7 @@ import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import {
   behindMs,
+  elapsedMinutes,
   LATE_THRESHOLD_MS,
   plannedMinutes,
   stepLeftMs,
@@ -14,7 +15,7 @@ import { texts } from '#text/session'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { goToCue } from './navigation.ts'
-import { describeLateChanges, stepName } from './names.ts'
+import { describeLateChanges, runningStepName } from './names.ts'
 
 interface RunningSessionProps extends SessionProps {
   running: RunningSession
@@ -50,20 +51,16 @@ export function SessionPlansButton({ session }: { session: InstructorSession }) 
  */
 export function SessionStrip({ session, lobby }: SessionProps) {
   const running = session.runningPlan.value
+  const minutes = running && elapsedMinutes(running, session.serverMs())
   return (
     <section class="session-strip" aria-label={texts.label}>
       {lobby.phase === 'round' && <SessionPlansButton session={session} />}
-      {running !== null && (
+      {running !== null && minutes !== null && (
         <>
           <StepList session={session} lobby={lobby} running={running} />
           <span class="session-left">
             <span>{formatStepTimeLeft(session, running)}</span>{' '}
-            <small>
-              {texts.soFar({
-                minutes: Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
-                all: plannedMinutes(running.plan),
-              })}
-            </small>
+            <small>{texts.soFar({ minutes, all: plannedMinutes(running.plan) })}</small>
           </span>
         </>
       )}
@@ -88,10 +85,10 @@ function StepList({ session, lobby, running }: RunningSessionProps) {
             type="button"
             class={`${step < position.step ? 'is-past' : ''} ${shortened.includes(step) ? 'is-short' : ''}`}
             aria-current={step === position.step ? 'step' : undefined}
-            title={texts.step({ name: stepName(plan, step), minutes: stepMinutes(running, step) })}
+            title={texts.step({ name: runningStepName(running, step, lobby), minutes: stepMinutes(running, step) })}
             onClick={() => goToStep(step)}
           >
-            {stepName(plan, step)}
+            {runningStepName(running, step, lobby)}
             {shortened.includes(step) && <span class="sr-only">, {texts.late.shortened}</span>}
             {step === position.step && <i aria-hidden="true" style={{ width: `${Math.min(1, usedShare) * 100}%` }} />}
           </button>
@@ -102,7 +99,7 @@ function StepList({ session, lobby, running }: RunningSessionProps) {
 }
 
 /** Suggests what to shorten or skip, with a button that does so. Highlighted once the session runs late. */
-export function ShortenControls({ session, running }: RunningSessionProps) {
+export function ShortenControls({ session, lobby, running }: RunningSessionProps) {
   subscribeToTicks(session)
   const { plan, at: position, shortened } = running
   const lateMs = behindMs(running, session.serverMs())
@@ -123,7 +120,7 @@ export function ShortenControls({ session, running }: RunningSessionProps) {
           {step !== null &&
             (step === position.step
               ? changesText
-              : texts.late.inStep({ step: stepName(plan, step), what: changesText }))}
+              : texts.late.inStep({ step: runningStepName(running, step, lobby), what: changesText }))}
         </p>
       )}
       {step !== null && (
@@ -135,7 +132,7 @@ export function ShortenControls({ session, running }: RunningSessionProps) {
         <Button
           kind="quiet"
           icon="undo"
-          title={stepName(plan, stepToRestore)}
+          title={runningStepName(running, stepToRestore, lobby)}
           onClick={() => shorten(stepToRestore, false)}
         >
           {texts.late.undo}

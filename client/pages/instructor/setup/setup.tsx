@@ -12,7 +12,7 @@ import { texts } from '#text/instructor'
 import { texts as sessionTexts } from '#text/session'
 import { createRandomPlan, downloadPlan, loadedPlan, readPlanFile, setAutoRunPlan } from '../faults/plans.ts'
 import { ClusterParameters } from './cluster-parameters.tsx'
-import { chooseActivity } from '../lobby/activity.ts'
+import { lessonInLobby, setLessonFaults, switchToSingleRound } from '../lobby/activity.ts'
 import { faultSourceOf, missionStepsOf, updateSetup } from './round-setup.ts'
 import type { FaultSource, RoundSetup } from './round-setup.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -36,7 +36,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
   const update = (change: Partial<RoundSetup>): void => updateSetup({ session, lobby }, change)
   // A lesson would override these settings.
   const updateSingleRound = (change: Partial<RoundSetup>): void => {
-    chooseActivity('single')
+    switchToSingleRound({ session, lobby })
     update(change)
   }
   const { min, max } =
@@ -142,12 +142,14 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
   const [error, setError] = useState<string | null>(null)
   const mission = session.mission()
   const applyPlan = async (plan: FaultPlan | null): Promise<void> => {
-    chooseActivity('single')
+    switchToSingleRound({ session, lobby })
     if (await session.command({ kind: 'plan', plan })) setAutoRunPlan(true)
   }
+  const lesson = lessonInLobby({ session, lobby })
   const choose = (source: FaultSource): void => {
     setError(null)
-    chooseActivity('single')
+    if (lesson !== null && (source === 'none' || source === 'mission')) return setLessonFaults(session, source)
+    switchToSingleRound({ session, lobby })
     if (source === 'none') setAutoRunPlan(false)
     else if (source === 'mission') void applyPlan(null)
     else if (source === 'random' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
@@ -162,7 +164,8 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
     setError(result.error)
     if (result.plan !== null) await applyPlan(result.plan)
   }
-  const source = faultSourceOf(session)
+  const lessonSource = lesson?.mission.faults === 'none' ? 'none' : 'mission'
+  const source = lesson === null ? faultSourceOf(session) : lessonSource
   const linkedPlan = loadedPlan.value
   return (
     <div class="setup-field setup-breaker">
@@ -233,7 +236,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
           {error}
         </p>
       )}
-      <small>{describeFaultPlan(session, lobby)}</small>
+      <small>{lesson === null ? describeFaultPlan(session, lobby) : t.inLesson[lessonSource]}</small>
     </div>
   )
 }

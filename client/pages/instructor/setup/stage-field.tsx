@@ -1,7 +1,7 @@
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts } from '#text/stages'
 import { SegmentedControl } from '../../../components/index.ts'
-import { chooseActivity } from '../lobby/activity.ts'
+import { switchToSingleRound } from '../lobby/activity.ts'
 import type { SessionProps } from '../state/session.ts'
 import { selectStage } from './round-setup.ts'
 
@@ -16,7 +16,7 @@ export function StageField({ session, lobby }: SessionProps) {
         value={stage}
         options={STAGES.map(value => ({ value, label: texts.names[value] }))}
         onChange={next => {
-          chooseActivity('single')
+          switchToSingleRound({ session, lobby })
           selectStage({ session, lobby }, next)
         }}
       />

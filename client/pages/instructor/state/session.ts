@@ -56,7 +56,7 @@ export interface InstructorSession {
   readonly instructorCount: ReadonlySignal<number>
   readonly secret: string
   /** The open dialog, if any. */
-  readonly sheet: Signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>
+  readonly sheet: Signal<'ask' | 'people' | 'share' | 'session' | 'retention' | 'end-lesson' | 'end' | null>
   /** Index of the selected cluster. */
   readonly selected: Signal<number>
   /** Increments twice a second. */
@@ -86,7 +86,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
   const idle = signal<readonly IdleSeat[]>([])
   const inspectedNode = signal<MessagesToClient['looked'] | null>(null)
   const sameAddressCounts = signal<MessagesToClient['alike'] | null>(null)
-  const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
+  const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'retention' | 'end-lesson' | 'end' | null>(null)
   const runningPlan = signal<RunningSession | null>(null)
   /** The server's clock minus this computer's. */
   let clockOffsetMs = 0

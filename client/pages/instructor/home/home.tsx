@@ -1,0 +1,149 @@
+// The home of a class: its next lesson, past lessons, homework and grades. It names no student, so it can be projected.
+
+import type { ComponentChildren } from 'preact'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
+import { texts } from '#text/class-home'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
+import { fetchHistory } from '../../../link/api/rounds.ts'
+import { courseEntries } from '../../../localized/course.ts'
+import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
+import type { PastLesson } from '../../../model/class-history.ts'
+import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
+import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
+import { ClassLinkReminder } from '../class/link-reminder.tsx'
+import { NextButton } from '../frame/bottom-bar.tsx'
+import { chooseActivity } from '../lobby/activity.ts'
+import { planName, runningStepName } from '../session/names.ts'
+import { PrintNotesLink } from '../session/notes/print-link.tsx'
+import type { SessionProps } from '../state/session.ts'
+import { EndLessonButton, requestedPage } from './home-switch.tsx'
+import { PastLessons } from './past-lessons.tsx'
+import { WorkSummary } from './work-summary.tsx'
+import './home.css'
+
+const POLL_INTERVAL_MS = 30_000
+
+interface ClassHomeProps extends Pick<SessionProps, 'session'> {
+  /** Null for a closed class, which shows `children` instead of a next lesson. */
+  lobby: SessionProps['lobby'] | null
+  children?: ComponentChildren
+}
+
+export function ClassHome({ session, lobby, children }: ClassHomeProps) {
+  const access = { code: session.code, key: session.secret }
+  const history = usePolled(fetchHistory, access, POLL_INTERVAL_MS)
+  const lessons = history.value && pastLessonsOf(history.value)
+  return (
+    <div class="frame">
+      <TopBar
+        tall
+        offersSignOut={lobby === null}
+        left={
+          lobby === null ? (
+            <b class="frame-mission">{classTitleOf(session)}</b>
+          ) : (
+            <ClassMenu session={session} lobby={lobby} />
+          )
+        }
+        right={
+          lobby && (
+            <>
+              <span class="frame-code quiet">
+                {frameTexts.code} <b class="mono">{formatClassCode(lobby.code)}</b>
+              </span>
+              <ProjectorLink session={session} kind="quiet" />
+            </>
+          )
+        }
+      />
+      <main class="class-home">
+        <h1 class="sr-only">{frameTexts.home}</h1>
+        <div>
+          <section class="home-next">
+            {lobby === null ? children : <NextStep session={session} lobby={lobby} lessons={lessons} />}
+          </section>
+          {history.errorText !== null && <Notice kind="error">{history.errorText}</Notice>}
+          {lessons !== null && <PastLessons lessons={lessons} />}
+        </div>
+        <div class="home-side">
+          <WorkSummary access={access} />
+          {lobby === null && <RetentionControls session={session} />}
+        </div>
+      </main>
+      {(lobby === null || session.links.value !== null) && <ClassLinkReminder session={session} when="has-work" />}
+    </div>
+  )
+}
+
+const leaveHome = (): void => void (requestedPage.value = 'class')
+
+/** Leads back to the lesson in progress, or else offers the next one. `lessons` is null until they have loaded. */
+function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonly PastLesson[] | null }) {
+  const running = session.runningPlan.value
+  if (running !== null)
+    return (
+      <>
+        <Heading
+          label={texts.inProgress}
+          title={planName(running.plan)}
+          note={runningStepName(running, running.at.step, lobby)}
+        />
+        <EndLessonButton session={session} />
+        <NextButton action={{ label: texts.backToLesson, run: leaveHome }} />
+      </>
+    )
+  const entry = lessons && nextInCourse(courseEntries, lessons)
+  const plan = entry && lessonOfClass(entry)
+  const chooseLesson = (): void => void (session.sheet.value = 'session')
+  const chooseSingleRound = (): void => {
+    chooseActivity('single')
+    leaveHome()
+  }
+  return (
+    <>
+      {entry === undefined && (
+        <>
+          <Heading label={texts.next} title={texts.complete} note={texts.completeNote} />
+          <NextButton action={{ label: texts.choose, run: chooseLesson }} />
+        </>
+      )}
+      {entry && plan && (
+        <>
+          <Heading
+            label={texts.next}
+            title={missionHeading(entry.id).name}
+            note={texts.about({ question: missionHeading(entry.id).question, minutes: plannedMinutes(plan) })}
+          />
+          <NextButton action={{ label: texts.start, run: () => void session.command({ kind: 'session', plan }) }} />
+        </>
+      )}
+      <div class="instructor-row">
+        {!lobby.isBetweenLessons && (
+          <Button icon="left" onClick={leaveHome}>
+            {texts.backToClass}
+          </Button>
+        )}
+        <Button opensDialog onClick={chooseLesson}>
+          {texts.other}
+        </Button>
+        {lobby.isBetweenLessons && <Button onClick={chooseSingleRound}>{texts.single}</Button>}
+        {plan && <PrintNotesLink plan={plan} />}
+      </div>
+    </>
+  )
+}
+
+function Heading({ label, title, note }: { label: string; title: string; note: string }) {
+  return (
+    <header>
+      <h2>
+        <span class="frame-label">{label}</span> {title}
+      </h2>
+      <p>{note}</p>
+    </header>
+  )
+}

@@ -1,0 +1,126 @@
+import { useState } from 'preact/hooks'
+import { language } from '#language'
+import type { RoundSummary } from '#shared/classroom/history.ts'
+import { invariantName } from '#shared/describe/invariant-name.ts'
+import type { PastRound } from '#shared/wire/rounds.ts'
+import { texts } from '#text/class-home'
+import { texts as common } from '#text/common'
+import { texts as stageTexts } from '#text/stages'
+import { ClusterLinks } from '../../../components/class/round-list.tsx'
+import { Button, Icon } from '../../../components/index.ts'
+import { Stars } from '../../../components/stars.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
+import { rankClusters } from '../../../model/class-history.ts'
+import type { PastLesson } from '../../../model/class-history.ts'
+import { missionName, planName } from '../session/names.ts'
+
+/** Earlier lessons are listed on request. Each downloads its mission, for the names of its invariants. */
+const RECENT_LESSONS_MAX = 3
+
+const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'full' })
+
+/** Lists lessons with the result and the most instructive replay of each round. */
+export function PastLessons({ lessons }: { lessons: readonly PastLesson[] }) {
+  const [showsAll, setShowsAll] = useState(false)
+  return (
+    <section class="past-lessons">
+      <h2>{texts.past}</h2>
+      {lessons.length === 0 && <p class="quiet">{texts.noLessons}</p>}
+      {lessons.slice(0, showsAll ? undefined : RECENT_LESSONS_MAX).map(({ lesson, atMs, rounds }) => (
+        <article key={lesson?.beganMs ?? rounds[0]?.round}>
+          <h3>
+            {lesson === undefined
+              ? [...new Set(rounds.map(({ mission }) => missionName(mission)))].join(', ')
+              : planName({ ...lesson, mission: lesson })}{' '}
+            {atMs !== undefined && <span class="quiet">{dateFormat.format(atMs)}</span>}
+          </h3>
+          {rounds.map(played => (
+            <RoundRow key={played.round} played={played} />
+          ))}
+        </article>
+      ))}
+      {lessons.length > RECENT_LESSONS_MAX && (
+        <Button onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? texts.showRecent : texts.showAll({ count: lessons.length })}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+function RoundRow({ played }: { played: PastRound }) {
+  const [isOpen, setIsOpen] = useState(false)
+  const { round, stage, summary } = played
+  const ranked = rankClusters(played).flatMap(index => {
+    const cluster = played.clusters[index]
+    return cluster === undefined ? [] : [{ ...cluster, isUnsafe: summary?.unsafeClusters.includes(index) }]
+  })
+  const fragment = summary?.firstViolation === undefined ? '' : `#cause=${summary.firstViolation.fact}`
+  return (
+    <div class="past-round">
+      <p>
+        <b>{common.rounds.round({ n: round })}</b> <small>{stage && stageTexts.names[stage]}</small>
+      </p>
+      {summary === undefined ? (
+        <p class="past-safety quiet">{texts.noSummary}</p>
+      ) : (
+        <Result played={played} summary={summary} />
+      )}
+      <a
+        class="button"
+        href={pathTo(`/replay/${ranked[0]?.id}${fragment}`)}
+        target="_blank"
+        rel="noreferrer"
+        aria-label={texts.replayOf({ round })}
+      >
+        <Icon name="play" sizePx={14} /> {common.rounds.replay}
+      </a>
+      <button type="button" class="button button-quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        {texts.clusters({ count: ranked.length })} <Icon name="down" sizePx={14} />
+      </button>
+      {isOpen && (
+        <ul>
+          {ranked.map(({ id, name, stars, isUnsafe }) => (
+            <li key={id}>
+              <p>
+                <b>{name}</b>{' '}
+                <small>
+                  {stars !== undefined && <Stars stars={stars} />}{' '}
+                  {isUnsafe && <span class="past-violated">{texts.violated}</span>}
+                </small>
+              </p>
+              <ClusterLinks id={id} name={name} round={round} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  )
+}
+
+function Result({ played: { mission, clusters }, summary }: { played: PastRound; summary: RoundSummary }) {
+  const { stars, unsafeClusters, firstViolation } = summary
+  const average = stars.reduce((sum, count) => sum + count, 0) / stars.length
+  return (
+    <>
+      <p>
+        <Stars stars={Math.round(average)} /> <small>{stars.length > 1 && texts.average({ average })}</small>
+      </p>
+      <p class="past-safety">
+        <span class={unsafeClusters.length > 0 ? 'past-violated' : undefined}>
+          {texts.unsafe({ count: unsafeClusters.length })}
+        </span>{' '}
+        {firstViolation !== undefined && !isMissionLoading(mission) && (
+          <small>
+            {texts.firstViolation({
+              invariant: invariantName(getMissionIfLoaded(mission), firstViolation.invariant),
+              cluster: clusters[firstViolation.cluster]?.name ?? '',
+              atMs: firstViolation.atMs,
+            })}
+          </small>
+        )}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest'
+import { nextInCourse, pastLessonsOf, rankClusters } from '#client/model/class-history.ts'
+import type { LessonSummary } from '#shared/classroom/history.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
+import type { PastRound } from '#shared/wire/rounds.ts'
+
+const missionId = (index: number): string => courseEntries[index]!.id
+const lesson = (mission: number, earlierRounds = 0, roundCount = 0): LessonSummary => ({
+  ready: 'mission',
+  missionId: missionId(mission),
+  beganMs: 0,
+  earlierRounds,
+  roundCount,
+})
+/** Returns one round of the first mission for each day of the month. */
+const roundsOn = (...days: (number | undefined)[]): PastRound[] =>
+  days.map((day, index) => ({
+    round: index + 1,
+    mission: missionId(0),
+    startedAtMs: day && new Date(2030, 0, day, index).getTime(),
+    clusters: [],
+  }))
+
+describe('pastLessonsOf', () => {
+  test('groups rounds by lesson, and the others by day, latest first', () => {
+    const past = pastLessonsOf({ lessons: [lesson(0, 4, 2)], rounds: roundsOn(undefined, 1, 1, 2, 2, 3, 3) })
+    expect(past.map(({ rounds }) => rounds.map(({ round }) => round))).toEqual([[7], [5, 6], [4], [2, 3], [1]])
+  })
+})
+
+describe('nextInCourse', () => {
+  const next = (taught: number[], rounds: PastRound[] = []): string | undefined =>
+    nextInCourse(courseEntries.slice(0, 4), pastLessonsOf({ lessons: taught.map(index => lesson(index)), rounds }))?.id
+
+  test('follows the latest lesson, then returns to skipped ones, and then ends', () => {
+    expect([[], [0, 2], [0, 2, 3], [0, 2, 3, 1]].map(taught => next(taught))).toEqual([
+      ...[0, 3, 1].map(missionId),
+      undefined,
+    ])
+  })
+
+  test('counts two rounds on a day as a lesson, but not one', () => {
+    expect([next([], roundsOn(1)), next([], roundsOn(1, 1))]).toEqual([0, 1].map(missionId))
+  })
+})
+
+describe('rankClusters', () => {
+  test('puts the first violation first, then other violations, then the fewest stars', () => {
+    const stars = [3, 2, 0, 2]
+    const firstViolation = { cluster: 3, invariant: '', atMs: 0, fact: 0 }
+    const summary = { round: 1, stars, unsafeClusters: [1, 3], firstViolation }
+    expect(rankClusters({ ...roundsOn(1)[0]!, clusters: stars.map(() => ({ id: '', name: '' })), summary })).toEqual([
+      3, 1, 2, 0,
+    ])
+  })
+})

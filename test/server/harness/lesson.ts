@@ -1,0 +1,30 @@
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
+import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { createTestClass, expectOk, until } from './classroom.ts'
+import type { TestPage } from './classroom.ts'
+
+/** Jumps to the first round of a running lesson that is not practice, and starts it without faults. */
+export async function startGuidedRound(instructor: TestPage, plan: SessionPlan): Promise<void> {
+  const position = cuePositionsOf(plan).find(at => roundCueAt(plan, at)?.isVoted)!
+  await expectOk(instructor.command({ kind: 'session-go', ...position }))
+  await expectOk(instructor.command({ kind: 'start', chaos: false }))
+}
+
+/** Opens a class and pauses its lesson on `election` in round 1, after a violation in the second of two clusters. */
+export async function pausedLesson(url: string): ReturnType<typeof createTestClass> {
+  const created = await createTestClass(url, 6)
+  const { instructor, students } = created
+  const plan = missionLesson('election')
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))
+  await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+  await expectOk(instructor.command({ kind: 'session', plan }))
+  await startGuidedRound(instructor, plan)
+  await until('the round', () => instructor.lobby.phase === 'round')
+  const id = instructor.lobby.clusters[1]?.seats[2]?.student
+  const culprit = students.find(page => page.all('welcome')[0]?.student === id)!
+  for (const kind of ['start-election', 'become-leader']) await expectOk(culprit.act({ kind }))
+  await instructor.first('clusterResult', ({ causes }) => Boolean(causes?.length))
+  await expectOk(instructor.command({ kind: 'pause' }))
+  return created
+}
