@@ -5,6 +5,7 @@ import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { FirstViolation } from '#shared/classroom/history.ts'
 import { withResults, withShortlist } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
+import { ABANDONED_AFTER_MS } from '#shared/lesson/sessions/clock.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
@@ -174,8 +175,10 @@ export class RoundLifecycle {
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
     const shortlist = this.#class.scores.shortlist()
+    const { commandedAtMs = Infinity } = this.#class.record
     const details = {
-      endedAtMs: this.#class.recordStore.wallMs(),
+      // The server may notice only days later that a round was abandoned.
+      endedAtMs: Math.min(this.#class.recordStore.wallMs(), commandedAtMs + ABANDONED_AFTER_MS),
       firstViolation: findFirstViolation(this.current),
       mistakes: this.#class.scores.mistakeCounts(),
     }

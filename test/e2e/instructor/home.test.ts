@@ -4,7 +4,7 @@ import { missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
 import { pausedLesson, startGuidedRound } from '../../server/harness/lesson.ts'
-import { findAxeViolations } from '../accessibility.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { hideAdvanced, pressSpaceFor, showAdvanced, showClassHome } from './steps.ts'
 

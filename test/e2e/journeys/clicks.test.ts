@@ -1,8 +1,10 @@
 // Counts the clicks that an instructor's most frequent tasks take.
 import { describe, expect, test } from 'vitest'
+import { DAY_MS } from '#server/ownership/wall-clock.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, factsOf, startRound, until } from '../../server/harness/classroom.ts'
 import { endedFaultIds, startedFaults } from '../../server/harness/chaos.ts'
+import { pausedLesson } from '../../server/harness/lesson.ts'
 import { setUpApp } from '../browser.ts'
 import { healButton } from '../instructor/round-steps.ts'
 import { visibleControls } from '../instructor/steps.ts'
@@ -69,4 +71,42 @@ describe.skipIf(isMissing('headless'))('the clicks of an instructor', () => {
       await expectOk(instructor.command({ kind: 'end' }))
     },
   )
+})
+
+describe.skipIf(isMissing('headless'))('the clicks from the start page, a day after a lesson that nobody ended', () => {
+  let aheadMs = 0
+  const app = setUpApp('next-day', () => ({ wallMs: () => Date.now() + aheadMs }))
+
+  async function returnNextDay() {
+    const { opened, instructor } = await pausedLesson(app.served.url)
+    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
+    await page.locator('.frame-next').waitFor()
+    await page.goto(app.served.url)
+    aheadMs += DAY_MS
+    return { page, instructor, classLink: page.getByRole('link', { name: 'Distributed systems' }) }
+  }
+
+  test("the story of yesterday's violation takes at most three", async () => {
+    const { page, classLink } = await returnNextDay()
+    const clicks = await countClicks(page, async () => {
+      await classLink.click()
+      const link = page.getByRole('link', { name: 'Replay of round 1' })
+      const [replay] = await Promise.all([page.context().waitForEvent('page'), link.click()])
+      await replay.locator('.replay-story .seq-drawing').waitFor()
+      await replay.getByText('Plover').first().waitFor()
+      await replay.close()
+    })
+    expect(clicks).toBeLessThanOrEqual(3)
+  })
+
+  test('the next lesson takes at most two, and begins where students join', async () => {
+    const { page, instructor, classLink } = await returnNextDay()
+    const clicks = await countClicks(page, async () => {
+      await classLink.click()
+      await page.getByRole('button', { name: 'Start the lesson' }).click()
+      await page.locator('.join-code').waitFor()
+    })
+    expect(clicks).toBeLessThanOrEqual(2)
+    await expect.poll(() => instructor.all('session').at(-1)?.running?.plan.mission.missionId).toBe('lease')
+  })
 })

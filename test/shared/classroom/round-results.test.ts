@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
+import { HISTORY_LENGTH_MAX } from '#shared/classroom/history.ts'
 import { previousResults, withResults } from '#shared/classroom/round-results.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../analysis/results.ts'
@@ -57,4 +58,9 @@ describe('previousResults', () => {
 
 test('withResults retains only two rounds with the same conditions', () => {
   expect(afterRounds({}, {}, {}, {}).results?.map(({ round }) => round)).toEqual([3, 4])
+})
+
+test('withResults retains the summaries of the latest rounds, whatever their conditions', () => {
+  const { summaries = [] } = afterRounds(...Array.from({ length: HISTORY_LENGTH_MAX + 1 }, () => ({})))
+  expect([summaries.length, summaries[0]?.round]).toEqual([HISTORY_LENGTH_MAX, 2])
 })

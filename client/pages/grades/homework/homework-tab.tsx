@@ -1,13 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
-import { itemKey } from '#shared/wire/work.ts'
+import { belongsToExercise } from '#shared/wire/homework.ts'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { formatSubmitted } from '../../../components/homework/hand-ins.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
-import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import { texts } from '#text/homework-tab'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
@@ -71,7 +70,7 @@ function Exercises(props: GradesTabProps) {
           >
             <b>{exerciseTitle(exercise)}</b>
             <small>{formatDateTime(exercise.dueAtMs)}</small>
-            <small>{formatSubmitted(work, itemKey(roundItemOf(exercise)))}</small>
+            <small>{formatSubmitted(work, exercise)}</small>
           </button>
         ))}
       </nav>
@@ -84,13 +83,4 @@ function Exercises(props: GradesTabProps) {
       )}
     </div>
   )
-}
-
-/** Says how many have handed in the item with this key, and how large the class is. */
-function formatSubmitted({ pieces, students }: GradesTabProps['work'], key: string): string {
-  const submitted = pieces.filter(({ item }) => itemKey(item) === key).length
-  const mixed = countMixedRoster(students)
-  return mixed === null
-    ? texts.submittedOf({ submitted, all: students.length })
-    : texts.submittedAndListed({ submitted, ...mixed })
 }

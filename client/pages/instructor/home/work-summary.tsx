@@ -1,8 +1,8 @@
-import { countHandIns } from '#shared/wire/homework.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { texts } from '#text/class-home'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { formatSubmitted } from '../../../components/homework/hand-ins.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
@@ -39,7 +39,8 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
         {work.exercises.toReversed().map(exercise => (
           <p key={exercise.id}>
             <a {...linkTo('homework', exercise.id)}>{exerciseTitle(exercise)}</a>{' '}
-            <small>{texts.handedIn({ ...countHandIns(work, exercise), due: formatDateTime(exercise.dueAtMs) })}</small>
+            <small>{formatSubmitted(work, exercise)}</small>{' '}
+            <small>{texts.due({ date: formatDateTime(exercise.dueAtMs) })}</small>
           </p>
         ))}
         <a class="button" {...linkTo('homework', 'new')}>
