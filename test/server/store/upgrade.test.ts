@@ -62,7 +62,8 @@ describe('a database of schema version 6', () => {
   })
 
   test('accepts its keys, ends its round in progress, and can play the next', async () => {
-    const { url, stop } = await startTestServer({ folder })
+    // The class was stored at time 1. Hours later, its whole lesson would have ended.
+    const { url, stop } = await startTestServer({ folder, wallMs: () => 60_000 })
     try {
       const get = (path: string, key: string): Promise<Response> =>
         fetch(`${url}/api/${path}`, { headers: { authorization: `Bearer ${key}` } })
