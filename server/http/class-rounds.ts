@@ -9,12 +9,15 @@ import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sendError } from './errors.ts'
+import { FairLookups } from './fair-lookups.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { historyOf, roundsFor } from './played-rounds.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
   const { classes, store, access } = ports
+  // All students ask at once when a lesson ends, and share one read.
+  const recordings = new FairLookups(classId => store.listRecordings(classId))
 
   /**
    * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
@@ -35,7 +38,7 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
       if (authenticated === null) return
       const { row, requester } = authenticated
       if (!isAllowed(requester)) return sendError(response, JOIN_ERROR_CODES.badSecret, refusal)
-      const played = (await store.listRecordings(row.classId)).filter(
+      const played = (await recordings.read('', row.classId, true)).filter(
         ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )
       response.json(buildResponse(played, recordOf(row), requester))

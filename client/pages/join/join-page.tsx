@@ -82,7 +82,7 @@ export function JoinPage({ code }: { code: string }) {
       <footer class="join-others">
         <section>
           <h2>{texts.teaching}</h2>
-          {classes.length === 0 && <p>{texts.teachingNote}</p>}
+          <p>{classes.length === 0 ? texts.teachingNote : texts.returnTo}</p>
           {classes.map(saved => (
             <a class="link" href={pathTo(`/instructor#${saved.code}`)}>
               {saved.title}

@@ -118,7 +118,7 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
           <FogPanel clearings={ownNodeClearings}>
             <div class="meet-head">
               <h1>
-                <span>{texts.meet({ name: game.name.value })}</span>
+                <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })}</span>
                 {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
               </h1>
               <TableForm game={game} />

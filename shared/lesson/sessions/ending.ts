@@ -5,6 +5,7 @@ import type { ClassRecord } from '../../classroom/class-record.ts'
 import { HISTORY_LENGTH_MAX } from '../../classroom/history.ts'
 import type { LessonSummary } from '../../classroom/history.ts'
 import { roundNumberOf } from '../../classroom/practice.ts'
+import { summariesOf } from '../../classroom/round-results.ts'
 import { setupOfStage } from '../../classroom/stage-setup.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
 import { cuePositionsFrom, earlierRoundsOf } from './cues.ts'
@@ -38,12 +39,14 @@ export function endLesson(missions: MissionsById, record: ClassRecord): ClassRec
   const { session, plan, shown: _slide, ...rest } = record
   const ended = { ...rest, lessons: lessonsOf(record), ...(session === undefined && plan && { plan }) }
   if (record.phase === 'round' || record.phase === 'closed') return ended
-  const { question: _question, setup, ...idle } = ended
+  // The next lesson has other clusters, so its chart must not be compared with these results.
+  const { question: _question, results: _results, setup, ...idle } = ended
   const mission = session && missions[setup.missionId]
   return {
     ...idle,
     phase: 'lobby',
     clusters: [],
+    summaries: summariesOf(record),
     setup: mission === undefined ? setup : setupOfStage(mission, 'guided', setup.clusterSize),
   }
 }

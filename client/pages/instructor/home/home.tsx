@@ -1,6 +1,8 @@
 // The home of a class: its next lesson, past lessons, homework and grades. It names no student, so it can be projected.
 
 import type { ComponentChildren } from 'preact'
+import { useMemo } from 'preact/hooks'
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
@@ -9,6 +11,7 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
+import { loadSessionPlans } from '../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../localized/course.ts'
 import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
@@ -17,6 +20,7 @@ import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { NextButton } from '../frame/bottom-bar.tsx'
 import { chooseActivity } from '../lobby/activity.ts'
+import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planName, runningStepName } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import type { SessionProps } from '../state/session.ts'
@@ -81,9 +85,18 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
 
 const leaveHome = (): void => void (requestedPage.value = 'class')
 
+/** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
+const ownVersionOf = (plan: SessionPlan): SessionPlan =>
+  loadSessionPlans().find(
+    ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
+  ) ?? plan
+
 /** Leads back to the lesson in progress, or else offers the next one. `lessons` is null until they have loaded. */
 function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonly PastLesson[] | null }) {
   const running = session.runningPlan.value
+  const entry = lessons && nextInCourse(courseEntries, lessons)
+  // A dialog that has just closed may have saved a lesson.
+  const plan = useMemo(() => entry && ownVersionOf(lessonOfClass(entry)), [entry, session.sheet.value])
   if (running !== null)
     return (
       <>
@@ -96,8 +109,6 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
         <NextButton action={{ label: texts.backToLesson, run: leaveHome }} />
       </>
     )
-  const entry = lessons && nextInCourse(courseEntries, lessons)
-  const plan = entry && lessonOfClass(entry)
   const chooseLesson = (): void => void (session.sheet.value = 'session')
   const chooseSingleRound = (): void => {
     chooseActivity('single')
@@ -115,7 +126,7 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
         <>
           <Heading
             label={texts.next}
-            title={missionHeading(entry.id).name}
+            title={plan.title ?? missionHeading(entry.id).name}
             note={texts.about({ question: missionHeading(entry.id).question, minutes: plannedMinutes(plan) })}
           />
           <NextButton action={{ label: texts.start, run: () => void session.command({ kind: 'session', plan }) }} />
@@ -127,11 +138,14 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
             {texts.backToClass}
           </Button>
         )}
-        <Button opensDialog onClick={chooseLesson}>
-          {texts.other}
-        </Button>
-        {lobby.isBetweenLessons && <Button onClick={chooseSingleRound}>{texts.single}</Button>}
+        {plan && <EditLessonLink session={session} plan={plan} />}
         {plan && <PrintNotesLink plan={plan} />}
+        <AllLessonsLink session={session} />
+        {lobby.isBetweenLessons && (
+          <button type="button" class="link" onClick={chooseSingleRound}>
+            {texts.single}
+          </button>
+        )}
       </div>
     </>
   )
