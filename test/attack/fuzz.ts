@@ -150,7 +150,7 @@ export function fuzzMessage(seed: number, sender: 'student' | 'instructor'): Buf
           () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],
           () => ['answer', { seq, question: 1, option: 0, confidence: 50 }],
           () => ['look', { cluster: 0, seat: rng(9) }],
-          () => ['table', { seq: 1 + rng(999), table: rng(4) }],
+          () => ['table', { seq, table: rng(4) }],
           () => ['resync', {}],
           () => ['ping', { n: 1 }],
           () => [pick(rng, ['shout', '*', '__proto__', '']), { seq }],

@@ -53,6 +53,8 @@ describe.skipIf(isMissing('chromium'))('seating', () => {
     await view.keyboard.press('r')
     await view.locator('input[type="search"]:focus').fill('zoe')
     await expect.poll(() => view.locator('.people b').allTextContents()).toEqual(['Zoë'])
+    await view.getByRole('searchbox').fill('hero')
+    await expect.poll(() => view.locator('.people b').count()).toBe(3)
     await expectOk(instructor.command({ kind: 'end' }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await late.locator('.briefing-you').waitFor()

@@ -18,7 +18,7 @@ interface Person {
   seat: LobbySeat
   place: { cluster: number; seat: number } | null
   /** The student's cluster and table. */
-  where: string
+  where: readonly string[]
   presence: 'waiting' | 'away' | 'idle' | 'bot' | 'here'
 }
 
@@ -29,14 +29,14 @@ function listPeople(session: InstructorSession, { clusters, waiting = [] }: Lobb
     seats.map((seat, index): Person => ({
       seat,
       place: { cluster, seat: index },
-      where: seat.table === undefined ? name : `${name}, ${formatTables([seat])}`,
+      where: seat.table === undefined ? [name] : [name, formatTables([seat])],
       presence: !seat.here ? 'away' : idleIds.has(seat.student) ? 'idle' : seat.playedBy === 'bot' ? 'bot' : 'here',
     })),
   )
   const unseated = waiting.map((student): Person => ({
     seat: { ...student, node: '?', here: true, playedBy: 'student' },
     place: null,
-    where: '',
+    where: [],
     presence: 'waiting',
   }))
   return [...unseated, ...seated.filter(({ seat }) => seat.student !== '')]
@@ -47,7 +47,7 @@ const fold = (text: string): string => text.normalize('NFKD').replaceAll(/\p{M}/
 
 const Whereabouts = ({ where, presence }: Person) => (
   <>
-    {where !== '' && `${where}, `}
+    {where.map(label => `${label}, `)}
     {presence === 'here' || presence === 'bot' ? t[presence] : <strong>{t[presence]}</strong>}
   </>
 )
@@ -69,9 +69,11 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
   const students = listPeople(session, lobby)
   const selected = students.find(({ seat }) => seat.student === selectedId)
   const query = fold(filter)
+  // A number must match whole: table 3 is not table 31.
+  const isMatch = (label: string): boolean =>
+    /\d$/.test(query) ? fold(label) === query : fold(label).startsWith(query)
   const matches = students.filter(
-    ({ seat, where, presence }) =>
-      fold(seat.name).includes(query) || [...where.split(', '), t[presence]].some(text => fold(text) === query),
+    ({ seat, where, presence }) => fold(seat.name).includes(query) || [...where, t[presence]].some(isMatch),
   )
   return (
     <Dialog

@@ -3,6 +3,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { useRef, useState } from 'preact/hooks'
+import { formatByKind } from '#shared/i18n/message.ts'
 import { texts as all } from '#text/instructor-view'
 import { Icon } from '../../../components/icon.tsx'
 import { listedClusters, sumUpResults } from '../../../model/cluster/cluster-order.ts'
@@ -88,7 +89,7 @@ export function ClusterList(props: ClusterListProps) {
 function describeRest(clusters: readonly ObservedCluster[], needHelpCount: number): string {
   const { safety, percent } = sumUpResults(clusters.map(({ result }) => result))
   const facts = [
-    safety.kind === 'safe' ? texts.allSafe : texts.restSafety[safety.kind](safety),
+    formatByKind(texts.restSafety, safety),
     ...(needHelpCount > 0 ? [texts.needHelp({ count: needHelpCount })] : []),
     ...(percent === null ? [] : [texts.served({ percent })]),
   ]
