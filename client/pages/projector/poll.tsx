@@ -1,6 +1,8 @@
 import type { ComponentChildren } from 'preact'
+import { useRef } from 'preact/hooks'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
+import { useFittedText } from '../../components/hooks/use-fitted-text.ts'
 import { texts } from '#text/projector'
 import './poll.css'
 
@@ -14,10 +16,12 @@ interface ProjectorPollProps {
 /** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
 export function ProjectorPoll({ question, header, card = null }: ProjectorPollProps) {
   const { open, firstVote, tally } = question
+  const parts = useRef<HTMLDivElement>(null)
+  useFittedText(parts, [question])
   return (
     <main class={card === null ? 'projector projector-asking' : 'projector projector-asking has-card'}>
       {header}
-      <div class="projector-asking-parts">
+      <div class="projector-asking-parts" ref={parts}>
         {card !== null && <div class="projector-asking-card">{card}</div>}
         <section class={tally === null ? undefined : 'has-result'}>
           <h1>{question.text}</h1>

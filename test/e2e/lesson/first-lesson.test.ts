@@ -30,6 +30,7 @@ describe('the built-in lessons', () => {
     const control = await joinAt(url, code, { role: 'instructor', secret, device: 'control' })
     await expectOk(control.command({ kind: 'stand-in', afterS: 0 }))
     const ada = await joinAt(url, code, { role: 'student', name: 'Ada' })
+    const ben = await joinAt(url, code, { role: 'student', name: 'Ben' })
     const page = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
     const projectorLink = await page.getByRole('link', { name: 'Open the projector' }).getAttribute('href')
     const projector = await app.visit(projectorLink ?? '')
@@ -59,6 +60,10 @@ describe('the built-in lessons', () => {
       ({ question }) => question?.text.includes('minority') === true,
     )
     expect(asked?.correctAnswer).toBeNull()
+    await expectOk(ada.answer(asked?.n ?? 0, 0))
+    await expectOk(ben.answer(asked?.n ?? 0, 2))
+    await page.getByText('Let them talk to a neighbour').waitFor()
+    await space('Talk, then vote again')
     await space('Show the votes')
     await space('Show the answer')
     await ada.first('question', ({ question }) => question?.disclosure === 'answer')
@@ -77,8 +82,9 @@ describe('the built-in lessons', () => {
     await space('Start the briefing')
     await expectSentence('when you have no quorum')
 
-    // Ada served nobody in round 1. A bot does better in her place, so the cluster moves on the chart.
+    // Ada and Ben served nobody in round 1. Bots do better in their place, so the cluster moves on the chart.
     await ada.leave()
+    await ben.leave()
     await until('the empty seat', () => control.lobby.here === 0)
     await startRound('Round 2')
     await reachStep('Compare')

@@ -8,7 +8,7 @@ import { expectOk } from '../../server/harness/classroom.ts'
 import { findLayoutProblems } from '../../shots/layout-problems.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { hideAdvanced, openSessionPlans, pressSpaceFor } from '../instructor/steps.ts'
+import { pressSpaceFor } from '../instructor/steps.ts'
 import { joinByLink, openClass } from '../journeys/steps.ts'
 
 const MARKDOWN = `Any two **majorities** overlap, so \`R + W > N\`.
@@ -26,9 +26,9 @@ const HOSTILE_MARKDOWN = {
   handlers: '<img src=x onerror=alert(1)> <svg onload=alert(1)></svg> <p onclick="alert(1)">a</p>',
   links:
     '[a](javascript:alert(1)) [b](JaVa&#x53;cript:alert(1)) <javascript:alert(1)> [c](data:text/html,a) [d](/api) [e]()',
-  forms: '<form action="https://example.org"><input name="password"></form>\n\n- [x] done',
+  forms: '<form action="//example.org"><input name="password"></form>\n\n- [x] done',
   styles: '<style>*{display:none}</style> <p style="position:fixed">a</p>\n\n```x" class="button\na\n```',
-  requests: '![a](https://example.org/a.png) ![b](data:image/svg+xml,a) <iframe src="https://example.org"></iframe>',
+  requests: '![a](https://example.org/a.png) ![b](data:image/svg+xml,a) <iframe src="//example.org"></iframe>',
   quotes: '>'.repeat(1_500),
   lists: `${'- '.repeat(300)}a`,
   emphasis: `${'*'.repeat(700)}a${'*'.repeat(700)}`,
@@ -105,16 +105,15 @@ describe('the instructor’s own material', () => {
     await pressSpaceFor(page, 'Next slide')
     for (const screen of [projector, student]) await screen.getByRole('cell', { name: '7' }).waitFor()
     expect(await student.getByRole('link', { name: 'the reading' }).getAttribute('rel')).toBe('noopener noreferrer')
-    await openSessionPlans(page)
-    await page.getByRole('button', { name: 'Edit', exact: true }).click()
+    await press(page, 'Edit the lesson')
     await page.getByLabel('Slide title').fill('Why quorums?')
     await press(page, 'Update the running lesson')
     await projector.getByText('Why quorums?').waitFor()
-    await hideAdvanced(page)
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
 
     await pressSpaceFor(page, 'Ask your question')
     await press(student, 'Three')
-    await page.getByText('1 of 1 are right').waitFor()
+    await page.getByText('1 of 1 is right').waitFor()
     await pressSpaceFor(page, 'Show the votes')
     await pressSpaceFor(page, 'Show the answer')
     for (const screen of [projector, student]) await screen.getByText('share a node').waitFor()

@@ -21,6 +21,7 @@ import { texts as voteTexts } from '#text/vote'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
+import { EditLessonLink } from '../session/edit-link.tsx'
 import { currentGuidance } from '../session/names.ts'
 import { currentResultPart } from '../session/navigation.ts'
 import type { Navigation } from '../session/navigation.ts'
@@ -102,6 +103,11 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
         <div>
           <Note title={texts.students} text={activity || texts.votesNext} />
           {skipButton}
+        </div>
+      )}
+      {slideKind === 'text' && running !== null && (
+        <div>
+          <EditLessonLink session={session} plan={running.plan} label={sessionTexts.edit.title} />
         </div>
       )}
       {card !== null && (

@@ -7,15 +7,21 @@ import type { InstructorSession } from '../state/session.ts'
 /** The lesson that the dialog of lessons edits, or null while it lists them. */
 export const editedLesson = signal<SessionPlan | null>(null)
 
+interface EditLessonLinkProps {
+  session: InstructorSession
+  plan: SessionPlan
+  label?: string
+}
+
 /** Opens a lesson in the editor. If the lesson has a draft, says that starting the lesson would not include it. */
-export function EditLessonLink({ session, plan }: { session: InstructorSession; plan: SessionPlan }) {
+export function EditLessonLink({ session, plan, label = texts.edit.open }: EditLessonLinkProps) {
   const open = (): void => {
     editedLesson.value = plan
     session.sheet.value = 'session'
   }
   return (
     <button type="button" class="link" aria-haspopup="dialog" onClick={open}>
-      {findDraft(plan) === undefined ? texts.edit.open : texts.edit.openDraft}
+      {findDraft(plan) === undefined ? label : texts.edit.openDraft}
     </button>
   )
 }

@@ -280,6 +280,7 @@ function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove():
         <StepFields plan={plan} step={step} stepIndex={stepIndex} onChange={changeStep} />
       ) : (
         <CueFields
+          key={`${stepIndex} ${cueIndex}`}
           cue={cue}
           missionId={plan.mission.missionId}
           onChange={next => changeStep({ ...step, cues: step.cues.with(cueIndex, next) })}

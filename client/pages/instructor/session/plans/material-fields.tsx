@@ -37,7 +37,7 @@ export function SlideFields({ slide, onChange }: { slide: TextSlide; onChange(sl
           <span>{t.markdown}</span>
           <textarea
             class="field"
-            rows={8}
+            rows={10}
             value={slide.markdown}
             placeholder={t.markdownExample}
             onInput={event => onChange({ ...slide, markdown: event.currentTarget.value })}
