@@ -20,12 +20,14 @@ export function useFittedText(ref: RefObject<HTMLElement | null>, inputs: readon
     }
     const fit = (): void => {
       if (tryScale(1)) return setScale(1)
-      let best = 2 ** -SEARCH_STEPS
+      let best = 0
       for (let step = 1; step <= SEARCH_STEPS; step++) if (tryScale(best + 2 ** -step)) best += 2 ** -step
+      // If no scale helps, something other than the text overflows.
+      best ||= 1
       tryScale(best)
       setScale(best)
     }
-    // An observer also reports the initial size, before the next paint.
+    fit()
     const observer = new ResizeObserver(fit)
     observer.observe(element)
     document.fonts.addEventListener('loadingdone', fit)

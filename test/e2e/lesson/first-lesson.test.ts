@@ -60,8 +60,8 @@ describe('the built-in lessons', () => {
       ({ question }) => question?.text.includes('minority') === true,
     )
     expect(asked?.correctAnswer).toBeNull()
-    await expectOk(ada.answer(asked?.n ?? 0, 0))
-    await expectOk(ben.answer(asked?.n ?? 0, 2))
+    ada.room.send('answer', { seq: 1, question: asked?.n, option: 0, confidence: null })
+    ben.room.send('answer', { seq: 1, question: asked?.n, option: 2, confidence: null })
     await page.getByText('Let them talk to a neighbour').waitFor()
     await space('Talk, then vote again')
     await space('Show the votes')
