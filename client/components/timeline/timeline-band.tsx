@@ -1,8 +1,12 @@
 import { useRef, useState } from 'preact/hooks'
 import type { TimeBand } from '../../model/timeline-layout.ts'
 import { readKey } from '../../model/read-key.ts'
+import { Icon } from '../icon.tsx'
+import type { IconName } from '../icon.tsx'
 
 export interface TimelineBand extends TimeBand {
+  /** Identifies a band that is too short for its label. */
+  icon?: IconName
   edit?: BandEditControls
 }
 
@@ -32,11 +36,17 @@ export function FaultBand({
 }) {
   const dragStartX = useRef(0)
   const [offsetPx, setOffsetPx] = useState(0)
-  const { edit } = band
+  const { edit, icon, label } = band
+  const content = (
+    <>
+      {icon && <Icon name={icon} sizePx={13} />}
+      <i>{label}</i>
+    </>
+  )
   if (edit === undefined)
     return (
       <span class={`band band-${band.kind}`} title={band.label} style={style}>
-        <i>{band.label}</i>
+        {content}
       </span>
     )
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -76,7 +86,7 @@ export function FaultBand({
         if (event.detail === 0 || Math.abs(event.clientX - dragStartX.current) < DRAG_THRESHOLD_PX) edit.select()
       }}
     >
-      <i>{band.label}</i>
+      {content}
     </button>
   )
 }

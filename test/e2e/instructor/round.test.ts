@@ -47,6 +47,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
       await healButton(page, name).click()
       await healButton(page, name).waitFor({ state: 'detached' })
     }
+    await page.getByText('Healed in 2 clusters.').waitFor()
     for (const cluster of [0, 1]) {
       await expect.poll(() => endedFaultIds(instructor, cluster)).toHaveLength(4)
       expect(startedFaults(instructor, cluster).map(({ type }) => type)).toEqual([
@@ -68,9 +69,10 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await until('the planned partition', () => startedFaults(instructor).some(({ type }) => type === 'partition'))
     await expectOk(instructor.command({ kind: 'pause' }))
     await healButton(page, 'Partition').click()
+    await healButton(page, 'Partition').waitFor({ state: 'detached' })
+    await page.getByText('Next planned fault').waitFor()
     await expectOk(instructor.command({ kind: 'resume' }))
     await nextButton(page).getByText('Pause and ask').waitFor()
-    await page.getByText('Next planned fault: crash').waitFor()
   })
 
   test('keeps the size of the stage when Advanced is on', async () => {

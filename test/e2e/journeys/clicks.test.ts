@@ -51,7 +51,7 @@ describe.skipIf(isMissing('headless'))('the clicks of an instructor', () => {
       const params = { from: ALL, to: ALL, share: 100 }
       await expectOk(instructor.command({ kind: 'fault', cluster: null, type: 'loss', params, durationMs: null }))
       // A student acknowledges a write that no other replica has received.
-      const { node, request } = await until('a write', () =>
+      const { node, local: request } = await until('a write', () =>
         factsOf(instructor, 0)
           .filter(fact => fact.kind === 'requested')
           .find(({ operation }) => 'value' in operation),

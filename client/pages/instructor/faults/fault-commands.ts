@@ -60,8 +60,13 @@ export function startFault(
 }
 
 /** Heals a fault in every cluster in which the same command or planned step has started it. */
-export function healFault(session: InstructorSession, id: string): void {
-  void session.command({ kind: 'heal', cluster: null, id })
+export async function healFault(session: InstructorSession, id: string): Promise<void> {
+  const { length: count } = (session.classView.value?.clusters ?? []).filter(({ observer }) =>
+    observer.faults.some(fault => fault.id === id && fault.endedMs === null),
+  )
+  const isHealed = await session.command({ kind: 'heal', cluster: null, id })
+  // The stage shows only one of them.
+  if (isHealed && count > 1) session.showNotice(texts.stage.healed({ count }))
 }
 
 /** Drops the message that a packet on the stage represents, and confirms it. */

@@ -42,7 +42,7 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
   }
   return (
     <section class="stage-cover more-faults" aria-label={texts.more} ref={panel}>
-      <h2 class="frame-label">{texts.suggested({ mission: mission.title })}</h2>
+      <h2 class="frame-label">{texts.suggested}</h2>
       <div class="fault-choices">{suggested.map(renderButton)}</div>
       <details>
         <summary>{texts.others}</summary>

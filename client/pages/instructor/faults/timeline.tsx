@@ -5,6 +5,7 @@ import { encodePlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, CopyableLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
+import { faultIcon } from '../../../components/fault-icons.ts'
 import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -273,6 +274,7 @@ function startedFaultBands(cluster: ObservedCluster, nowMs: number, endMs: numbe
         fromMs: fault.startedMs,
         toMs: Math.min(endMs, fault.endedMs ?? fault.endsAtMs ?? endMs),
         kind: 'ran',
+        icon: faultIcon(fault.type),
       }
     })
 }
@@ -315,6 +317,7 @@ function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit
   return [
     {
       key,
+      icon: faultIcon(step.type),
       label: faultTitle(step.type) + conditionText,
       fromMs,
       toMs: Math.min(endMs, step.durationMs === null ? endMs : fromMs + step.durationMs),

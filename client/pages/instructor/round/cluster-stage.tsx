@@ -105,7 +105,7 @@ export function ClusterStage(props: ClusterStageProps) {
               ? void dropMessage(session, cluster, target.key)
               : setTool({ kind: 'menu', target, point })
           }
-          onHeal={id => healFault(session, id)}
+          onHeal={id => void healFault(session, id)}
           onPreviewPartition={sides => setDraggedSide(sides === null ? null : smallerSide(sides))}
           onDrawPartition={sides =>
             sides === null ? session.showNotice(texts.cut.separatesNothing) : start(partitionOf(smallerSide(sides)))

@@ -143,12 +143,12 @@ function LinkItems({ nodes, onStart }: Pick<StageMenuProps, 'onStart'> & { nodes
   )
 }
 
-/** Places the menu to the right of the point, or else to its left, and keeps it inside the window. */
+/** Places the menu beside the point, away from the middle of the cluster, and keeps it inside the window. */
 function positionMenu(menu: HTMLElement, { x, y }: Point): void {
   const stage = menu.parentElement?.querySelector('.stage')?.getBoundingClientRect()
   if (stage === undefined) return
   const { width, height } = menu.getBoundingClientRect()
-  const left = x + OFFSET_PX + width <= stage.width ? x + OFFSET_PX : x - OFFSET_PX - width
+  const left = x >= stage.width / 2 ? x + OFFSET_PX : x - OFFSET_PX - width
   const clamp = (px: number, max: number) => `${Math.max(WINDOW_MARGIN_PX, Math.min(px, max - WINDOW_MARGIN_PX))}px`
   menu.style.left = clamp(stage.left + left, innerWidth - width)
   menu.style.top = clamp(stage.top + y - height / 2, innerHeight - height)
