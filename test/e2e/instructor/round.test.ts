@@ -115,7 +115,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await leadWithoutMajority(students[5]!)
     await page.getByRole('heading', { name: /^Plover violated/ }).waitFor()
     await page.getByRole('heading', { name: 'Safety in Plover' }).waitFor()
-    await page.keyboard.press('1')
+    await page.locator('.cluster-row', { hasText: 'Heron' }).click()
     await page.getByText('Select Plover to see it.').waitFor()
   })
 
