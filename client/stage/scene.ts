@@ -155,6 +155,8 @@ export interface StageHandle {
   redraw(): void
   destroy(): void
   rendererName(): RendererName
+  /** On an interactive stage, abandons a press or a drag. Returns whether there was one. */
+  cancelGesture?(): boolean
   /** On an interactive stage, returns a point at which a click picks the target, or null if it is not drawn. */
   locate?(target: StageTarget): Pick<NodePosition, 'x' | 'y'> | null
 }

@@ -32,17 +32,23 @@ function measureTexts(stage: HTMLElement): Box[] {
 /** Labels each running fault where it acts. If the labels do not fit in the picture, they form a list below it. */
 export function FaultLabels({ scene, stage, positions, partitionLines, onHeal }: FaultLabelsProps) {
   const { faults, nowMs } = scene
-  const { clientWidth: width, clientHeight: height } = stage
   const list = useRef<HTMLUListElement>(null)
   const last = useRef<{ layoutKey: string; boxes: Map<string, Box> } | null>(null)
   // The list shrinks the picture, so it stays until there is a reason to try again.
-  const roomKey = [width, height, scene.key, scene.partitions.length, ...faults.map(({ id }) => id)].join()
+  const roomKey = [
+    stage.clientWidth,
+    stage.clientHeight,
+    scene.key,
+    scene.partitions.length,
+    ...faults.map(({ id }) => id),
+  ].join()
   const [crowdedKey, setCrowdedKey] = useState('')
   if (crowdedKey !== '' && crowdedKey !== roomKey) setCrowdedKey('')
   const isListed = crowdedKey === roomKey || Object.keys(positions).length === 0
 
   useLayoutEffect(() => {
     if (isListed) return
+    const { clientWidth: width, clientHeight: height } = stage.querySelector('.stage-container') ?? stage
     const items = [...(list.current?.querySelectorAll('li') ?? [])]
     const labels = faults.map((fault, index) => ({
       fault,

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { readKey } from '../../model/read-key.ts'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
 import type {
@@ -78,7 +79,12 @@ export function Stage(props: StageProps) {
         if (!isUnmounted) setHasFailed(true)
       })
     const timer = setInterval(refresh, LABEL_REFRESH_MS)
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (readKey(event) === 'Escape' && handle.current?.cancelGesture?.() === true) event.stopPropagation()
+    }
+    addEventListener('keydown', onKeyDown, true)
     return () => {
+      removeEventListener('keydown', onKeyDown, true)
       isUnmounted = true
       clearInterval(timer)
       handle.current?.destroy()

@@ -3,7 +3,6 @@
 
 import '#phaser-plugins'
 import type Phaser from 'phaser'
-import { readKey } from '../../model/read-key.ts'
 import { ClusterScene } from '../cluster-scene.ts'
 import { strokePolyline } from '../layers/faults.ts'
 import { colourNumber } from '../palette.ts'
@@ -92,6 +91,13 @@ class InteractiveScene extends ClusterScene {
     return link ? clearestPointOf(link, this.#links, [...Object.values(positions), ...messages]) : null
   }
 
+  /** Abandons a press or a drag. Returns whether there was one. */
+  cancelGesture(): boolean {
+    const wasActive = this.#gesture !== null
+    if (wasActive) this.#endGesture()
+    return wasActive
+  }
+
   protected override readState(): StageScene {
     const state = super.readState()
     const sides = this.#previewedSides
@@ -104,13 +110,6 @@ class InteractiveScene extends ClusterScene {
     for (const type of ['pointerover', 'pointerdown']) canvas.addEventListener(type, () => this.scale.refresh())
     // A line may cross a label, and end outside the stage.
     canvas.addEventListener('pointerdown', ({ pointerId }) => canvas.setPointerCapture(pointerId))
-    const onKeyDown = (event: KeyboardEvent): void => {
-      if (this.#gesture === null || readKey(event) !== 'Escape') return
-      event.stopPropagation()
-      this.#endGesture()
-    }
-    addEventListener('keydown', onKeyDown, true)
-    this.events.once('destroy', () => removeEventListener('keydown', onKeyDown, true))
   }
 
   #syncZones(): void {
@@ -235,5 +234,9 @@ export function mountStage(container: HTMLElement, options: StageOptions, contro
     },
     createScene: host => (scene = new InteractiveScene(host, options, controls)),
   })
-  return { ...renderer, locate: target => scene?.locate(target) ?? null }
+  return {
+    ...renderer,
+    locate: target => scene?.locate(target) ?? null,
+    cancelGesture: () => scene?.cancelGesture() ?? false,
+  }
 }

@@ -30,7 +30,7 @@ describe.skipIf(isMissing('chromium'))("the recap of a student's debrief", () =>
   test('marks each moment on the stage, and leads to the offer of a retry by itself', async () => {
     const page = await openRecap(await app.visit('/solo'), 'no-preference')
     for (const text of ['Serve', 'You', 'Client 1 gets', 'Partition', 'The other leader'])
-      await page.locator('.stage-labels, .fault-labels', { hasText: text }).waitFor()
+      await page.locator('.stage-labels, .fault-label', { hasText: text }).waitFor()
     await page.getByRole('button', { name: 'Show the answer' }).waitFor()
   })
 
