@@ -25,6 +25,7 @@ import { planName, runningStepName } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import type { SessionProps } from '../state/session.ts'
 import { EndLessonButton, requestedPage } from './home-switch.tsx'
+import { MistakeTable } from './mistake-table.tsx'
 import { PastLessons } from './past-lessons.tsx'
 import { WorkSummary } from './work-summary.tsx'
 import './home.css'
@@ -72,6 +73,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
           </section>
           {history.errorText !== null && <Notice kind="error">{history.errorText}</Notice>}
           {lessons !== null && <PastLessons lessons={lessons} />}
+          {history.value !== null && <MistakeTable classCode={session.code} rounds={history.value.rounds} />}
         </div>
         <div class="home-side">
           <WorkSummary access={access} />

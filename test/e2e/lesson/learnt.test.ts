@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { isMissing } from '../../needs.ts'
+import { CODE, SECRET } from '../../server/harness/session.ts'
+import { memoryStore } from '../../server/store/memory.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, setUpApp } from '../browser.ts'
+import { pressSpaceFor } from '../instructor/steps.ts'
+import { playMistakenClass } from './mistaken-class.ts'
+import type { Tally } from './mistaken-class.ts'
+
+const SIZES = [{ width: 320, height: 568 }, LAPTOP_VIEWPORT]
+
+describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply before a quorum', () => {
+  const store = memoryStore()
+  let tallies: Tally[] = []
+  const app = setUpApp('learnt', async () => {
+    tallies = await playMistakenClass(store)
+    return { store }
+  })
+  const trueCounts = (kind: keyof Tally): string =>
+    tallies.map(({ [kind]: { made, met } }) => `${made.size} of ${met.size}`).join(', then ')
+
+  test('has its true counts on the slide, on the class home and in the CSV file', async () => {
+    expect(tallies.map(({ replyBeforeQuorum }) => replyBeforeQuorum.made.size)).toEqual([16, 4])
+    const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
+    const projector = await app.visit(`/projector#${CODE}.${SECRET}`)
+    await pressSpaceFor(page, 'What the class learnt')
+    await projector.locator('.slide-mistakes').waitFor()
+    expect(await projector.locator('.slide-mistakes p').allTextContents()).toEqual([
+      `Replied before a quorum: ${trueCounts('replyBeforeQuorum')}`,
+      `Replied before the write-back: ${trueCounts('noWriteBack')}`,
+    ])
+    expect(await projector.locator('body').innerText()).not.toMatch(/Student \d/)
+    expect(await findAxeViolations(projector)).toEqual([])
+    await page.getByText('Which mistake is easiest to make').waitFor()
+
+    for (const label of ['Homework', 'End the lesson']) await pressSpaceFor(page, label)
+    const table = page.locator('.mistake-table')
+    await table.waitFor()
+    expect(await table.locator('th + td').allTextContents()).toEqual([
+      `${trueCounts('noWriteBack')} Rounds 1 and 2`,
+      `${trueCounts('replyBeforeQuorum')} Rounds 1 and 2`,
+    ])
+    expect(await table.getByRole('link').first().getAttribute('href')).toBe('/cards#quorum')
+    const [download] = await Promise.all([page.waitForEvent('download'), table.getByText('Save as CSV').click()])
+    const csv = readFileSync(await download.path(), 'utf8')
+    for (const { made, met } of tallies.map(tally => tally.replyBeforeQuorum))
+      expect(csv).toContain(`,Replied before a quorum,${made.size},${met.size},Quorums`)
+    await expectLayoutFits(page, SIZES, false)
+    expect(await findAxeViolations(page)).toEqual([])
+  })
+
+  test("has who made which mistake in a cluster's report, with links to the replay", async () => {
+    const [recording] = await store.listRecordings(CODE)
+    const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
+    await page.locator('.frame-next').waitFor()
+    await page.goto(`${app.served.url}/report/${recording?.recordingId}`)
+    const group = page.locator('.report-mistakes details', { hasText: 'Replied before a quorum' })
+    await group.getByText(/\d+ times, by A \(Student 1\)/).click()
+    expect(await findAxeViolations(page)).toEqual([])
+    await expectLayoutFits(page, SIZES, false)
+    const link = await group.getByRole('link').last().getAttribute('href')
+    expect(link).toMatch(new RegExp(`^/replay/${recording?.recordingId}#t=\\d+$`))
+  })
+})
