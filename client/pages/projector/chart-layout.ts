@@ -11,7 +11,7 @@ import type { Point } from './layout.ts'
 
 export const CHART = { width: 1792, height: 790, top: 56, bottom: 690 }
 /** X positions: where the row headings end, and the ends of the axis, which move inwards if labels need room. */
-const X = { headings: 290, left: 380, right: 1740 }
+const X = { headings: 290, left: 380, right: 1740, rightBeforeLabels: 1340 }
 const ROW_COUNT = 4
 const TICK_PERCENT = 10
 const RADIUS_MAX = 31
@@ -258,7 +258,8 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   const all = [...current, ...named.flatMap(result => earlierOf(result) ?? [])]
   const lowest = Math.min(100, ...all.map(({ availability }) => percentServed(availability)))
   const fromPercent = Math.max(0, TICK_PERCENT * (Math.ceil(lowest / TICK_PERCENT) - 1))
-  const axis = { left: X.left, right: X.right }
+  // The notable clusters served the most, so their arrows come from the left, and their labels need the right.
+  const axis = { left: X.left, right: isLarge && previous.length > 0 ? X.rightBeforeLabels : X.right }
   const xOf = (percent: number): number =>
     axis.left + ((axis.right - axis.left) * (percent - fromPercent)) / (100 - fromPercent)
   const placeOf = (result: ClusterResult): Place => ({ x: xOf(percentServed(result.availability)), row: rowOf(result) })

@@ -45,6 +45,10 @@ function pictureKey({ ids, faults }: FaultyCluster): string {
   return [ids.length, ...keys.toSorted()].join()
 }
 
+/** Like `pictureKey`, with the labels, which name the nodes of an intermittent fault even while it is off. */
+const exactKey = (cluster: FaultyCluster): string =>
+  [pictureKey(cluster), ...cluster.faults.map(({ label }) => label).toSorted()].join()
+
 /** Like `pictureKey`, with the nodes ordered by how the faults affect them instead of by name. */
 function shapeKey(cluster: FaultyCluster): string {
   const effectsOn = (id: NodeId): string =>
@@ -60,7 +64,7 @@ function shapeKey(cluster: FaultyCluster): string {
 /** Returns the groups to draw, the largest first. Clusters without faults, or beyond the last picture, are in none. */
 export function groupByFaults(clusters: readonly FaultyCluster[]): FaultGroup[] {
   const faulty = clusters.filter(({ faults }) => faults.length > 0)
-  const exact = groupBy(faulty, pictureKey)
+  const exact = groupBy(faulty, exactKey)
   return [...(exact.size <= PICTURES_MAX ? exact : groupBy(faulty, shapeKey)).values()]
     .toSorted((a, b) => b.length - a.length)
     .slice(0, PICTURES_MAX)
@@ -68,6 +72,6 @@ export function groupByFaults(clusters: readonly FaultyCluster[]): FaultGroup[] 
       ids: members[0]?.ids ?? [],
       faults: members[0]?.faults ?? [],
       names: members.map(({ name }) => name),
-      areNodesNamed: new Set(members.map(pictureKey)).size === 1,
+      areNodesNamed: new Set(members.map(exactKey)).size === 1,
     }))
 }

@@ -14,7 +14,7 @@ import './running-faults.css'
 const t = texts.faults
 const CAPTION_NAMES_MAX = 3
 const LABELS_MAX = 4
-const SINGLE_COLUMN_ROWS_MAX = 6
+const SINGLE_COLUMN_LINES_MAX = 10
 
 function GroupFigure({ group, total }: { group: FaultGroup; total: number }) {
   const { names, faults, areNodesNamed } = group
@@ -64,7 +64,8 @@ export function RunningFaults({ mission, clusters }: { mission: Mission; cluster
       ({ areNodesNamed, names }) =>
         areNodesNamed && (names.length === clusters.length || names.length <= CAPTION_NAMES_MAX),
     )
-  const hasTwoColumns = groups.length === 1 && clusters.length > SINGLE_COLUMN_ROWS_MAX && !isLargeClass(clusters)
+  const lineCount = clusters.length * (isPlain ? 1 : 2)
+  const hasTwoColumns = groups.length === 1 && lineCount > SINGLE_COLUMN_LINES_MAX && !isLargeClass(clusters)
   const notes = located.map(({ faults }) =>
     faults.flatMap(({ label, labelWithoutNodes }) => (labelWithoutNodes === undefined ? [] : label)).join(', '),
   )

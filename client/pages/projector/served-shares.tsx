@@ -24,9 +24,9 @@ function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
   const safe = results.filter(result => isSafe(result) && !hasBrokenAssumption(result))
   return [
     {
-      name: texts.clusterCount({ count: clusters.length }),
+      name: texts.shares.overall,
       percent: percentOf({ served: sum('served'), ended: sum('ended') }),
-      note: results.length > 0 && texts.shares.safe({ count: safe.length }),
+      note: results.length > 0 && texts.shares.safe({ count: safe.length, total: results.length }),
     },
     { name: texts.shares.highest, percent: percents.at(-1) ?? null },
     { name: texts.shares.lowest, percent: percents[0] ?? null },

@@ -28,6 +28,10 @@ describe('groupByFaults', () => {
     expect(group([loss(10)], [loss(50)], [loss(10, 'D', 'B')])).toEqual(['0', '1', '2'])
   })
 
+  test('tells flapping partitions apart while they are off', () => {
+    expect(group(...['A', 'B'].map(id => [fault('flapping', { side: [id] }, 1)]))).toEqual(['0', '1'])
+  })
+
   test('names no node if the same fault is on too many different ones', () => {
     expect(group(...ids.map(id => [crash(id)]), [loss(10)])).toEqual(['01234?', '5'])
   })

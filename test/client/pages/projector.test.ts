@@ -109,7 +109,7 @@ test('sums up the clients of a large class by requests, with the highest and the
     const availability = index === 0 ? { served: 0, ended: 20 } : { served: 3, ended: 4 }
     return { name: 'Heron', seats: [], recording: null, result: null, availability }
   })
-  expect(JSON.stringify(ServedShares({ clusters }))).toMatch(/21 clusters.*"60%".*Highest.*"75%".*Lowest.*"0%"/)
+  expect(JSON.stringify(ServedShares({ clusters }))).toMatch(/Overall.*"60%".*Highest.*"75%".*Lowest.*"0%"/)
 })
 
 test('counts the lucky clusters of a large class, and those without a star by reason', () => {

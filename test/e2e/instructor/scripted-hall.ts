@@ -63,7 +63,7 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
   const resultsOf = (round: number) => Array.from({ length: count }, (_, index) => drawResult(round, index))
   const clusters = resultsOf(2).map((result, index) => ({
     name: result.name,
-    seats: ids.map((node, seat) => ({ node, connected: (index * size + seat) % 17 !== 16, bot: false })),
+    seats: ids.map((node, seat) => ({ node, connected: index + seat > 0, bot: false })),
     availability: result.availability,
     recording: null,
     result,
@@ -99,7 +99,7 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
   ] as const
   const { show } = await openProjector(page, url, mission, [], lang)
   for (const [name, changes, selector] of screens) {
-    await show({ clusters, connectedCount: count * size, ...changes }, selector)
+    await show({ clusters, connectedCount: count * size - 1, ...changes }, selector)
     yield name
   }
 }
