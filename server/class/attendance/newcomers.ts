@@ -20,6 +20,7 @@ import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classr
 import type { JoinOptions, MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
+import { studentAuthor } from '../reply.ts'
 import { findStudentByToken } from './admission.ts'
 
 /**
@@ -51,7 +52,7 @@ export interface Newcomer {
   isClaim: boolean
 }
 
-type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'log' | 'connectedIds' | 'connections'>
 
 /** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
 type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: ServerError }
@@ -122,7 +123,10 @@ export class Newcomers {
   findDisplaceable(record: ClassRecord): string | null {
     const isCrowdedRound = record.phase === 'round' && areTypedNamesFull(record) && findFreeSeat(record) === null
     if (!isCrowdedRound && !isBriefingFull(record)) return null
-    return record.students.findLast(student => !isListed(student) && seatOf(record, student.id) !== null)?.id ?? null
+    // Whoever has played keeps their seat for the round, or the latecomer would be credited with their moves.
+    const hasInputs = ({ id }: Student): boolean => this.#context.log.nextSeq(studentAuthor(id)) > 1
+    const mayLoseSeat = (student: Student): boolean => !isListed(student) && !(isCrowdedRound && hasInputs(student))
+    return record.students.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 
   /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import { TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
 import { textOf } from '../harness/classroom.ts'
@@ -52,6 +53,16 @@ describe('a student who drops out of a round', () => {
     await ana.rejoin()
     expect(await ana.act({ kind: 'start-election' })).toBeNull()
     expect(seatingOf(session.record, 1)?.clusters).toEqual([[ana.id, ben.id, chen.id]])
+  })
+
+  test('does not lose a node that they have played to a listed student, even if the roster is full', async () => {
+    const { session, startRound, ben, chen } = await createClass()
+    await startRound()
+    await chen.act({ kind: 'start-election' })
+    chen.leave()
+    const crowd = Array.from({ length: ROSTER_SIZE_MAX }, (_, n) => ({ id: `s${n}`, name: '', tokenHash: '' }))
+    const { record } = session
+    expect(session.newcomers.findDisplaceable({ ...record, students: [...record.students, ...crowd] })).toBe(ben.id)
   })
 })
 
