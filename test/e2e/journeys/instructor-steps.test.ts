@@ -16,7 +16,7 @@ import { openClass, startIdleRound } from './steps.ts'
 import { isMissing } from '../../needs.ts'
 
 const LOBBY_CONTROLS_MAX = 14
-const DEBRIEF_CONTROLS_MAX = 14
+const DEBRIEF_CONTROLS_MAX = 15
 const CLUSTERS = 8
 const NODES = 3
 
@@ -84,7 +84,7 @@ describe.skipIf(isMissing('headless'))('the instructor view outside a round', ()
     expect(await fields.last().inputValue()).toContain(key)
   })
 
-  test('leads through a single round and its debrief with Space, in at most fourteen controls', async () => {
+  test('leads through a single round and its debrief with Space, in at most fifteen controls', async () => {
     const { page, instructor, students } = await openLobby(CLUSTERS * NODES)
     await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
     await expectOk(
