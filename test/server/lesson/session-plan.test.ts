@@ -4,6 +4,8 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
+import { makeWorksheet } from '../harness/sheet.ts'
+import { firstWrite } from '../../attack/cases/work/fixtures.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('the current slide and session progress survive a restart, and students never receive the plan', async () => {
@@ -54,7 +56,7 @@ test('a practice round is in no list of rounds, and the round after it is round 
     await instructor.first('session', ({ running }) => running?.at.step === nextStep)
   }
   const { recordings } = await instructor.first('recordings')
-  const { student } = (await students[0]?.first('welcome')) ?? {}
+  const { student, token = '' } = (await students[0]?.first('welcome')) ?? {}
 
   const played = await fetchAsInstructor<PlayedRounds>(`/api/classes/${opened.code}/recordings`)
   expect(played.rounds).toMatchObject([{ round: 1, clusters: [{ id: recordings[0]?.id }] }])
@@ -63,5 +65,14 @@ test('a practice round is in no list of rounds, and the round after it is round 
   expect(await fetchAsInstructor<ProjectorView>(`/api/projector/${opened.code}`)).toMatchObject({ round: 1 })
   const stored = await store.listRecordings(opened.code)
   expect(stored.find(({ recordingId }) => recordingId === recordings[0]?.id)?.header).toMatchObject({ roundNumber: 1 })
+
+  const body = firstWrite(makeWorksheet('Text'))
+  await httpRequest(server.url, `/api/classes/${opened.code}/work/own/sheet.reflection.r1`, {
+    keys: [token],
+    method: 'PUT',
+    body,
+  })
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'sheet', sheet: 'reflection', minutes: 5 } }))
+  expect((await fetchAsInstructor<ProjectorView>(`/api/projector/${opened.code}`)).activeSlide?.submissionCount).toBe(1)
   await server.stop()
 })
