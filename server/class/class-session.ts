@@ -68,8 +68,8 @@ export interface ClassSessionOptions {
 
 /** Callbacks to the Colyseus room that holds the class's connections. */
 export interface ClassEvents {
-  /** Called when the lobby state has changed. */
-  changed(): void
+  /** Called when the lobby state has changed. With `soon`, pages may learn of it a moment later. */
+  changed(when?: 'soon'): void
   /** Called when the class has ended or moved to another server, so that the room can be disposed. */
   gone(): void
 }
@@ -167,9 +167,12 @@ export class ClassSession implements CommandContext {
   get isEmpty(): boolean {
     return this.connections.isEmpty
   }
-  changed(): void {
+  get factsCached(): Promise<void> {
+    return this.#rounds.factsCached
+  }
+  changed(when?: 'soon'): void {
     this.#sessionNotifier.sendIfChanged()
-    this.events.changed()
+    this.events.changed(when)
   }
   newSeed(): Seed {
     return (this.#config.newSeed ?? newSeed)()
@@ -182,7 +185,7 @@ export class ClassSession implements CommandContext {
     return checkAdmission(this.record, this.#config.instructorSecretHash, this.newcomers.withIssuedToken(options), {
       connectedIds: this.connectedIds,
       devices: [...this.connections.instructors.keys()],
-      canEvict: () => this.newcomers.findEvictable(this.record) !== null,
+      hasRoom: () => this.newcomers.hasRoom(this.record),
       isConnectedElsewhere: (student, load) => this.connections.isConnectedElsewhere(student, load),
     })
   }
@@ -280,7 +283,7 @@ export class ClassSession implements CommandContext {
     this.questions.sendToInstructor(page)
     this.survey.sendToInstructor(page)
     page.send('idle', this.idle.report)
-    this.#rounds.sendRecordings()
+    this.#rounds.sendRecordings(page)
   }
 
   #sendInstructorCount(): void {
@@ -304,7 +307,8 @@ export class ClassSession implements CommandContext {
 
   async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
-    if (isFirstLinkUse(this.record, id)) await this.recordStore.change(record => recordLinkUse(record, id))
+    if (isFirstLinkUse(this.record, id))
+      await this.recordStore.changeInBatch('return', record => recordLinkUse(record, id))
     const nowMs = this.recordStore.wallMs()
     if (clearExpiredTables(this.record, nowMs) !== this.record)
       await this.recordStore.change(record => acceptChange(clearExpiredTables(record, nowMs)))
@@ -330,15 +334,16 @@ export class ClassSession implements CommandContext {
     if (this.record.question !== undefined) this.questions.enter(id)
     this.survey.enter(page, token)
     this.scores.resendTo(id)
-    this.#rounds.sendRecordings()
-    this.changed()
+    this.#rounds.sendRecordings(page)
+    this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
   }
 
   /** Seats a returning student. If there is no seat for them, they wait for one. */
   async #seatStudent(id: string, isOnList: boolean): Promise<void> {
     let displacedId: string | null = null
-    await this.recordStore.change(
+    await this.recordStore.changeInBatch(
+      'return',
       record => {
         displacedId = isOnList ? this.newcomers.findDisplaceable(record) : null
         const vacated = displacedId === null ? null : seatOf(record, displacedId)
@@ -362,7 +367,7 @@ export class ClassSession implements CommandContext {
     }
     this.newcomers.recordDisconnect(who.id)
     this.seats.handleDisconnect(who.id)
-    this.changed()
+    this.changed('soon')
   }
 
   /** Disconnects a student who has been removed from the roster. */
@@ -372,7 +377,7 @@ export class ClassSession implements CommandContext {
     this.survey.forget(id)
     if (this.record.question !== undefined) this.questions.scheduleTallyUpdate()
     this.connections.disconnectStudent(id, why)
-    this.changed()
+    this.changed('soon')
   }
 
   /** Handles a message from a page and replies to it. */
@@ -419,5 +424,6 @@ export class ClassSession implements CommandContext {
     this.connections.cancelGracePeriods()
     await this.recordStore.settled()
     await this.log.close()
+    await this.factsCached
   }
 }

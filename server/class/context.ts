@@ -26,6 +26,6 @@ export interface ClassContext {
    * False once the `ClassSession` has been disposed. No grace periods for disconnected students are started after that.
    */
   readonly isServed: boolean
-  /** Signals that the lobby state has changed. */
-  changed(): void
+  /** Signals that the lobby state has changed. With `soon`, pages may learn of it a moment later. */
+  changed(when?: 'soon'): void
 }

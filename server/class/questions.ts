@@ -179,7 +179,7 @@ export class Questions {
   #enqueueAnswer(id: string, response: QueuedAnswer['response']): QueuedAnswer {
     const queued: QueuedAnswer = {
       response,
-      result: this.#context.recordStore.change(record => {
+      result: this.#context.recordStore.changeInBatch('vote', record => {
         this.#queuedAnswers.delete(id)
         const { question, option, confidence } = queued.response
         return answerWithoutSeat(record, id, question, { option, confidence })

@@ -11,6 +11,22 @@ import type { ClassRow, ClassStore } from '../store/types.ts'
 
 export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: ServerError }
 
+type Update = (record: ClassRecord) => ClassChange
+type AfterPersist = (record: ClassRecord) => Promise<void> | void
+
+interface QueuedChange {
+  readonly update: Update
+  readonly afterPersist: AfterPersist | undefined
+  resolve(result: ChangeResult): void
+  reject(error: unknown): void
+}
+
+/** The changes that a whole class makes at the same moment. */
+type BatchKind = 'join' | 'return' | 'vote' | 'survey'
+
+/** Time after which no further change is computed for the same write, so that a batch cannot block the event loop. */
+const BATCH_MS_MAX = 4
+
 /** Returns the class record in a stored row, or null if the class's personal data has been erased. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
   // The cast is safe because only this program writes a body with `students`.
@@ -53,6 +69,8 @@ export class RecordStore {
   readonly #reconcile: (record: ClassRecord) => ClassRecord
   #record: ClassRecord
   readonly #changes = new SerialQueue()
+  /** The batch at the end of the queue, which takes further changes until its turn comes. */
+  #openBatch: { kind: BatchKind; changes: QueuedChange[] } | null = null
 
   /** `reconcile` is applied to every changed record, so that what follows from a change is part of the same write. */
   constructor(
@@ -81,11 +99,23 @@ export class RecordStore {
    * Queues a change. If the record changes, `afterPersist` runs before the next change. An error in `afterPersist`
    * rejects the returned promise.
    */
-  change(
-    update: (record: ClassRecord) => ClassChange,
-    afterPersist: (record: ClassRecord) => Promise<void> | void = () => {},
-  ): Promise<ChangeResult> {
-    return this.#changes.run(() => this.#applyOne(update, afterPersist))
+  change(update: Update, afterPersist?: AfterPersist): Promise<ChangeResult> {
+    return new Promise((resolve, reject) => this.#enqueueChanges([{ update, afterPersist, resolve, reject }]))
+  }
+
+  /**
+   * Like `change`, but consecutive changes of one kind share a write, and fail together. Each `update` gets the record
+   * from the one before it, whose `afterPersist` has not run yet. The result has the record that was written.
+   */
+  changeInBatch(kind: BatchKind, update: Update, afterPersist?: AfterPersist): Promise<ChangeResult> {
+    return new Promise((resolve, reject) => {
+      if (this.#openBatch?.kind !== kind) {
+        const changes: QueuedChange[] = []
+        this.#enqueueChanges(changes)
+        this.#openBatch = { kind, changes }
+      }
+      this.#openBatch.changes.push({ update, afterPersist, resolve, reject })
+    })
   }
 
   /** Rewrites the unchanged record to update the class's last-used time. */
@@ -96,7 +126,7 @@ export class RecordStore {
   /** Deletes the work of all students who are no longer on the roster, including any that a failed call left behind. */
   deleteOrphanedWork(): Promise<void> {
     // Queued with the changes, so that no student can join and save work between reading the roster and deleting.
-    return this.#changes.run(async () => {
+    return this.#enqueue(async () => {
       const rosterIds = this.#record.students.map(({ id }) => id)
       let hasMore = true
       while (hasMore) hasMore = await this.#store.trimWork(this.#classId, this.#ownerEpoch, rosterIds)
@@ -109,7 +139,7 @@ export class RecordStore {
    * one.
    */
   async withRecord<T>(start: (record: ClassRecord) => Promise<T>): Promise<T> {
-    const { pending } = await this.#changes.run(async () => ({ pending: start(this.#record) }))
+    const { pending } = await this.#enqueue(async () => ({ pending: start(this.#record) }))
     return pending
   }
 
@@ -118,19 +148,48 @@ export class RecordStore {
     return this.#changes.idle()
   }
 
-  async #applyOne(
-    update: (record: ClassRecord) => ClassChange,
-    afterPersist: (record: ClassRecord) => Promise<void> | void,
-  ): Promise<ChangeResult> {
-    const change = update(this.#record)
-    if (!change.ok || change.record === this.#record) return change
+  #enqueue<T>(task: () => Promise<T>): Promise<T> {
+    this.#openBatch = null
+    return this.#changes.run(task)
+  }
+
+  #enqueueChanges(changes: readonly QueuedChange[]): void {
+    this.#enqueue(async () => {
+      if (this.#openBatch?.changes === changes) this.#openBatch = null
+      for (let done = 0; done < changes.length;) done += await this.#applySome(changes.slice(done))
+    }).catch((error: unknown) => {
+      // This has no effect on the changes that are already resolved.
+      for (const change of changes) change.reject(error)
+    })
+  }
+
+  /** Applies the first of the changes in one write, as many as the time allows, and returns how many those were. */
+  async #applySome(changes: readonly QueuedChange[]): Promise<number> {
+    const endMs = performance.now() + BATCH_MS_MAX
+    const computed: { change: QueuedChange; outcome: ClassChange; hasEffect: boolean }[] = []
+    let record = this.#record
+    for (const change of changes) {
+      const outcome = change.update(record)
+      computed.push({ change, outcome, hasEffect: outcome.ok && outcome.record !== record })
+      if (outcome.ok) record = outcome.record
+      if (performance.now() >= endMs) break
+    }
+    const result: ChangeResult = record === this.#record ? { ok: true, record } : await this.#persist(record)
+    if (result.ok) this.#record = result.record
+    for (const { change, outcome, hasEffect } of computed) {
+      if (result.ok && hasEffect) await change.afterPersist?.(result.record)
+      change.resolve(result.ok && !outcome.ok ? outcome : result)
+    }
+    return computed.length
+  }
+
+  async #persist(changed: ClassRecord): Promise<ChangeResult> {
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
-    const record = syncSession(missions, this.#reconcile(change.record), nowMs)
+    const record = syncSession(missions, this.#reconcile(changed), nowMs)
     try {
       const owned = { store: this.#store, id: this.#classId, ownerEpoch: this.#ownerEpoch }
-      const written = await writeRecord(owned, this.#record, record, nowMs)
-      if (!written.ok) return written
+      return await writeRecord(owned, this.#record, record, nowMs)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       if (error.isRefusal) return { ok: false, reason: { code: 'storage-refused' } }
@@ -139,8 +198,5 @@ export class RecordStore {
       // stored record consistent with this refusal.
       return { ok: false, reason: { code: 'write-failed' } }
     }
-    this.#record = record
-    await afterPersist(record)
-    return { ok: true, record }
   }
 }

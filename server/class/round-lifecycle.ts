@@ -9,6 +9,7 @@ import { ABANDONED_AFTER_MS } from '#shared/lesson/sessions/clock.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
+import type { Page } from '../round/page.ts'
 import { createRecordings, cacheFacts } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
@@ -46,6 +47,8 @@ export class RoundLifecycle {
   current: Round | null = null
   /** Called when a round has ended and its results are in the class record. */
   onResultsStored = (): void => {}
+  /** Resolves once the facts of all finished rounds are stored, or have failed to be. */
+  factsCached: Promise<void> = Promise.resolve()
   readonly #class: Dependencies
   readonly #now: () => number
   /** Number of finished rounds whose results are still being stored. */
@@ -70,9 +73,9 @@ export class RoundLifecycle {
         const student = this.#class.record.clusters[cluster]?.seats[seat] ?? null
         return student === null ? null : (this.#class.connections.students.get(student) ?? null)
       },
-      changed: () => {
-        this.#class.changed()
-        ports.timeAdvanced()
+      changed: when => {
+        this.#class.changed(when)
+        if (when !== 'soon') ports.timeAdvanced()
       },
       timeAdvanced: () => {
         this.#class.scores.sendLive(this.#now())

@@ -16,6 +16,7 @@ import {
 import type { Ballot } from '#shared/lesson/survey/lifecycle.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
 import type { Page } from '../round/page.ts'
 import { findStudentByToken } from './attendance/admission.ts'
 import { applyChangeSilently } from './commands/apply-change.ts'
@@ -43,6 +44,8 @@ export class Survey {
   readonly #tokens = new WeakMap<Page, string>()
   /** The ballots that can still be withdrawn, by student id. They are never persisted or sent. */
   readonly #ballots = { before: new Map<string, Ballot>(), after: new Map<string, Ballot>() }
+  /** A student's answers are written one at a time, so that each sees the ballot of the one before. */
+  readonly #answerQueues = new KeyedQueues()
 
   constructor(context: Dependencies) {
     this.#context = context
@@ -82,9 +85,14 @@ export class Survey {
    * Adds a student's choices, one per question, to the totals. Resolves to null once they are persisted or if the
    * student had already answered, and otherwise to the reason for refusal.
    */
-  async answer(id: string, page: Page, time: SurveyTime, choices: readonly number[]): Promise<ServerError | null> {
+  answer(id: string, page: Page, time: SurveyTime, choices: readonly number[]): Promise<ServerError | null> {
+    return this.#answerQueues.run(id, () => this.#answer(id, page, time, choices))
+  }
+
+  async #answer(id: string, page: Page, time: SurveyTime, choices: readonly number[]): Promise<ServerError | null> {
     const receipt = this.#receiptOf(page, time)
-    const result = await this.#context.recordStore.change(
+    const result = await this.#context.recordStore.changeInBatch(
+      'survey',
       record => {
         // The student may have been removed, or their token replaced, while this change was queued.
         if (findStudentByToken(record, this.#tokenOf(page))?.id !== id) return rejectChange({ code: 'unknown-token' })

@@ -1,6 +1,6 @@
 import type { Express } from 'express'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { seatingOf } from '#shared/classroom/seatings.ts'
+import { placesOf, seatingOf } from '#shared/classroom/seatings.ts'
 import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
 import { isPlaying } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
@@ -9,15 +9,12 @@ import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sendError } from './errors.ts'
-import { FairLookups } from './fair-lookups.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { historyOf, roundsFor } from './played-rounds.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
   const { classes, store, access } = ports
-  // All students ask at once when a lesson ends, and share one read.
-  const recordings = new FairLookups(classId => store.listRecordings(classId))
 
   /**
    * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
@@ -38,10 +35,13 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
       if (authenticated === null) return
       const { row, requester } = authenticated
       if (!isAllowed(requester)) return sendError(response, JOIN_ERROR_CODES.badSecret, refusal)
-      const played = (await recordings.read('', row.classId, true)).filter(
-        ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
+      const record = recordOf(row)
+      // A large class has thousands of recordings, and all its students ask for their own at the same moment.
+      const places = requester.role === 'student' && record !== null ? placesOf(record, requester.id) : undefined
+      const played = (await store.listRecordings(row.classId, places)).filter(
+        ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? record, round),
       )
-      response.json(buildResponse(played, recordOf(row), requester))
+      response.json(buildResponse(played, record, requester))
     })
   }
   addRoute(

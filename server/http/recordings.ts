@@ -18,7 +18,7 @@ import { RecordingDownloads } from './downloads/downloads.ts'
 type PlayedRecording = NewRecording & { readonly playedSeats: ReadonlySet<number> }
 
 /**
- * `record` is the class record, or null if personal data was erased. `round` holds all recordings of the same round.
+ * `record` is the class record, or null if personal data was erased. `round` holds recordings of the same round.
  */
 interface RecordingContext {
   stored: PlayedRecording
@@ -96,14 +96,15 @@ function seatsOf(
  * responses are not cacheable, so that they cannot outlive the link.
  */
 export function recordingRoutes(router: Express, ports: RouteDependencies): void {
-  const { store, access } = ports
+  const { classes, store, access } = ports
   const downloads = new RecordingDownloads(store)
 
   /** Returns whether a request has a key of the class. Wrong keys are counted, but the recording does not need one. */
   async function isClassMember(request: Request, classId: string): Promise<boolean> {
-    const row = await access.readClass(request, classId)
+    const keys = readBearerKeys(request.headers) ?? []
+    const row = keys.length === 0 ? null : await access.readClass(request, classId)
     if (row === null) return false
-    const { requester, wrongKeys } = identifyRequester(row, readBearerKeys(request.headers) ?? [])
+    const { requester, wrongKeys } = identifyRequester(row, keys)
     await access.guesses.require(request, { wrongGuesses: wrongKeys, isExempt: true })
     return requester.role !== 'anyone'
   }
@@ -122,6 +123,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
   router.get('/api/recordings/:id/facts', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
+    await classes.find(lookup.stored.classId)?.factsCached
     const facts = await downloads.facts(lookup.stored, response)
     if (facts === null) return
     if (facts.packed === null) return sendError(response, 404, { code: 'facts-not-stored' })
@@ -144,7 +146,8 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     if (share !== null) return void response.json(metadataForShare(share, stored, record))
     const requester = await access.authenticateIn(row, request, response)
     if (requester === null) return
-    const round = (await store.listRecordings(stored.classId)).filter(recording => recording.round === stored.round)
+    const recordings = requester.role === 'instructor' ? await store.listRecordings(stored.classId) : [stored]
+    const round = recordings.filter(recording => recording.round === stored.round)
     response.json(metadataFor({ stored, record, round }, requester))
   })
 }

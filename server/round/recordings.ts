@@ -8,12 +8,12 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { StoreError } from '../store/types.ts'
-import type { ClassStore } from '../store/types.ts'
+import type { ClassStore, NewRecording } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
-/** Number of facts that are serialised without a break, which takes a few ms. */
-const FACTS_PER_CHUNK = 1_000
+/** Number of facts that are serialised without a break, which takes under a ms. Pages download meanwhile. */
+const FACTS_PER_CHUNK = 200
 
 /** A class that this server owns: its class code, its store, and the fencing epoch for writes. */
 export interface OwnedClass {
@@ -53,6 +53,16 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
   }))
 }
 
+/** Reads the recording rows of one round. Rejects with `StoreError`. */
+export const listRecordingsOf = (
+  { id, store }: Pick<OwnedClass, 'id' | 'store'>,
+  { round, clusters }: RoundRecord,
+): Promise<NewRecording[]> =>
+  store.listRecordings(
+    id,
+    clusters.map((_, cluster) => ({ round, cluster })),
+  )
+
 /**
  * Creates those recording rows of a round that do not exist yet. Store errors are only logged: the round writes to the
  * class's log and does not need the rows, and missing ones are created when it ends or the server restarts.
@@ -63,15 +73,18 @@ export async function createRecordings(
 ): Promise<void> {
   if (playing === null) return
   try {
-    const existingIds = new Set((await store.listRecordings(id)).map(recording => recording.recordingId))
-    for (const [cluster, header] of recordingHeadersOf(playing).entries()) {
-      const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
-      if (existingIds.has(recordingId)) continue
-      await store.createRecording(
-        { recordingId, classId: id, round: playing.round, cluster, header, startedAtMs: Date.now() },
-        ownerEpoch,
-      )
-    }
+    const existingIds = new Set((await listRecordingsOf({ id, store }, playing)).map(row => row.recordingId))
+    // Concurrent calls share a commit.
+    await Promise.all(
+      recordingHeadersOf(playing).map(async (header, cluster) => {
+        const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
+        if (existingIds.has(recordingId)) return
+        await store.createRecording(
+          { recordingId, classId: id, round: playing.round, cluster, header, startedAtMs: Date.now() },
+          ownerEpoch,
+        )
+      }),
+    )
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     logger.warn({ class: id }, `Failed to register a recording: ${error.message}`)

@@ -27,14 +27,20 @@ import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 const TIME_UPDATE_INTERVAL_MS = 500
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
+/**
+ * Clusters with the same seed or fault plan have events at the same simulated times. So that a large class does not
+ * ask for all that work in one instant, each group of clusters runs `lagMs` of simulated time behind the group before.
+ */
+const STAGGER = { groupSize: 8, lagMs: 30 }
+
 export interface RoundDependencies {
   log: ClassLog
   /** Returns the monotonic wall time in ms. */
   now(): number
   /** Returns the page of the student in this seat, or null if none is connected. */
   pageAt(cluster: number, seat: number): Page | null
-  /** Called when something that the lobby shows has changed. */
-  changed(): void
+  /** Called when something that the lobby shows has changed. With `soon`, pages may learn of it a moment later. */
+  changed(when?: 'soon'): void
   /** Called when only the elapsed time has changed. */
   timeAdvanced(): void
   /** Called once the change of a seat's player is durable. */
@@ -231,7 +237,13 @@ export class Round {
     // A pause that was requested during the write is newer and takes precedence.
     if (pausedState !== this.#state || pausedState.is !== 'still') return
     this.#state = state.resume(pausedState)
-    for (const cluster of this.clusters) cluster.pace.run(this.#ports.now())
+    const wallMs = this.#ports.now()
+    const leadMs = Math.max(...this.clusters.map(({ pace }) => pace.simTimeAt(wallMs)))
+    for (const { index, pace } of this.clusters) {
+      // After a pause, a cluster already has its lag.
+      const missingLagMs = Math.floor(index / STAGGER.groupSize) * STAGGER.lagMs - (leadMs - pace.simTimeAt(wallMs))
+      pace.run(wallMs + Math.max(0, missingLagMs) / pace.speed)
+    }
     this.#reschedule()
   }
 
@@ -336,7 +348,7 @@ export class Round {
   #notifySeatChange(): void {
     if (!this.#hasSeatChanged) return
     this.#hasSeatChanged = false
-    this.#ports.changed()
+    this.#ports.changed('soon')
   }
 
   /** Logs the end of a cluster, once. The round is over when this has finished for all clusters. */

@@ -5,8 +5,8 @@ import type { Cluster } from './cluster/cluster.ts'
 const LEAD_WALL_MS = 1_000
 /** The remaining lead below which a new watermark is written. */
 const LEAD_WALL_MS_MIN = 300
-/** Watermarks are rounded up to a multiple of this, so that clusters in lockstep can share one record. */
-const QUANTUM_MS = 50
+/** Clusters whose times differ by at most this share one record, which has the watermark of the foremost. */
+const SHARED_SPREAD_WALL_MS_MAX = 1_000
 
 /**
  * A log entry that permits simulated time to advance to `toMs`, so that a restore can reproduce everything that users
@@ -40,16 +40,21 @@ export class WatermarkWriter {
 
   /** Writes the watermarks that are due. Call it at intervals of less than 200 ms while a cluster runs. */
   writeAhead(wallMs: number): void {
-    const due = this.#clusters.flatMap(cluster => {
-      const toMs = this.#nextWatermarkMs(cluster, wallMs)
-      return toMs === null ? [] : [{ cluster, toMs }]
-    })
-    const first = due[0]
-    if (first === undefined) return
+    const writable = this.#clusters.filter(
+      cluster => cluster.pace.running && !cluster.ended && !this.#inFlight.has(cluster),
+    )
+    if (!writable.some(cluster => needsWatermark(cluster, wallMs))) return
+    const own = writable.map(cluster => ({ cluster, toMs: nextWatermarkMs(cluster, wallMs) }))
+    const sharedMs = Math.max(...own.map(({ toMs }) => toMs))
+    const isShared =
+      own.length === this.#clusters.length &&
+      own.every(({ cluster, toMs }) => sharedMs - toMs <= SHARED_SPREAD_WALL_MS_MAX * cluster.pace.speed)
+    const due = isShared
+      ? writable.map(cluster => ({ cluster, toMs: sharedMs }))
+      : own.filter(({ cluster }) => needsWatermark(cluster, wallMs))
     for (const { cluster } of due) this.#inFlight.add(cluster)
-    const isLockstep = due.length === this.#clusters.length && due.every(({ toMs }) => toMs === first.toMs)
-    const watermarks = isLockstep
-      ? [{ cluster: null, toMs: first.toMs }]
+    const watermarks = isShared
+      ? [{ cluster: null, toMs: sharedMs }]
       : due.map(({ cluster, toMs }) => ({ cluster: cluster.index, toMs }))
     this.#append(watermarks).then(
       () => {
@@ -65,13 +70,12 @@ export class WatermarkWriter {
       },
     )
   }
-
-  /** Returns the time of a cluster's next watermark, or null if none is needed now. */
-  #nextWatermarkMs(cluster: Cluster, wallMs: number): SimMs | null {
-    if (!cluster.pace.running || cluster.ended || this.#inFlight.has(cluster)) return null
-    const { durableMs, durationMs, pace } = cluster
-    const now = cluster.dueMs(wallMs)
-    if (durableMs >= durationMs || durableMs - now >= LEAD_WALL_MS_MIN * pace.speed) return null
-    return Math.min(durationMs, Math.ceil((now + LEAD_WALL_MS * pace.speed) / QUANTUM_MS) * QUANTUM_MS)
-  }
 }
+
+function needsWatermark(cluster: Cluster, wallMs: number): boolean {
+  const { durableMs, durationMs, pace } = cluster
+  return durableMs < durationMs && durableMs - cluster.dueMs(wallMs) < LEAD_WALL_MS_MIN * pace.speed
+}
+
+const nextWatermarkMs = (cluster: Cluster, wallMs: number): SimMs =>
+  Math.min(cluster.durationMs, Math.ceil(cluster.dueMs(wallMs) + LEAD_WALL_MS * cluster.pace.speed))

@@ -1,5 +1,6 @@
 import { ClientState, getMessageBytes, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
+import { Encoder } from '@colyseus/schema'
 import { WebSocket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
@@ -25,6 +26,14 @@ import { networkOfSocket } from './transport.ts'
 
 const parseMessage = createMessageParser(missions)
 
+// The lobby state of a full class exceeds the default of 16 KB. The library would warn and encode it twice on each join.
+Encoder.BUFFER_SIZE = 64 * 1024
+
+/**
+ * Each patch of the lobby state goes to every page, so a patch per join or leave is quadratic work. In a room with more
+ * than `pagesMin` pages, such changes share one patch per interval.
+ */
+const SHARED_PATCHES = { pagesMin: 50, intervalMs: 500 }
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
 /**
@@ -59,6 +68,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   #session: ClassSession | null = null
   readonly #joined = new Map<string, Member>()
   readonly #share = new LoopShare(() => performance.now())
+  /** Set while a change of the lobby state waits for its patch. */
+  #patchTimer: NodeJS.Timeout | undefined
 
   constructor() {
     super()
@@ -92,17 +103,36 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.roomId = session.id
     this.autoDispose = false
     session.events = {
-      changed: () =>
-        this.#guard('The lobby', () => {
-          writeLobby(this.state, session)
-          this.broadcastPatch()
-        }),
+      changed: when => (when === 'soon' ? this.#patchSoon(session) : this.#patch(session)),
       // If the class has ended, its connections are already closed. Any others reconnect, possibly to another server.
       gone: () => {
         this.disconnect(RECONNECT_CODE).catch((error: unknown) => session.failures.reportBug('The room', error))
       },
     }
     writeLobby(this.state, session)
+  }
+
+  /** Sends the changes of the lobby state to all pages. */
+  #patch(session: ClassSession): void {
+    // Browsers extrapolate the timer from when they receive it, so a time that has waited for its patch is renewed.
+    const hasWaited = this.#patchTimer !== undefined
+    clearTimeout(this.#patchTimer)
+    this.#patchTimer = undefined
+    this.#guard('The lobby', () => {
+      writeLobby(this.state, session, hasWaited)
+      this.broadcastPatch()
+    })
+  }
+
+  #patchSoon(session: ClassSession): void {
+    if (this.clients.length <= SHARED_PATCHES.pagesMin) this.#patch(session)
+    else this.#patchTimer ??= setTimeout(() => this.#patch(session), SHARED_PATCHES.intervalMs)
+  }
+
+  /** Brings the state up to date for a page that is about to receive all of it. */
+  #prepareFullState(session: ClassSession): void {
+    writeLobby(this.state, session, true)
+    this.#patchSoon(session)
   }
 
   override async onJoin(client: Client, options: unknown): Promise<void> {
@@ -117,13 +147,10 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       join.value.role === 'student' ? join.value.pageLoadId : join.value.device,
     )
     try {
-      writeLobby(this.state, session, true)
-      // Broadcast now, because browsers extrapolate the timer from when they receive it, and a later patch would carry
-      // a stale time.
-      this.broadcastPatch()
       const who = await session.join(join.value, page)
       if (who.role === 'instructor') allowLessonMessages(socketOf(client))
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
+      this.#prepareFullState(session)
       setTimeout(() => {
         if (client.state === ClientState.JOINING)
           this.#closeConnection(client, 'join-timeout', RECONNECT_CODE, TOO_SLOW)
@@ -144,6 +171,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 
   override async onDispose(): Promise<void> {
+    clearTimeout(this.#patchTimer)
     await this.#session?.dispose()
   }
 

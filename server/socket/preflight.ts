@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import {
   CLOSE_CODE_BUSY,
   PREFLIGHT_MS_MAX,
@@ -51,8 +52,8 @@ function imitateRoom(connection: WebSocket): void {
  * Maximum numbers of open preflight connections, in total and per network. A whole class may test at once from one
  * address.
  */
-const CONNECTIONS_MAX = 400
-const CONNECTIONS_PER_NETWORK_MAX = 200
+const CONNECTIONS_MAX = 2 * STUDENTS_MAX
+const CONNECTIONS_PER_NETWORK_MAX = STUDENTS_MAX
 /** Time after which a connection that was closed as busy is terminated. */
 const BUSY_CLOSE_MS = 1_000
 /** Burst size and rate of probes per connection. The preflight page sends five a second. */

@@ -51,7 +51,7 @@ interface ConvertedCalls {
   lastSeq(classId: string, ownerEpoch: number | null): number
   createRecording(recording: RecordingText, ownerEpoch: number): void
   readRecording(recordingId: string): RecordingText | null
-  listRecordings(classId: string): RecordingText[]
+  listRecordings(classId: string, places: readonly Pick<RecordingText, 'round' | 'cluster'>[] | null): RecordingText[]
   createShare(share: ShareRow, limit: ShareLimit | null): boolean
   readShare(shareId: string): ShareRow | null
   listShares(recordingId: string): ShareRow[]

@@ -112,8 +112,8 @@ export function createStore(
       const row = await groups.submit({ name: 'readRecording', args: [recordingId] })
       return row === null ? null : toRecording(row)
     },
-    listRecordings: async classId =>
-      (await groups.submit({ name: 'listRecordings', args: [classId] })).map(toRecording),
+    listRecordings: async (classId, places) =>
+      (await groups.submit({ name: 'listRecordings', args: [classId, places ?? null] })).map(toRecording),
     createShare: async (share, limit) =>
       groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }, limit ?? null] }),
     async readShare(shareId) {

@@ -368,8 +368,8 @@ export interface Store extends RetentionStore, WorkStore, OperatorStore {
   readRecorded(recordingId: string, fromSeq: number, limit: number): Promise<RawRecord[]>
   /** Returns the cached facts of a finished round as the caller compressed them, or null. The cache is disposable. */
   readFacts(recordingId: string): Promise<Uint8Array | null>
-  /** Returns the recordings of a class, ordered by round and cluster. */
-  listRecordings(classId: string): Promise<NewRecording[]>
+  /** Returns the recordings of a class, ordered by round and cluster, or only those at `places`, in their order. */
+  listRecordings(classId: string, places?: readonly Pick<NewRecording, 'round' | 'cluster'>[]): Promise<NewRecording[]>
   /** Replaces the cached facts. It takes no epoch, because every server derives the same facts from the records. */
   saveFacts(recordingId: string, facts: Uint8Array): Promise<void>
   /**

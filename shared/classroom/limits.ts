@@ -11,11 +11,14 @@ export const TITLE_LENGTH_MAX = 60
 /** Maximum number of students who play at once. */
 export const STUDENTS_MAX = 300
 
-/** Maximum number of students on the class list. They do not count towards `STUDENTS_MAX`. */
+/** Maximum number of typed names on the roster. Over a term, students return from other browsers under new names. */
+export const TYPED_NAMES_MAX = 4 * STUDENTS_MAX
+
+/** Maximum number of students on the class list. They do not count towards `TYPED_NAMES_MAX`. */
 export const LISTED_STUDENTS_MAX = 500
 
 /** Maximum number of students of both kinds. */
-export const ROSTER_SIZE_MAX = STUDENTS_MAX + LISTED_STUDENTS_MAX
+export const ROSTER_SIZE_MAX = TYPED_NAMES_MAX + LISTED_STUDENTS_MAX
 
 /** Maximum length of a name on the class list, in user-perceived characters. */
 export const LISTED_NAME_LENGTH_MAX = 120

@@ -10,7 +10,7 @@ export const ROUND_MINUTES_DEFAULT = 5
 /**
  * Maximum simulated length of a round: ten minutes at ten times normal speed. Seven nodes at the highest heartbeat rate
  * produce about 380,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts
- * of twelve clusters.
+ * of every cluster.
  */
 export const ROUND_MS_MAX = 6_000_000
 

@@ -100,6 +100,17 @@ export function seatingOf({ seatings, earlierSeatings: earlier }: SeatingFields,
   return seatings?.find(seating => seating.round === round) ?? null
 }
 
+/** Returns each round and cluster in which a student had a seat, oldest first. */
+export function placesOf(
+  { seatings = [], earlierSeatings: earlier }: SeatingFields,
+  student: string,
+): { round: number; cluster: number }[] {
+  const all = [...(earlier?.rounds.map(seating => unpackSeating(seating, earlier)) ?? []), ...seatings]
+  return all.flatMap(({ round, clusters }) =>
+    [...clusters.keys()].filter(cluster => clusters[cluster]?.includes(student)).map(cluster => ({ round, cluster })),
+  )
+}
+
 /**
  * Picks the seat that gets the mission's single-node role in the next round: that of the student who had it least
  * recently, in any cluster. Every student therefore gets the role before anyone repeats it. A student who is alone with

@@ -3,7 +3,7 @@
 
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
-import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from './limits.ts'
+import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, TYPED_NAMES_MAX } from './limits.ts'
 import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
 import type { ServerError } from './errors.ts'
 import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
@@ -17,7 +17,7 @@ export type JoinDetails = Pick<RosterEntry, 'joinedBy' | 'joinedAtMs' | 'claims'
 
 /** Returns whether the class has as many typed names as it can hold. */
 export const areTypedNamesFull = ({ students }: ClassRecord): boolean =>
-  students.filter(student => !isListed(student)).length >= STUDENTS_MAX
+  students.filter(student => !isListed(student)).length >= TYPED_NAMES_MAX
 
 /**
  * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a
@@ -151,6 +151,7 @@ export function updateStudent(record: ClassRecord, id: string, update: (student:
 
 /** Shortens a name from the class list to the length of a typed one, for which the game's screens are laid out. */
 export function nameInGame(name: string): string {
+  if (name.length <= NAME_LENGTH_MAX) return name
   const characters = splitCharacters(name)
   return characters.length <= NAME_LENGTH_MAX
     ? name

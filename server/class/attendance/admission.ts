@@ -1,7 +1,7 @@
 import { matchesHash, newSeed, studentIdOf } from '#platform'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
-import { isBriefingFull, seatOf } from '#shared/classroom/seats.ts'
-import { areTypedNamesFull, findAbsentNamesakes } from '#shared/classroom/students.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import { findAbsentNamesakes } from '#shared/classroom/students.ts'
 import type { ClassRecord, StoredToken, Student } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
@@ -75,8 +75,8 @@ export interface AdmissionState {
   connectedIds: ReadonlySet<string>
   /** Device names of the connected instructor pages. */
   devices: readonly string[]
-  /** Returns whether a student could be evicted from a full class. */
-  canEvict(): boolean
+  /** Returns whether the class has room for a new name, or can make room by evicting another. */
+  hasRoom(): boolean
   /**
    * Returns whether the student is connected from another tab, or from before a reload. `load` is the id that the
    * joining browser tab generated when it loaded.
@@ -137,7 +137,6 @@ export function checkAdmission(
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
   if (options.namesake === 'ask' && findAbsentNamesakes(record, name.name, state.connectedIds).length > 0)
     return refuse(JOIN_ERROR_CODES.namesake, { code: 'name-of-absent-student' })
-  if ((areTypedNamesFull(record) || isBriefingFull(record)) && !state.canEvict())
-    return refuse(JOIN_ERROR_CODES.full, { code: 'no-free-seat' })
+  if (!state.hasRoom()) return refuse(JOIN_ERROR_CODES.full, { code: 'no-free-seat' })
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

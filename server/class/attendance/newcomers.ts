@@ -1,19 +1,22 @@
 // Adds new students to the roster and chooses an entry to evict when there is no room. One student can fill a roster
-// with fake names. Limiting by IP address does not work, because forty students may share one, and a script can pass
+// with fake names. Limiting by IP address does not work, because a whole class may share one, and a script can pass
 // any check that a page can. But a fake name is harmless until a real student finds no room, so every name is accepted
 // and eviction happens only then.
 //
 // A disconnected student who was connected only briefly can be evicted to free a roster entry, or a seat in a full
-// briefing. If the roster is full, which does not happen in a real class, so can one who has been disconnected for a
+// briefing. If the roster is full, which is rare in a real class, so can one who has been disconnected for a
 // minute. Connected students are never evicted, because the network with the most names may be the school's. Neither
 // are students who have acted, saved work or joined before a restart.
 //
-// Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
-// roster is full, and can remove one name together with the later ones from the same network (`findAlike`).
+// Fake names that each hold a connection cannot be distinguished from students. No name is added while
+// `STUDENTS_MAX` of them are connected. The instructor is warned then, and when the roster is full, and can remove one
+// name together with the later ones from the same network (`findAlike`).
 //
 // All of this concerns typed names. Students on the class list have their own limit and are never evicted.
 
 import { hashSecret, newSeatToken } from '#platform'
+import { rejectChange } from '#shared/classroom/class-record.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
 import { findFreeSeat, isBriefingFull, isListed, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
@@ -61,17 +64,37 @@ export class Newcomers {
   readonly #context: Dependencies
   readonly #now: () => number
   readonly #attendances = new Map<string, Attendance>()
+  /** The students whose join is being written. */
+  readonly #joiningIds = new Set<string>()
 
   constructor(context: Dependencies, now: () => number) {
     this.#context = context
     this.#now = now
   }
 
+  /** Returns whether a newcomer can join the game, if necessary by an eviction. */
+  hasRoom(record: ClassRecord): boolean {
+    if (this.#isCrowded(record)) return false
+    return (!areTypedNamesFull(record) && !isBriefingFull(record)) || this.#findEvictable(record, true) !== null
+  }
+
+  /** Returns whether as many typed names are connected, or about to be, as can play at once. */
+  #isCrowded({ students }: ClassRecord): boolean {
+    const pages = this.#context.connections.students
+    const isPresent = (id: string): boolean =>
+      pages.has(id) || this.#joiningIds.has(id) || this.#attendances.get(id)?.isConnected === true
+    return students.filter(student => !isListed(student) && isPresent(student.id)).length >= STUDENTS_MAX
+  }
+
+  #isFull(record: ClassRecord): boolean {
+    return areTypedNamesFull(record) || this.#isCrowded(record)
+  }
+
   /**
    * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `wantsSeat` says
    * whether the newcomer needs a seat as well as a roster entry.
    */
-  findEvictable(record: ClassRecord, wantsSeat = true): string | null {
+  #findEvictable(record: ClassRecord, wantsSeat: boolean): string | null {
     const isFull = areTypedNamesFull(record)
     const needsSeat = wantsSeat && isBriefingFull(record)
     if (!isFull && !needsSeat) return null
@@ -121,7 +144,7 @@ export class Newcomers {
    * name with a seat. During a round that happens only if the typed names are full, which suggests fake names.
    */
   findDisplaceable(record: ClassRecord): string | null {
-    const isCrowdedRound = record.phase === 'round' && areTypedNamesFull(record) && findFreeSeat(record) === null
+    const isCrowdedRound = record.phase === 'round' && this.#isFull(record) && findFreeSeat(record) === null
     if (!isCrowdedRound && !isBriefingFull(record)) return null
     // Whoever has played keeps their seat for the round, or the latecomer would be credited with their moves.
     const hasInputs = ({ id }: Student): boolean => this.#context.log.nextSeq(studentAuthor(id)) > 1
@@ -145,8 +168,10 @@ export class Newcomers {
     const { recordStore } = this.#context
     const wantsSeat = joinedBy === 'game'
     let evictedId: string | null = null
-    const result = await recordStore.change((record): ClassChange => {
-      evictedId = this.findEvictable(record, wantsSeat)
+    if (wantsSeat) this.#joiningIds.add(id)
+    const result = await recordStore.changeInBatch('join', (record): ClassChange => {
+      if (wantsSeat && this.#isCrowded(record)) return rejectChange({ code: 'no-free-seat' })
+      evictedId = this.#findEvictable(record, wantsSeat)
       const removal = evictedId === null ? null : removeStudent(record, evictedId)
       const before = removal?.ok === true ? removal.record : record
       const claim = isClaim ? claimOf(before, name, this.#context.connectedIds) : {}
@@ -155,6 +180,7 @@ export class Newcomers {
         ? joinClass(before, id, name, hashSecret(token), details)
         : addToRoster(before, id, name, hashSecret(token), details)
     })
+    this.#joiningIds.delete(id)
     if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.
     this.#attendances.set(id, {
@@ -165,7 +191,8 @@ export class Newcomers {
       hasPlayed: false,
       firstJoin: { load, token },
     })
-    if (evictedId === null && areTypedNamesFull(result.record))
+    const isLastOfBatch = result.record.students.at(-1)?.id === id
+    if (evictedId === null && isLastOfBatch && this.#isFull(result.record))
       this.#context.connections.notifyInstructors({
         reason: { code: 'roster-full' },
         kind: 'warning',

@@ -4,12 +4,12 @@ import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 import type { NewRecord } from '../../store/types.ts'
 
 const MB = 1_000_000
-/** Default storage quota of a class. 84 students who each act every two seconds write 50 MB in an hour. */
-const CLASS_BYTES_MAX = 200 * MB
+/** Default storage quota of a class. 300 students use up to 15 MB in a round, and 30 MB in a challenge. */
+const CLASS_BYTES_MAX = 1_000 * MB
 /** Fraction of the quota at which the instructor is warned. */
 const WARNING_SHARE = 0.8
 /**
- * Part of the quota available for fault plans, which are large and are written once per cluster. It allows about 500
+ * Part of the quota available for fault plans, which are large and are written once per cluster. It allows about 60
  * plan changes in the largest class.
  */
 const PLANS_BYTES_MAX = 10 * MB

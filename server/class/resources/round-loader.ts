@@ -19,7 +19,7 @@ import { startDebrief } from '#shared/classroom/class-phases.ts'
 import { inputsOf, recordingEndMs } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { createRecordings, recordingHeadersOf } from '../../round/recordings.ts'
+import { createRecordings, listRecordingsOf, recordingHeadersOf } from '../../round/recordings.ts'
 import { RoundLog } from '../../round/round-log.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import type { StoredRecord } from '../../store/types.ts'
@@ -34,7 +34,7 @@ import { simVersionMismatch } from '#shared/recording/header.ts'
 async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<RecordingHeader[]> {
   await createRecordings(owned, playing)
   const stored = new Map(
-    (await owned.store.listRecordings(owned.id)).map(row => [row.recordingId, row.header as RecordingHeader]),
+    (await listRecordingsOf(owned, playing)).map(row => [row.recordingId, row.header as RecordingHeader]),
   )
   return recordingHeadersOf(playing).map(
     (header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header,

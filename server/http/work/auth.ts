@@ -1,5 +1,6 @@
 import express from 'express'
 import type { Request, RequestHandler, Response } from 'express'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { isListed } from '#shared/classroom/seats.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -19,9 +20,12 @@ import { explainRefusedToken } from '../../class/attendance/admission.ts'
 
 /**
  * Maximum requests per user in each window of `WINDOW_S`. A page that autosaves makes about 10, an instructor who
- * grades quickly about 100.
+ * grades quickly about 100. Requests without a key count by network, from which a whole class may enrol at once.
  */
-const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Requester['role'], number>
+const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 3 * STUDENTS_MAX } as const satisfies Record<
+  Requester['role'],
+  number
+>
 const WINDOW_S = 10
 /** The largest allowed content plus room for the other fields of the body. */
 const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096

@@ -241,8 +241,15 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     )
     return row?.facts ?? null
   },
-  listRecordings: classId =>
-    queryAll<RecordingText>(`${SELECT_RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId),
+  *listRecordings(classId, places) {
+    if (places === null)
+      return yield* queryAll<RecordingText>(`${SELECT_RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId)
+    const rows = yield {
+      text: `${SELECT_RECORDING} WHERE class_id = ? AND round = ? AND cluster = ?`,
+      runs: places.map(({ round, cluster }) => [classId, round, cluster]),
+    }
+    return rows.flat() as RecordingText[]
+  },
   *saveFacts(recordingId, facts) {
     const saved = yield* executeWrite(
       'UPDATE recordings SET facts = ? WHERE recording_id = ? RETURNING 1',
