@@ -227,42 +227,52 @@ export class Questions {
    * the right answer before they are disclosed.
    */
   viewFor(viewer: Viewer): QuestionView | null {
-    const { record, connectedIds } = this.#context
+    return this.#countVotes()(viewer)
+  }
+
+  /** Counts the votes once, and returns a function that gives the view of any viewer. */
+  #countVotes(): (viewer: Viewer) => QuestionView | null {
+    const { record, connections } = this.#context
     const { question } = record
-    if (question === undefined) return null
+    if (question === undefined) return () => null
     const { n, text, options, open, first, right = null } = question
     const nextDisclosure = disclosureOf(question)
-    const disclosure = viewer.role === 'instructor' ? 'answer' : nextDisclosure
-    const place = viewer.role === 'student' ? seatOf(record, viewer.id) : null
-    const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({
-      tally: disclosure === 'nothing' ? null : votesOf(answers, options),
-      ownAnswer:
-        (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
-        (place === null ? undefined : answers[`${place.cluster}.${place.seat}`]) ??
-        null,
-    })
-    const response = { ...Object.fromEntries(this.#answers), ...question.answers }
-    const answered = Object.keys(response).length
-    const { tally, ownAnswer } = vote(response)
-    return {
-      n,
-      text,
-      options,
-      open,
-      disclosure: nextDisclosure,
-      tally,
-      ownAnswer,
-      firstVote: first === undefined ? null : vote(first),
-      correctAnswer: disclosure === 'answer' ? right : null,
-      // Includes students who answered and then disconnected.
-      participantCount: Math.max(connectedIds.size, answered),
-      answerCount: viewer.role === 'student' && open ? (ownAnswer === null ? 0 : 1) : answered,
+    const current = { ...Object.fromEntries(this.#answers), ...question.answers }
+    const answered = Object.keys(current).length
+    const tallies = { current: votesOf(current, options), first: votesOf(first ?? {}, options) }
+    return viewer => {
+      const disclosure = viewer.role === 'instructor' ? 'answer' : nextDisclosure
+      const place = viewer.role === 'student' ? seatOf(record, viewer.id) : null
+      const vote = (answers: Answers, votes: Votes): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({
+        tally: disclosure === 'nothing' ? null : votes,
+        ownAnswer:
+          (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
+          (place === null ? undefined : answers[`${place.cluster}.${place.seat}`]) ??
+          null,
+      })
+      const { tally, ownAnswer } = vote(current, tallies.current)
+      return {
+        n,
+        text,
+        options,
+        open,
+        disclosure: nextDisclosure,
+        tally,
+        ownAnswer,
+        firstVote: first === undefined ? null : vote(first, tallies.first),
+        correctAnswer: disclosure === 'answer' ? right : null,
+        // Includes students who answered and then disconnected.
+        participantCount: Math.max(connections.students.size, answered),
+        answerCount: viewer.role === 'student' && open ? (ownAnswer === null ? 0 : 1) : answered,
+      }
     }
   }
 
   sendToAll(): void {
     this.#sendToInstructors()
-    for (const id of this.#context.connections.students.keys()) this.sendToStudent(id)
+    const viewFor = this.#countVotes()
+    for (const [id, page] of this.#context.connections.students)
+      page.send('question', { question: viewFor({ role: 'student', id }) })
   }
 
   sendToInstructor(page: Page): void {

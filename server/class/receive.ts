@@ -136,9 +136,9 @@ export async function handleMessage(
 async function changeTable(session: ReceiveContext, id: string, number: number | null): Promise<ServerError | null> {
   if (!(await session.rateLimits.takeTableChange(id))) return { code: 'too-many-requests' }
   const table = number === null ? undefined : { number, enteredAtMs: session.recordStore.wallMs() }
-  const result = await session.recordStore.change(record => chooseTable(missions, record, id, table))
+  const result = await session.recordStore.changeInBatch('table', record => chooseTable(missions, record, id, table))
   if (!result.ok) return result.reason
-  session.changed()
+  session.changed('soon')
   return null
 }
 

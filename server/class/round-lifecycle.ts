@@ -175,6 +175,9 @@ export class RoundLifecycle {
   async #over(): Promise<void> {
     this.#class.connections.cancelGracePeriods()
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'Round ended.')
+    // The next round may start before the facts of this one are stored.
+    const round = this.current
+    const { playing } = this.#class.record
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
     const shortlist = this.#class.scores.shortlist()
@@ -185,22 +188,24 @@ export class RoundLifecycle {
       firstViolation: findFirstViolation(this.current),
       mistakes: this.#class.scores.mistakeCounts(),
     }
-    await createRecordings(this.#class, this.#class.record.playing)
+    await createRecordings(this.#class, playing)
     await this.#class.recordStore.change(record =>
       startDebrief(withResults(withShortlist(record, shortlist), results, details)),
     )
     this.onResultsStored()
-    // Update the lobby first: storing the facts of a large class takes seconds.
+    // Storing the facts of a large class takes seconds, and no debrief needs them.
+    const caching = this.factsCached.then(() => cacheFacts(this.#class.store, playing, round?.clusters ?? []))
+    this.factsCached = caching.catch((error: unknown) => this.#class.failures.reportBug('The round', error))
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.
     this.#inBackground(this.#class.seats.seatWaitingStudents())
-    if (this.current !== null) await cacheFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
-    if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
+    if (round !== null) await runInSlices(this.#class.scores.foldAhead(round))
     this.sendRecordings()
     this.#class.scores.sendToAll()
     // After a practice round, the lesson may have moved on to a prepared question.
     if (hadQuestion || this.#class.record.question !== undefined) this.#class.questions.sendToAll()
     this.#class.changed()
+    await this.factsCached
   }
 
   /** Notifies all pages that the round was ended while it was not in memory. */
@@ -211,8 +216,11 @@ export class RoundLifecycle {
     this.#class.changed()
   }
 
-  /** Sends the ids of the finished round's recordings. A student receives only the id for their own cluster. */
-  sendRecordings(): void {
+  /**
+   * Sends the ids of the finished round's recordings to all pages, or `only` to one. A student receives just the id for
+   * their own cluster.
+   */
+  sendRecordings(only?: Page): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
@@ -223,12 +231,15 @@ export class RoundLifecycle {
       ...(stage && { stage }),
       ...(position === undefined ? {} : { position }),
     }
-    this.#class.connections.sendToInstructors('recordings', {
-      ...roundInfo,
-      recordings: all,
-      ...(playing.shortlist && { shortlist: playing.shortlist }),
-    })
+    const isRecipient = (page: Page): boolean => only === undefined || page === only
+    for (const page of [...this.#class.connections.instructors.values()].filter(isRecipient))
+      page.send('recordings', {
+        ...roundInfo,
+        recordings: all,
+        ...(playing.shortlist && { shortlist: playing.shortlist }),
+      })
     for (const [id, page] of this.#class.connections.students) {
+      if (!isRecipient(page)) continue
       const place = seatOf(this.#class.record, id)
       page.send('recordings', {
         ...roundInfo,

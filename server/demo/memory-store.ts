@@ -28,8 +28,13 @@ export class MemoryStore implements ClassStore {
     this.#recordings.push(recording)
   }
 
-  async listRecordings(): Promise<NewRecording[]> {
-    return [...this.#recordings]
+  async listRecordings(
+    _classId?: string,
+    places?: Parameters<ClassStore['listRecordings']>[1],
+  ): Promise<NewRecording[]> {
+    return this.#recordings.filter(
+      row => places?.some(({ round, cluster }) => round === row.round && cluster === row.cluster) ?? true,
+    )
   }
 
   /** Returns a recording with its entries so far, or null if the id is unknown. */
@@ -45,8 +50,8 @@ export class MemoryStore implements ClassStore {
   async updateBody(): Promise<void> {}
   async closeClass(): Promise<void> {}
   async saveFacts(): Promise<void> {}
-  async listWork(): Promise<never[]> {
-    return []
+  async countHandedIn(): Promise<number> {
+    return 0
   }
   async trimWork(): Promise<boolean> {
     return false

@@ -24,7 +24,7 @@ export async function countSubmissions({ id, store, record }: ClassSession): Pro
   if (shown?.slide.kind !== 'sheet') return null
   const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: formatOccasion({ round }) })
   try {
-    return (await store.listWork(id, null)).filter(head => head.item === item && head.handedIn > 0).length
+    return await store.countHandedIn(id, item)
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     return null

@@ -408,6 +408,6 @@ export type ClassStore = Pick<
   | 'createRecording'
   | 'listRecordings'
   | 'saveFacts'
-  | 'listWork'
+  | 'countHandedIn'
   | 'trimWork'
 >

@@ -25,12 +25,16 @@ export function studentsToSeat({ students }: ClassRecord, connectedIds: Readonly
   return connected.filter(student => seated.has(student)).map(({ id }) => id)
 }
 
-export function seatOf(record: ClassRecord, student: string): SeatLocation | null {
-  for (const [cluster, { seats }] of record.clusters.entries()) {
-    const seat = seats.indexOf(student)
-    if (seat >= 0) return { cluster, seat }
-  }
-  return null
+/** An index of each seating in use. The server looks up a seat for every message, and never modifies a record. */
+const seatIndexes = new WeakMap<ClassRecord['clusters'], ReadonlyMap<string | null, SeatLocation>>()
+
+/** Returns a student's seat, or null if they have none. */
+export function seatOf({ clusters }: ClassRecord, student: string): SeatLocation | null {
+  const index =
+    seatIndexes.get(clusters) ??
+    new Map(clusters.flatMap(({ seats }, cluster) => seats.map((id, seat) => [id, { cluster, seat }] as const)))
+  seatIndexes.set(clusters, index)
+  return index.get(student) ?? null
 }
 
 /** A cluster index and a seat index within that cluster. */

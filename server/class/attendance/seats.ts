@@ -49,7 +49,7 @@ export class Seats {
         record => takeSeat(record, id),
         () => {
           this.sendSnapshot(id)
-          context.changed()
+          context.changed('soon')
           this.handleConnect(id, true)
         },
       )

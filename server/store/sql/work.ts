@@ -127,6 +127,10 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
           classId,
           student,
         ),
+  *countHandedIn(classId, item) {
+    const sql = 'SELECT count(*) AS count FROM work WHERE class_id = ? AND item = ? AND handed_in > 0'
+    return (yield* queryOne<{ count: number }>(sql, classId, item))?.count ?? 0
+  },
   *sizeOfWork(classId) {
     return {
       bytes: yield* sumBytes('class_id = ?', classId),

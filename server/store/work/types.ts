@@ -64,6 +64,8 @@ export interface WorkStore {
   readWork(classId: string, student: string, item: string): Promise<WorkRow | null>
   /** Lists the work of one student, or of all if `student` is null, by student and item. Empty for an unknown class. */
   listWork(classId: string, student: string | null): Promise<WorkHead[]>
+  /** Counts the students who have handed in an item. */
+  countHandedIn(classId: string, item: string): Promise<number>
   sizeOfWork(classId: string): Promise<WorkSize>
   /**
    * Deletes the work of one student who is not in `retainedIds`, and returns whether there was one. Call it until it

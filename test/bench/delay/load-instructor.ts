@@ -17,14 +17,17 @@ export async function joinAsInstructor(
   frameLog: FrameLog,
 ): Promise<LoadInstructor> {
   const answers = new Map<number, MessagesToClient['nack'] | null>()
+  let isWelcomed = false
   const page = await LoadClient.join(url, code, { role: 'instructor', secret }, frame => {
     const type = frameTypeOf(frame)
+    isWelcomed ||= type === 'instructorWelcome'
     if (type === 'instructorView' || type === 'facts') frameLog.add(INSTRUCTOR_PAGE, frame)
     if (type !== 'ack' && type !== 'nack') return
     const message = decodeFrame(frame)
     if (message.type === 'ack') answers.set(message.body.seq, null)
     if (message.type === 'nack') answers.set(message.body.seq, message.body)
   })
+  await until('a welcome', () => isWelcomed)
   return {
     page,
     async command(command) {

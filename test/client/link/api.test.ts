@@ -142,7 +142,7 @@ describe('HTTP API', () => {
       [404, { status: 404, error: 'Not Found' }, 'A proxy'],
       [401, {}, 'A proxy'],
       [200, { ...classSummary, phase: 'dinner' }, 'does not answer'],
-      [429, { code: 429, error: 'Ignored.', reason: { code: 'too-many-attempts' } }, 'Wait five minutes.'],
+      [429, { code: 429, error: 'Ignored.', reason: { code: 'too-many-attempts' } }, 'wait five minutes.'],
     ] as const) {
       respondWith(status, body)
       await expect(fetchClassSummary('ABC234')).rejects.toThrow(expectedError)

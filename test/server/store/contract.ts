@@ -168,6 +168,9 @@ export function storeContract(
         expect(await store.readRecorded('R', 2, 1)).toEqual([third])
         await expectRefusal(store.readRecorded('NONE', 1, 1), 'unknown-recording')
         expect(await store.listRecordings('C')).toEqual([recording, { ...recording, recordingId: 'Q', cluster: 1 }])
+        const places = [1, 2].map(round => ({ round, cluster: 1 }))
+        expect(await store.listRecordings('C', places)).toMatchObject([{ recordingId: 'Q' }])
+        expect(await store.listRecordings('C', [])).toEqual([])
         expect(await store.readRecording('NONE')).toBeNull()
       },
     )
