@@ -5,7 +5,9 @@ import type { Identity } from '#server/class/attendance/admission.ts'
 import { lobbyClusters } from '#server/class/lobby.ts'
 import type { Page } from '#server/round/page.ts'
 import { removeFromRoster } from '#server/class/commands/roster.ts'
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import { nameFields } from '#shared/classroom/distinct-name.ts'
+import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 
 /**
@@ -59,10 +61,30 @@ describe('a class with a full roster', () => {
     while (names().length < max) await join(`Name ${names().length}`, network)
   }
 
-  test('evicts no connected student when all share one address', async () => {
-    await fill(SCHOOL)
+  /** Connects seven students, and fills the rest of the roster with names from earlier lessons. */
+  async function fillRoster(): Promise<void> {
+    await fill(SCHOOL, 7)
+    const earlier = Array.from({ length: TYPED_NAMES_MAX - 7 }, (_, n) => ({
+      id: `s${n}`,
+      tokenHash: '',
+      ...nameFields(`Earlier ${n}`),
+    }))
+    await session.recordStore.change(record => acceptChange({ ...record, students: [...record.students, ...earlier] }))
+  }
+
+  test('admits exactly a full class of those who join at once, and warns the instructor once', async () => {
+    const instructor = await FakePage.instructor(session)
+    await Promise.allSettled(Array.from({ length: STUDENTS_MAX + 5 }, (_, n) => join(`Name ${n}`, SCHOOL)))
     await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     expect([names().length, connected.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
+    expect(instructor.received.notice).toMatchObject([{ reason: { code: 'roster-full' } }])
+  })
+
+  test('lets a student of a full class return under a new name, and keeps the old one', async () => {
+    await fill(SCHOOL)
+    leave('Name 3')
+    await join('Name 3 on a phone', SCHOOL)
+    expect(names()).toHaveLength(STUDENTS_MAX + 1)
   })
 
   const play = async (): Promise<void> => {
@@ -81,7 +103,7 @@ describe('a class with a full roster', () => {
   }
 
   test('evicts the student with the shortest visit first', async () => {
-    await fill(SCHOOL)
+    await fillRoster()
     nowMs = 5_000
     leave('Name 3')
     nowMs = 6_000
@@ -91,7 +113,7 @@ describe('a class with a full roster', () => {
   })
 
   test('protects a long-connected student from eviction for a minute after disconnecting', async () => {
-    await fill(SCHOOL)
+    await fillRoster()
     nowMs = 600_000
     leave('Name 3')
     nowMs += 59_000
@@ -110,7 +132,7 @@ describe('a class with a full roster', () => {
   })
 
   test('never evicts a student who has acted', async () => {
-    await fill(SCHOOL)
+    await fillRoster()
     await play()
     await act('Name 5', { kind: 'start-election' })
     leave('Name 5')
@@ -121,12 +143,12 @@ describe('a class with a full roster', () => {
   })
 
   test('never evicts a connected student, however many names their network has', async () => {
-    await fill(SCHOOL)
+    await fillRoster()
     await expect(join('Eve', EVE)).rejects.toThrow('no-free-seat')
     expect([...closed]).toEqual([])
   })
 
-  test('shows every student in the lobby, even if they do not fit the chosen cluster size', async () => {
+  test('shows every student of a large class in the lobby', async () => {
     for (const max of [61, STUDENTS_MAX]) {
       await fill(SCHOOL, max)
       expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(max)

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import {
   PROBE_REPLY_BYTES,
   CLOSE_CODE_BUSY,
@@ -75,8 +76,8 @@ describe('a preflight connection', () => {
     expect(connection.opened).toBe(false)
   })
 
-  test('is closed as busy beyond 200 per network, until one closes', async () => {
-    const all = Array.from({ length: 200 }, () => open())
+  test('is closed as busy beyond a full class per network, until one closes', async () => {
+    const all = Array.from({ length: STUDENTS_MAX }, () => open())
     await until('all lines', () => all.every(({ opened }) => opened))
     const late = open()
     expect(await until('the end', () => late.closeCode)).toBe(CLOSE_CODE_BUSY)
@@ -90,7 +91,7 @@ describe('a preflight connection', () => {
   })
 
   test('is not busy because of connections that another network holds beyond its limit', async () => {
-    const flood = Array.from({ length: 420 }, () => open({ 'x-forwarded-for': '198.51.100.7' }))
+    const flood = Array.from({ length: 2 * STUDENTS_MAX + 20 }, () => open({ 'x-forwarded-for': '198.51.100.7' }))
     // A paused socket does not complete the closing handshake.
     for (const { socket } of flood) socket.once('upgrade', () => socket.once('open', () => socket.pause()))
     await until('the flood', () => flood.every(({ opened }) => opened))

@@ -47,6 +47,9 @@ export function workContract(
     expect(await store.readWork('D', 'ada', draft.item)).toBeNull()
     expect(await store.listWork('C', 'ben')).toEqual([{ ...aPiece('ben'), draft: undefined, content: undefined }])
     expect(await writers('C')).toEqual(['ada', 'ada', 'ben'])
+    expect([await store.countHandedIn('C', 'sheet.explain.r1'), await store.countHandedIn('C', draft.item)]).toEqual([
+      2, 0,
+    ])
     expect([await store.sizeOfWork('C'), await store.sizeOfWork('D')]).toEqual([
       { bytes: 900, handedIn: 2 },
       { bytes: 0, handedIn: 0 },

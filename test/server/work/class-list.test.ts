@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import { createExercise, fetchOwnPass, fetchPasses, updateExercise } from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
@@ -8,7 +8,7 @@ import { deriveKeys, hashSecret } from '#server/infra/secrets.ts'
 import { DAY_MS } from '#server/ownership/wall-clock.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { ListedPerson } from '#shared/wire/work.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
@@ -19,6 +19,9 @@ import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixt
 import { makeWorksheet } from '../harness/sheet.ts'
 
 const store = memoryStore()
+// Filling a roster of the real size over HTTP would take several seconds.
+vi.mock('#shared/classroom/limits.ts', async original => ({ ...(await original<object>()), TYPED_NAMES_MAX: 50 }))
+
 let server: TestServer
 beforeAll(async () => {
   server = await startTestServer({ store })
@@ -106,8 +109,8 @@ describe('the class list', () => {
 
   test('loses nobody when typed names are evicted', async () => {
     const { code, first, roster } = await createListedClass()
-    for (let n = 0; n <= STUDENTS_MAX; n++) await unwrap(api.enrol(code, `Name ${n}`))
-    expect(await roster()).toHaveLength(STUDENTS_MAX + 1)
+    for (let n = 0; n <= TYPED_NAMES_MAX; n++) await unwrap(api.enrol(code, `Name ${n}`))
+    expect(await roster()).toHaveLength(TYPED_NAMES_MAX + 1)
     await unwrap(fetchOwnWork(first))
   })
 

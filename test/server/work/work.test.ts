@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { Store } from '#server/store/types.ts'
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
@@ -27,6 +27,9 @@ const store: Store = {
     throw storeErrors.storageFailed('the answer is lost')
   },
 }
+// Filling a roster of the real size over HTTP would take several seconds.
+vi.mock('#shared/classroom/limits.ts', async original => ({ ...(await original<object>()), TYPED_NAMES_MAX: 50 }))
+
 let server: TestServer
 beforeAll(async () => {
   server = await startTestServer({ store })
@@ -159,7 +162,7 @@ test("a renewed token gives access to the student's work, and invalidates the ol
 })
 
 test('a full roster evicts a student without work', async () => {
-  const { instructor, all, page } = await withAda(STUDENTS_MAX)
+  const { instructor, all, page } = await withAda(TYPED_NAMES_MAX)
   await unwrap(page.save(makeWorksheet('mine')))
   await unwrap(api.enrol(instructor.code, 'One more'))
   const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)

@@ -12,6 +12,7 @@ import {
   startRound,
 } from '#shared/classroom/class-phases.ts'
 import { formClusters } from '#shared/classroom/form-clusters.ts'
+import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
@@ -264,13 +265,22 @@ describe('ClassRecord', () => {
     expect(unwrap(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
     expect(unwrap(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
     expect(rejectionOf(removeStudent(record, 's9'))).toEqual({ code: 'student-not-found' })
-    expect(rejectionOf(startBriefing(missions, createClass(40, 3), ids(createClass(40, 3))))).toEqual({
+    const full = createClass(TYPED_NAMES_MAX, 3)
+    expect(rejectionOf(startBriefing(missions, full, ids(full).slice(0, 301)))).toEqual({
       code: 'too-many-students',
-      students: 40,
-      clusters: 12,
+      students: 301,
+      clusters: 100,
       clusterSize: 3,
     })
-    expect(rejectionOf(joinClass(createClass(84, 7), 'x', 'X', 'hash'))).toEqual({ code: 'class-full' })
+    expect(rejectionOf(joinClass(full, 'x', 'X', 'hash'))).toEqual({ code: 'class-full' })
+  })
+
+  test.each([3, 4, 5, 6, 7])('seats 300 students in clusters of %i with distinct names', size => {
+    const record = createClass(300, size)
+    const briefing = unwrap(startBriefing(missions, record, ids(record)))
+    expect(ids(record).filter(id => seatOf(briefing, id) === null)).toEqual([])
+    const names = briefing.clusters.map(({ name }) => name).filter(name => /^\w{3,9}$/.test(name))
+    expect(new Set(names).size).toBe(Math.ceil(300 / size))
   })
 
   test('remembers only the latest 64 applied commands', () => {

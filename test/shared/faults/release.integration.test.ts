@@ -8,7 +8,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 
-/** CPU time budget for one cluster. A room halts up to twelve clusters synchronously, which blocks the server. */
+/** CPU time budget for one cluster. A room halts all its clusters synchronously, which blocks the server. */
 const RELEASE_MS_MAX = 80
 const TRIES = 3
 const UNTIL_MS = 390_000

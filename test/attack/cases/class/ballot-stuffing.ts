@@ -1,11 +1,11 @@
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { createTestClass, expectOk, joinAt } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const NAMES = 100
+const NAMES = TYPED_NAMES_MAX + 16
 
 function answerSurvey(page: TestPage): Promise<void> {
   page.room.send('survey', { seq: 1, time: 'before', choices: CORRECT_OPTIONS })
@@ -27,7 +27,7 @@ export const ballotStuffing: Attack = {
     await Promise.all(students.map(answerSurvey))
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: false }))
     const counted = responseCount()
-    assertBlocked(counted === STUDENTS_MAX, `${counted} answers count, from a roster of ${STUDENTS_MAX}`)
+    assertBlocked(counted === TYPED_NAMES_MAX, `${counted} answers count, from a roster of ${TYPED_NAMES_MAX}`)
     await expectOk(instructor.command({ kind: 'discard-survey', time: 'before' }))
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
     assertBlocked(responseCount() === 0, 'the discarded answers still count')

@@ -1,4 +1,4 @@
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { expectOk, joinAt, openClassAt, until, textOf } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
@@ -6,8 +6,8 @@ import type { Attack } from '../../attack.ts'
 import { SECOND_LOCAL_ADDRESS, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 
 const STUDENTS = 40
-/** More than a class holds, so that the last ones find it full. */
-const NAMES = STUDENTS_MAX + 16
+/** This many names find the class full. */
+const EXCESS_NAMES = 16
 
 /** Joins the real students one at a time from one address, and counts those who are refused. */
 async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; refused: number }> {
@@ -33,7 +33,7 @@ export const fakeNames: Attack = {
       const { code, secret } = await openClassAt(url)
       const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
-      for (let n = 1; n <= NAMES; n++) {
+      for (let n = 1; n <= (staysConnected ? STUDENTS_MAX : TYPED_NAMES_MAX) + EXCESS_NAMES; n++) {
         const socket = await RawSocket.join(
           url,
           code,

@@ -43,7 +43,7 @@ async function endRound(instructor: TestPage): Promise<void> {
 }
 
 export const fastFullClass: Attack = {
-  description: 'seven instructor views follow 84 seats at ten times normal speed, and the round ends',
+  description: 'seven instructor views follow a full class at ten times normal speed, and the round ends',
   async run({ target }) {
     const { instructor, students, openPages } = await startFullClass(target.url, 'heartbeat')
     await target.health()
@@ -73,7 +73,7 @@ const largePlan: FaultPlan = {
 }
 
 export const planStream: Attack = {
-  description: 'an instructor starts the largest fault plan in twelve clusters, as often as messages are accepted',
+  description: 'an instructor starts the largest fault plan in every cluster, as often as messages are accepted',
   async run({ target }) {
     const { instructor, students, openPages } = await startFullClass(target.url, 'election')
     const pages = await openPages()

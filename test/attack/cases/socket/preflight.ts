@@ -5,7 +5,7 @@ import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /** Three times the limit for one address. Each connection sends far too many requests. */
-const CONNECTIONS = 600
+const CONNECTIONS = 900
 const REQUESTS_PER_CONNECTION = 2_000
 const GROWTH_MB_MAX = 20
 const DISCONNECT_MS_MAX = 10_000

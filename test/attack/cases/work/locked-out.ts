@@ -1,4 +1,4 @@
-import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { CLUSTER_SIZE_MIN, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { PersonalLinks } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
@@ -8,7 +8,7 @@ import type { Attack } from '../../attack.ts'
 import { createClassWithAdaAndEve, firstWrite, SHEET } from './fixtures.ts'
 
 export const lockedOut: Attack = {
-  description: 'a stranger takes every typed name and every seat, to lock out the students on the class list',
+  description: 'a stranger fills the class and takes every seat, to lock out the students on the class list',
   async run({ target: { url } }) {
     const { code, secret, request } = await createClassWithAdaAndEve(url)
     const strangers: TestPage[] = []
@@ -26,7 +26,7 @@ export const lockedOut: Attack = {
 
     const instructor = await joinAt(url, code, { role: 'instructor', secret })
     const anaPage = await joinAt(url, code, { role: 'student', name: '', token: ana?.token ?? '' })
-    await startRound(instructor, CLUSTER_SIZE_MAX)
+    await startRound(instructor, CLUSTER_SIZE_MIN)
     await expectOk(instructor.command({ kind: 'pause' }))
     await anaPage.first('self')
     const benPage = await joinAt(url, code, { role: 'student', name: '', token: ben?.token ?? '' })
