@@ -67,11 +67,13 @@ async function download(urls: readonly string[], token?: string): Promise<boolea
   return results.every(Boolean)
 }
 
-/** Joins in a browser, and returns the URLs that the page downloads until it is idle in the lobby. */
+/** Joins in a browser, and returns the public URLs that the page downloads until it is idle in the lobby. */
 async function joinInBrowser(page: Page, url: string, code: string): Promise<string[]> {
   const urls = new Set<string>()
   page.on('response', response => {
-    if (response.request().method() === 'GET' && response.status() === 200) urls.add(response.url())
+    const request = response.request()
+    const hasKey = KEYS_HEADER.toLowerCase() in request.headers()
+    if (request.method() === 'GET' && !hasKey && response.status() === 200) urls.add(response.url())
   })
   await page.goto(`${url}/${code}`)
   await page.getByRole('button', { name: 'Join the class' }).click()
@@ -131,7 +133,7 @@ async function playClass(
         debriefDownloads.set(number, Promise.all([recording, own]))
       },
     })
-    return joined
+    return (await download([`${classUrl}/work/own`], joined.token)) ? joined : null
   }
   const joinStartMs = performance.now()
   const arrived = await Promise.all(Array.from({ length: size - 1 }, (_, n) => arrive(n + 1).catch(() => null)))

@@ -56,7 +56,7 @@ describe('ClassRecord', () => {
     ).toHaveLength(12)
     expect(
       formClusters(
-        Array.from({ length: 37 }, (_, n) => `s${n}`),
+        Array.from({ length: 301 }, (_, n) => `s${n}`),
         3,
         [],
       ),
