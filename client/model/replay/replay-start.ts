@@ -1,4 +1,4 @@
-// What a link says about how a replay starts. Every replay opens on a story, and the link can choose which.
+// What a link says about how a replay starts. A replay normally opens on a story, and the link can choose which.
 
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from './replay.ts'
@@ -12,6 +12,8 @@ export interface ReplayStart {
   atMs: SimMs | null
   /** Whether Explore starts on the cluster instead of the diagram. */
   showsCluster: boolean
+  /** Whether the replay opens on Explore, because no story is about the linked move. */
+  opensExplore: boolean
 }
 
 /**
@@ -20,6 +22,7 @@ export interface ReplayStart {
  * - `violation=FACT` or `cause=FACT` names a violation.
  * - `decision=NODE.MS` names the reader's node, and selects the violation that it caused nearest to that time.
  * - `t=MS` or `what-if=MS` names a time, and selects the violation of a decision at exactly that time.
+ * - `move=MS` does the same, but opens Explore if there is no such violation.
  * - `above` names the view of the cluster.
  */
 export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment: string): ReplayStart {
@@ -27,7 +30,7 @@ export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment:
   const toNumber = (text?: string | null): number | null => (/^\d{1,9}$/.test(text ?? '') ? Number(text) : null)
   const [node, decisionTime] = params.get('decision')?.split('.') ?? []
   const ownNode = replayed.recording.header.nodes.find(id => id === node) ?? null
-  const atMs = toNumber(params.get('t') ?? params.get('what-if') ?? decisionTime)
+  const atMs = toNumber(params.get('t') ?? params.get('move') ?? params.get('what-if') ?? decisionTime)
   const fact = toNumber(params.get('violation') ?? params.get('cause'))
   const [nearest] = (evaluation?.occurrences() ?? [])
     .filter(({ decision, effect, atMs: decisionMs }) =>
@@ -41,5 +44,6 @@ export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment:
     ownNode,
     atMs: atMs === null ? null : Math.min(atMs, replayed.endMs),
     showsCluster: params.has('above'),
+    opensExplore: params.has('move') && atMs !== null && nearest === undefined,
   }
 }

@@ -71,7 +71,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
   const start = useMemo(() => findReplayStart(round, currentFragment()), [round])
   const state = useStory(round, start)
   const moments = useMoments(round)
-  const [tab, setTab] = useState<(typeof TABS)[number]>('story')
+  const [tab, setTab] = useState<(typeof TABS)[number]>(start.opensExplore ? 'explore' : 'story')
   const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
   const info = useLoaded(() => (id === null ? undefined : fetchRecordingInfo(id)), [id])
   const whatIf = useLoaded(() => (tab === 'whatIf' ? import('./what-if.tsx') : undefined), [tab])

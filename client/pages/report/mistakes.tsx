@@ -39,7 +39,7 @@ export function MistakeList({ loaded }: { loaded: LoadedReport }) {
                 {id !== null && (
                   <a
                     class="no-print"
-                    href={pathTo(`/replay/${id}#t=${atMs}`)}
+                    href={pathTo(`/replay/${id}#move=${atMs}`)}
                     target="_blank"
                     rel="noreferrer"
                     aria-label={t.watch({ title, clock: formatClock(atMs) })}

@@ -9,6 +9,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { visibleSeats } from '#shared/report/names.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
+import { NEEDLESS } from '#shared/sim/model/mistake.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
@@ -72,14 +73,16 @@ describe('a student among bots', () => {
   })
 })
 
-test('a secret adversary neither meets nor makes a mistake', () => {
+test('a secret adversary neither meets nor makes a mistake, whatever judge says', () => {
+  const byzantine = missions['byzantine']!
+  const strict = { ...byzantine, protocol: { ...byzantine.protocol, judge: () => NEEDLESS } }
   let pressCount = 0
   const strategy: Strategy = turn => {
     if (!isAdversary(turn.mission, turn.self)) return null
     pressCount++
     return answerCarelessly(100)(turn)
   }
-  expect(play({ seats: [0, 1, 2, 3, 4], strategy }, 'byzantine')).toEqual({})
+  expect(countsOf(scoreDecisionCards(strict, { ...ALONE, seats: [0, 1, 2, 3, 4], strategy }), strict.id)).toEqual({})
   expect(pressCount).toBeGreaterThan(0)
 })
 

@@ -97,10 +97,11 @@ describe('findReplayStart', () => {
     [`#decision=${node}.${atMs}`, { violation: effect.n, ownNode: node, atMs }],
     ['#t=999999999', { atMs: round.endMs }],
     [`#t=${atMs}`, { violation: effect.n, atMs }],
+    ['#move=1', { atMs: 1, opensExplore: true }],
     ['#above', { showsCluster: true }],
     ['#violation=0&decision=Z.x', {}],
   ])('reads %s', (fragment, expected) => {
-    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false }
+    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false, opensExplore: false }
     expect(findReplayStart(round, fragment)).toEqual({ ...defaults, ...expected })
   })
 })
