@@ -67,12 +67,12 @@ test('a practice round is in no list of rounds, and the round after it is round 
   expect(stored.find(({ recordingId }) => recordingId === recordings[0]?.id)?.header).toMatchObject({ roundNumber: 1 })
 
   const body = firstWrite(makeWorksheet('Text'))
-  await httpRequest(server.url, `/api/classes/${opened.code}/work/own/sheet.reflection.r1`, {
+  await httpRequest(server.url, `/api/classes/${opened.code}/work/own/sheet.explain.r1`, {
     keys: [token],
     method: 'PUT',
     body,
   })
-  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'sheet', sheet: 'reflection', minutes: 5 } }))
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'sheet', sheet: 'explain', minutes: 5 } }))
   expect((await fetchAsInstructor<ProjectorView>(`/api/projector/${opened.code}`)).activeSlide?.submissionCount).toBe(1)
   await server.stop()
 })
