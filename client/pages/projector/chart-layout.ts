@@ -295,10 +295,11 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
     return { ...point, previous: earlier, arrow: earlier === null ? null : arrowBetween(earlier, point, radius) }
   })
   const arrows = points.map(({ arrow }) => arrow)
+  const labelHeight = fontSize * (hasNotes ? 1 + NOTE_SIZE : 1)
   const marks = placed.flatMap(({ entry, lane, label }, index): ChartMark[] => {
     const point = points[index]
     if (point === undefined) return []
-    const isClear = (span: Span): boolean => !isCrossed(span, lane.y, fontSize, arrows)
+    const isClear = (span: Span): boolean => !isCrossed(span, lane.y, labelHeight, arrows)
     const other = labelSpans(entry, radius, fontSize).find(
       option => isFree(lane, withClearance(option)) && isClear(option.span),
     )
