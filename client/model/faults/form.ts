@@ -79,11 +79,7 @@ export const resolveFormValues = (fault: Fault, values: FaultParams, context: Se
   resolveSelectors(fault, keepValidTargets(fault, values, context.ids), context)
 
 /** Returns whether the values resolve to different nodes depending on which node is the leader. */
-export function dependsOnLeader(
-  fault: Fault,
-  values: { readonly [name: string]: Json | FormValue },
-  ids: readonly NodeId[],
-): boolean {
+export function dependsOnLeader(fault: Fault, values: FaultParams, ids: readonly NodeId[]): boolean {
   return (
     new Set(ids.map(leader => JSON.stringify(resolveFormValues(fault, values, createTargetContext(ids, [leader], 0)))))
       .size > 1

@@ -5,7 +5,7 @@ import { texts } from '#text/instructor-view'
 import { resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
-export type FaultGroup = keyof typeof texts.groups
+type FaultGroup = keyof typeof texts.groups
 
 /** Returns the fault types that "More faults" offers first. */
 export const suggestedFaultsOf = ({ faults }: Pick<Mission, 'faults'>): readonly string[] =>

@@ -157,6 +157,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
       await page.locator('.stage-label').nth(4).waitFor()
       for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, small]) {
         await page.setViewportSize(size)
+        await showSection(page, 'faults')
         await expect
           .poll(() => findLayoutProblems(page, true), { message: `${language} at ${size.width}x${size.height}` })
           .toEqual([])

@@ -23,6 +23,7 @@ const CRASH = {
 /** Starts a round with clusters of three, and pauses it. */
 async function startPausedRound(clusterCount: number, missionId = 'quorum-store') {
   const session = await createTestSession()
+  onTestFinished(() => session.dispose())
   const instructor = await FakePage.instructor(session)
   const run = async (command: InstructorCommand) => expect(await instructor.command(command)).toBeNull()
   const students: FakePage[] = []

@@ -70,7 +70,7 @@ function observe(tour: Tour) {
   }
 }
 
-const PARTITION: InstructorCommand = {
+const PARTITION: InstructorCommand & { kind: 'fault' } = {
   kind: 'fault',
   cluster: null,
   type: 'partition',
@@ -140,6 +140,14 @@ describe('the tour of the demo class', () => {
       await tour.advance()
       await jump(tour, 'violation')
       expect(digestsOf(tour)).toEqual(at.violation.digests)
+    }))
+
+  test('partitions where the visitor draws a line', () =>
+    withTour(async (tour, keys) => {
+      await jump(tour, 'request')
+      await sendCommand(tour, keys, { ...PARTITION, params: { side: ['E'] } })
+      await tour.advance()
+      expect(tour.demo.session.round?.clusters[0]?.sim.world.faults.at(-1)?.params).toEqual({ side: ['E'] })
     }))
 
   test('carries out any other command, and leaves the script', () =>
