@@ -6,7 +6,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 /** A link is written `B D`, in alphabetical order. `message` counts the messages in flight from 0. */
 type Target = { node: string } | { link: string } | { message: number }
 
-/** Returns where a target is in the viewport. The canvas has no elements, so this asks the caption of the keyboard focus. */
+/** Returns where a target is in the viewport. The canvas has no elements, so this asks the focus caption. */
 export async function locateOnStage(view: Page | FrameLocator, target: Target): Promise<{ x: number; y: number }> {
   const list = view.locator('.stage-twin')
   const button =

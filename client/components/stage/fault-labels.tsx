@@ -6,6 +6,7 @@ import type { LabelSpace } from '../../stage/fault-label-layout.ts'
 import { isSliding, layoutNodes } from '../../stage/layout.ts'
 import type { Box } from '../../stage/packet-labels.ts'
 import type { StageScene } from '../../stage/scene.ts'
+import './fault-labels.css'
 
 /** The free space around each label. */
 const MARGIN_PX = 2
@@ -75,6 +76,7 @@ export function FaultLabels({ scene, stage, positions, partitionLines, onHeal }:
     }
   })
 
+  const formatTimed = onHeal ? texts.timed : texts.healsIn
   return (
     <ul
       ref={list}
@@ -82,9 +84,9 @@ export function FaultLabels({ scene, stage, positions, partitionLines, onHeal }:
       aria-label={texts.running}
       tabIndex={isListed && !onHeal ? 0 : undefined}
     >
-      {faults.map(({ id, label, endsAtMs, unknown }) => (
-        <li key={id} class={unknown === true ? 'fault-label is-unknown' : 'fault-label'}>
-          <span>{endsAtMs === null ? label : texts.timed({ label, left: formatDuration(endsAtMs - nowMs) })}</span>
+      {faults.map(({ id, label, mark, endsAtMs, unknown }) => (
+        <li key={id} class={unknown === true || mark === 'none' ? 'fault-label is-quiet' : 'fault-label'}>
+          <span>{endsAtMs === null ? label : formatTimed({ label, left: formatDuration(endsAtMs - nowMs) })}</span>
           {onHeal && (
             <button
               type="button"

@@ -51,7 +51,7 @@ export class Effects {
     this.#highlight = surface.phaserScene.add.graphics().setDepth(5.4)
   }
 
-  /** Draws the highlight, and starts a tween for each change since the last call. Returns whether it has a new target. */
+  /** Starts a tween for each change since the last call. Returns whether another target is highlighted. */
   show(frame: Frame): boolean {
     const previous = this.#frame ?? frame
     this.#frame = frame

@@ -35,7 +35,7 @@ export function messageReachPx(packetPx: number, pointer: { isResting: boolean; 
   return pointer.isHovering ? HOVERED_MESSAGE_REACH_PX : 0
 }
 
-/** Returns the middle of a link's hit area. A link through a third node lies on that node's links, so it moves aside. */
+/** Returns the axis of a link's hit area. A link through a third node lies on that node's links, so it moves aside. */
 function hitPathOf(positions: SceneLayout['positions'], link: readonly [string, string]): LinkPath | null {
   const path = linkPath(positions, link)
   const crossed = Object.values(positions).find(node => path !== null && path.distanceTo(node) < BYPASS_PX)

@@ -11,6 +11,7 @@ import { sampleRound } from '../../shared/story/samples.ts'
 import { replay } from '../../recordings.ts'
 import { visibleControls } from '../instructor/steps.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { clickOnStage } from '../stage-steps.ts'
 import { explore, openRecording } from './steps.ts'
 
 const prediction = (seat: number, answer: string, confidence: number): Input => ({
@@ -44,6 +45,16 @@ describe.skipIf(isMissing('chromium'))('Explore', () => {
     return page
   }
   const clock = (page: Page): Promise<string | null> => page.locator('.playback time').textContent()
+
+  test('draws faults without Heal, and greys them out for a node that is clicked', async () => {
+    const page = await open(careless, '#t=135000')
+    await explore(page, 'cluster')
+    await page.locator('.fault-label:not(.is-quiet)', { hasText: 'Partition' }).waitFor()
+    expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
+    await clickOnStage(page, { node: 'B' })
+    await page.locator('.replay-grey', { hasText: /\bB\b/ }).waitFor()
+    await expect.poll(() => page.locator('.fault-label:not(.is-quiet)').count()).toBe(0)
+  })
 
   test('has at most 25 controls, and clips nothing in Spanish', async () => {
     const page = await open(careless, '?lang=es#t=90000')
