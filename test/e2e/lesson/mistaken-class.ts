@@ -96,7 +96,7 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
   /** Lets fake time pass until the promise settles. */
   async function settle<T>(promise: Promise<T>): Promise<T> {
     const pending = Symbol('pending')
-    while ((await Promise.race([promise, pending])) === pending) await vi.advanceTimersByTimeAsync(1)
+    while ((await Promise.race([promise, Promise.resolve(pending)])) === pending) await vi.advanceTimersByTimeAsync(1)
     return promise
   }
   const command = async (sent: InstructorCommand) => expect(await settle(instructor.command(sent))).toBeNull()

@@ -28,8 +28,8 @@ const summary = (
 const linesOf = (trends: ReturnType<typeof lessonTrends>) => trends.map(trend => `${trend.code}: ${formatTrend(trend)}`)
 
 describe('the kinds of mistake', () => {
-  test.each(['en', 'es'] as const)('each have a short name of their own in %s', async language => {
-    const texts = await textsIn(language)
+  test.each(['en', 'es'] as const)('each have a short name of their own in %s', language => {
+    const texts = textsIn(language)
     expect(Object.keys(texts).toSorted()).toEqual(MISTAKE_KIND_IDS.toSorted())
     expect(new Set(Object.values(texts)).size).toBe(MISTAKE_KIND_IDS.length)
     expect(Object.values(texts).filter(name => typeof name !== 'string' || name.length > NAME_LENGTH_MAX)).toEqual([])
