@@ -10,6 +10,7 @@ import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
 import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
+import { areFaultsHidden } from '#shared/seat/visibility.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -66,7 +67,7 @@ export function lobbyFields({
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     scoresLive: record.scoresLive === true,
-    faultsHidden: record.faultsHidden === true,
+    faultsHidden: areFaultsHidden(missions[record.setup.missionId], record.faultsHidden),
     standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,
   }
 }

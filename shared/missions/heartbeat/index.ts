@@ -127,6 +127,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       adversary,
       randomLimits,
       allowsClockFaults: false,
+      areHiddenByDefault: true,
       suggested: ['pause', 'slow-node', 'burst-loss', 'one-way'],
     },
     scoring: {
