@@ -93,6 +93,8 @@ export async function handleMessage(
       assert(who.role === 'student', UNCHECKED)
       return replyWith(page, seq, () => changeTable(session, who.id, table))
     }
+    case 'watch':
+      return session.round?.watch(page, message.body.cluster)
     case 'look': {
       const { cluster, seat } = message.body
       const snapshot = who.role === 'instructor' ? (session.round?.seatPages.snapshotOf(cluster, seat) ?? null) : null

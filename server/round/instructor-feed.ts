@@ -20,12 +20,25 @@ const FACTS_PER_MESSAGE = 400
  */
 const SNAPSHOT_INTERVAL_MS = 5_000
 
+/** Interval at which `tick` is called while the round runs. */
+export const TICK_INTERVAL_MS = 500
+/**
+ * In a round with more clusters than this, only those on an instructor's stage are streamed as their facts occur. The
+ * others are in the background: each is sent once per tick, at its own moment, and only as fast as the page reads.
+ */
+const STREAMED_CLUSTERS_MAX = 12
+/** The send buffer above which background clusters wait. The history of a large round would overflow it. */
+const BACKGROUND_UNREAD_BYTES_MAX = 512 * 1024
+const UNREAD_RETRY_MS = 50
+
 /** The round's number, mission and help level. */
 type RoundInfo = Omit<MessagesToClient['instructorView'], 'clusters'>
 
 interface Subscription {
   readonly snapshotAtMs: number
   again: NodeJS.Timeout | null
+  /** The index of the cluster on the page's stage. */
+  watched: number
 }
 
 /**
@@ -58,6 +71,8 @@ export class InstructorFeed {
   readonly #cursors: readonly Set<Cursor>[]
   readonly #share: LoopShare
   readonly #due = new Set<Cluster>()
+  /** The timer for the next update of each background cluster that has one. */
+  readonly #timers = new Map<Cluster, NodeJS.Timeout>()
   /** The summary of each running cluster, which is reused until the next tick to bound its cost. */
   readonly #summaries = new Map<Cluster, ClusterSummary>()
 
@@ -66,6 +81,13 @@ export class InstructorFeed {
     this.#share = share
     this.#clusters = clusters
     this.#round = round
+  }
+
+  /** Whether a page has yet to be sent some facts. */
+  get hasUnsentFacts(): boolean {
+    return this.#clusters.some(({ index, facts }) =>
+      [...(this.#cursors[index] ?? [])].some(({ next }) => next < facts.length),
+    )
   }
 
   /** Sends a full snapshot to a page that has connected or requested one. A repeat that comes too soon is deferred. */
@@ -79,7 +101,7 @@ export class InstructorFeed {
       return
     }
     this.unsubscribe(page)
-    this.#subscriptions.set(page, { snapshotAtMs: wallMs, again: null })
+    this.#subscriptions.set(page, { snapshotAtMs: wallMs, again: null, watched: 0 })
     const clusters = this.#clusters.map(cluster => {
       const facts = cluster.facts.slice(0, Math.floor(FACTS_PER_MESSAGE / this.#clusters.length))
       const cursor: Cursor = {
@@ -95,7 +117,18 @@ export class InstructorFeed {
       return this.#cluster(cluster, packFacts(facts, cursor.packer), wallMs)
     })
     page.send('instructorView', { ...this.#round, clusters })
-    for (const cluster of this.#clusters) this.flushSoon(cluster)
+    for (const cluster of this.#clusters) this.#flushSoon(cluster)
+  }
+
+  /** Notes which cluster a page shows on its stage. A snapshot resets that to the first. */
+  watch(page: Page, cluster: number): void {
+    const subscription = this.#subscriptions.get(page)
+    if (subscription !== undefined) subscription.watched = cluster
+  }
+
+  /** Stops sending to all pages. */
+  dispose(): void {
+    for (const page of this.#subscriptions.keys()) this.unsubscribe(page)
   }
 
   /** Stops sending to a page. */
@@ -130,11 +163,34 @@ export class InstructorFeed {
     return summary
   }
 
+  #isInBackground({ index }: Cluster): boolean {
+    if (this.#clusters.length <= STREAMED_CLUSTERS_MAX) return false
+    return [...this.#subscriptions.values()].every(({ watched }) => watched !== index)
+  }
+
+  #waitsForTick(cluster: Cluster): boolean {
+    return cluster.pace.running && !cluster.ended && this.#isInBackground(cluster)
+  }
+
+  /** Call after a cluster has advanced. */
+  handleAdvance(cluster: Cluster): void {
+    if (!this.#waitsForTick(cluster)) this.#flushSoon(cluster)
+  }
+
+  #flushAfter(cluster: Cluster, delayMs: number): void {
+    if (this.#timers.has(cluster)) return
+    const flush = (): void => {
+      this.#timers.delete(cluster)
+      this.#flushSoon(cluster)
+    }
+    this.#timers.set(cluster, setTimeout(flush, delayMs).unref())
+  }
+
   /**
    * Schedules sending a cluster's updates. They are deferred so that students, whose clusters may be due at the same
    * instant, are served first.
    */
-  flushSoon(cluster: Cluster): void {
+  #flushSoon(cluster: Cluster): void {
     if (this.#subscriptions.size === 0) return
     this.#due.add(cluster)
     if (this.#due.size > 1) return
@@ -151,6 +207,9 @@ export class InstructorFeed {
   #flush(cluster: Cluster, cursor: Cursor): void {
     const cursors = this.#cursors[cluster.index]
     if (cursors?.has(cursor) !== true) return
+    const isBehind = (page: Page): boolean => (page.unreadBytes?.() ?? 0) > BACKGROUND_UNREAD_BYTES_MAX
+    if (this.#isInBackground(cluster) && [...cursor.pages].every(isBehind))
+      return this.#flushAfter(cluster, UNREAD_RETRY_MS)
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
       const isSamePosition =
@@ -197,13 +256,17 @@ export class InstructorFeed {
       facts: packFacts(facts, cursor.packer),
       badges: Object.fromEntries(badges),
     })
-    if (!isLast) this.flushSoon(cluster)
+    if (!isLast) this.#flushSoon(cluster)
   }
 
   /** Sends the pending updates, the changed results and the current time of every cluster. */
   tick(wallMs: number): void {
     this.#summaries.clear()
-    for (const cluster of this.#clusters) this.#due.add(cluster)
+    for (const cluster of this.#clusters) {
+      if (this.#waitsForTick(cluster))
+        this.#flushAfter(cluster, (cluster.index / this.#clusters.length) * TICK_INTERVAL_MS)
+      else this.#due.add(cluster)
+    }
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.displayMs(wallMs))
     for (const page of this.#subscriptions.keys()) page.send('times', { nowMs })

@@ -11,6 +11,8 @@ export interface Page {
   readonly load?: string | undefined
   /** Returns whether the connection has closed, which can happen while its join is still waiting. */
   isClosed?(): boolean
+  /** Returns the size of the messages that have been sent but not yet left the server. */
+  unreadBytes?(): number
   send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void
   /** Closes the connection. */
   close(code: number, reason: ServerError): void

@@ -9,7 +9,7 @@ import { Cluster } from './cluster/cluster.ts'
 import type { Replayer } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
-import { InstructorFeed } from './instructor-feed.ts'
+import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { InputFactory } from './round-inputs.ts'
@@ -23,8 +23,6 @@ import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 
-/** Interval between time updates to the instructor view. */
-const TIME_UPDATE_INTERVAL_MS = 500
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
 /**
@@ -119,7 +117,7 @@ export class Round {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
-        this.#instructorFeed.flushSoon(cluster)
+        this.#instructorFeed.handleAdvance(cluster)
       },
       ended: cluster => this.#close(cluster),
       failed: (cluster, error) => this.#fail(cluster, error),
@@ -169,8 +167,18 @@ export class Round {
 
   // Instructor view.
 
+  /** Whether an instructor view has yet to be sent some facts. */
+  get hasUnsentFacts(): boolean {
+    return this.#instructorFeed.hasUnsentFacts
+  }
+
   subscribeInstructor(page: Page): void {
     this.#instructorFeed.sendSnapshot(page, this.#ports.now())
+  }
+
+  /** Notes which cluster an instructor's page shows on its stage. */
+  watch(page: Page, cluster: number): void {
+    this.#instructorFeed.watch(page, cluster)
   }
 
   unsubscribeInstructor(page: Page): void {
@@ -304,6 +312,7 @@ export class Round {
     this.#state = { is: 'disposed' }
     for (const cluster of this.clusters) cluster.pause(this.#ports.now())
     this.#pump.dispose()
+    this.#instructorFeed.dispose()
     this.#stopTicks?.()
     this.#stopTicks = null
   }
@@ -336,7 +345,7 @@ export class Round {
     if (!this.running) return this.#reschedule()
     const wallMs = this.#ports.now()
     this.#watermarks.writeAhead(wallMs)
-    if (wallMs - this.#lastTimesMs < TIME_UPDATE_INTERVAL_MS) return
+    if (wallMs - this.#lastTimesMs < TICK_INTERVAL_MS) return
     this.#lastTimesMs = wallMs
     this.#instructorFeed.tick(wallMs)
     if (wallMs - this.#lastLobbyMs < LOBBY_REFRESH_INTERVAL_MS) return this.#ports.timeAdvanced()

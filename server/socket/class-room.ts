@@ -250,6 +250,7 @@ function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => voi
   return {
     network: networkOfSocket(socketOf(client)),
     load,
+    unreadBytes: () => socketOf(client).bufferedAmount,
     isClosed: () => socketOf(client).readyState !== WebSocket.OPEN,
     send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
       if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()

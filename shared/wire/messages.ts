@@ -72,6 +72,8 @@ export interface MessagesToServer {
   play: { seq: number }
   /** A student enters their table number, or clears it with null. Only in the lobby and the briefing. */
   table: { seq: number; table: number | null }
+  /** An instructor's page names the cluster on its stage. In a large class, the others are updated less often. */
+  watch: { cluster: number }
   /** An instructor requests a node's current view. The reply is `looked`. */
   look: { cluster: number; seat: number }
   /**

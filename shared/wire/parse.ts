@@ -175,6 +175,7 @@ const messageSchemas = {
   act: z.strictObject({ seq, action }),
   play: z.strictObject({ seq }),
   table: z.strictObject({ seq, table: z.int().min(1).max(TABLE_NUMBER_MAX).nullable() }),
+  watch: z.strictObject({ cluster }),
   look: z.strictObject({ cluster, seat: z.int().min(0).max(99) }),
   alike: z.strictObject({ student: id }),
   ping: z.strictObject({ n: z.number() }),
@@ -222,6 +223,8 @@ export function createMessageParser(
         return withType('table', validate(messageSchemas.table, body))
       case 'command':
         return withType('command', validate(command, body))
+      case 'watch':
+        return withType('watch', validate(messageSchemas.watch, body))
       case 'look':
         return withType('look', validate(messageSchemas.look, body))
       case 'alike':

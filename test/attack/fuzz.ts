@@ -149,6 +149,7 @@ export function fuzzMessage(seed: number, sender: 'student' | 'instructor'): Buf
           () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],
           () => ['act', { seq, action: JSON.parse(pick(rng, actions)) as object }],
           () => ['answer', { seq, question: 1, option: 0, confidence: 50 }],
+          () => ['watch', { cluster: rng(9) }],
           () => ['look', { cluster: 0, seat: rng(9) }],
           () => ['table', { seq, table: rng(4) }],
           () => ['resync', {}],

@@ -15,7 +15,7 @@ const JOIN_MS_MAX = 30_000
 const SECONDS = { min: 10, max: 280 }
 
 /** `max` limits the hall's value, and `ratioMax` its ratio to the reference. */
-const ROWS: { key: Exclude<keyof ClassReport, 'pageErrors'>; title: string; max?: number; ratioMax?: number }[] = [
+const ROWS: { key: Exclude<keyof ClassReport, 'errors'>; title: string; max?: number; ratioMax?: number }[] = [
   { key: 'joinMs', title: 'until all have joined, ms', max: JOIN_MS_MAX },
   { key: 'refusedCount', title: 'students refused', max: 0 },
   { key: 'failureCount', title: 'lost connections, failed downloads, page errors', max: 0 },
@@ -75,7 +75,7 @@ async function measure(): Promise<void> {
       '',
       `Students arrived over ${ARRIVALS_MS / 1_000} s and played for ${seconds} s. Screenshots are in ${SHOTS_FOLDER}.`,
       'The scripted students share one process, whose own delays are in the metrics.',
-      ...hall.pageErrors,
+      ...hall.errors,
     ],
   )
   process.exitCode = ok ? 0 : 1

@@ -98,6 +98,8 @@ export interface RoomConnection {
    * Requests a node's state for an instructor. The room responds with `looked`. Not resent, because the caller polls.
    */
   inspectNode(cluster: number, seat: number): void
+  /** Names the cluster on an instructor's stage. Repeat it after each snapshot. */
+  watchCluster(cluster: number): void
   /**
    * Asks, for an instructor, how many other names in the class resemble this student's. The room responds with an
    * `alike` message.
@@ -359,6 +361,7 @@ export function connectToRoom(
     lobby,
     request: (type, body) => requests.add(type, body),
     resync: () => socket?.send('resync', {}),
+    watchCluster: cluster => socket?.send('watch', { cluster }),
     inspectNode: (cluster, seat) => socket?.send('look', { cluster, seat }),
     requestSimilarNames: student => socket?.send('alike', { student }),
     close() {

@@ -347,6 +347,7 @@ export function createLocalConnection(
     request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.sendSnapshot(page),
     inspectNode: () => undefined,
+    watchCluster: () => undefined,
     requestSimilarNames: () => undefined,
     submit,
     pause(shouldPause) {

@@ -18,6 +18,7 @@ function createNullConnection(lobby: RoomConnection['lobby']): RoomConnection {
     request: async () => ({ ok: false, reason: '' }),
     resync: () => undefined,
     inspectNode: () => undefined,
+    watchCluster: () => undefined,
     requestSimilarNames: () => undefined,
     close: () => undefined,
   }

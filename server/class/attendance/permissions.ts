@@ -12,6 +12,7 @@ const RESPONDENT_ONLY: RoleRequirement = { role: 'student', refusal: { code: 'on
 const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
   Object.entries({
     command: INSTRUCTOR_ONLY,
+    watch: INSTRUCTOR_ONLY,
     look: INSTRUCTOR_ONLY,
     alike: INSTRUCTOR_ONLY,
     act: PLAYER_ONLY,

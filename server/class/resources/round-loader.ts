@@ -214,7 +214,8 @@ export class RoundLoader implements MemoryTenant {
   check(): void {
     const state = this.#state
     const nowMs = this.#now()
-    if (this.isInUse || this.#rounds.isClosing) this.#lastUsedMs = nowMs
+    if (this.isInUse || this.#rounds.isClosing || this.#rounds.current?.hasUnsentFacts === true)
+      this.#lastUsedMs = nowMs
     const unusedMs = nowMs - this.#lastUsedMs
     if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
     else if (unusedMs >= (this.#isFinished ? FINISHED_ROUND_LINGER_MS : UNLOAD_UNWATCHED_AFTER_MS))

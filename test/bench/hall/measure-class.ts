@@ -4,6 +4,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { Agent, get } from 'node:http'
 import { join } from 'node:path'
+import { inspect } from 'node:util'
 import type { Browser, Page } from 'playwright-core'
 import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -118,10 +119,10 @@ async function playClass(
   const classUrl = `${url}/api/classes/${code}`
   const debriefDownloads = new Map<number, Promise<boolean[]>>()
   let pressCount = 0
-  const arrive = async (number: number): Promise<CardStudent | null> => {
+  const arrive = async (number: number): Promise<CardStudent> => {
     await sleep((number / size) * ARRIVALS_MS)
     if (number % TYPO_EVERY === 0) await download([classUrl.replace(/.$/, last => (last === 'A' ? 'B' : 'A'))])
-    if (!(await download(pageFiles))) return null
+    if (!(await download(pageFiles))) throw new Error('a file of the page did not arrive')
     const joined: CardStudent = await CardStudent.join(url, code, `Student ${number}`, {
       strategy: answerCarelessly(MISTAKE_PERCENT),
       onMessage({ type, body }, frame) {
@@ -133,10 +134,15 @@ async function playClass(
         debriefDownloads.set(number, Promise.all([recording, own]))
       },
     })
-    return (await download([`${classUrl}/work/own`], joined.token)) ? joined : null
+    return (await download([`${classUrl}/work/own`], joined.token)) ? joined : fail('the list of work did not arrive')
+  }
+  const refusals: string[] = []
+  const noteRefusal = (error: unknown): null => {
+    refusals.push(inspect(error))
+    return null
   }
   const joinStartMs = performance.now()
-  const arrived = await Promise.all(Array.from({ length: size - 1 }, (_, n) => arrive(n + 1).catch(() => null)))
+  const arrived = await Promise.all(Array.from({ length: size - 1 }, (_, n) => arrive(n + 1).catch(noteRefusal)))
   const joinMs = performance.now() - joinStartMs
   const students = arrived.filter(joined => joined !== null)
   await takeShots('lobby')
@@ -158,7 +164,7 @@ async function playClass(
   const timeOf = (done: Promise<unknown>): Promise<number> => done.then(() => performance.now() - endMs)
   const show = (part: 'chart' | 'cause') => control.command({ kind: 'show', slide: { kind: 'result', part } })
   const chart = control.command({ kind: 'end' }).then(() => appears(projector, '.projector-chart'))
-  const downloads = until('the recordings', () => debriefDownloads.size === students.length).then(() =>
+  const downloads = until('the recordings', () => debriefDownloads.size >= students.length).then(() =>
     Promise.all(debriefDownloads.values()),
   )
   const [chartMs, causeMs, studentMs, downloadsMs] = await Promise.all([
@@ -181,9 +187,9 @@ async function playClass(
   for (const connection of [...students, control.page]) connection.leave()
   return {
     joinMs,
-    refusedCount: arrived.length - students.length,
+    refusedCount: refusals.length,
     failureCount: disconnectedCount + pageErrors.length + (await downloads).flat().filter(isOk => !isOk).length,
-    pageErrors,
+    errors: [...new Set([...refusals, ...pageErrors])],
     pressCount,
     deliveryCount: addedMs.length,
     addedP50Ms: percentile(addedMs, 50),

@@ -1,7 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
-import { InstructorFeed } from '#server/round/instructor-feed.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
+import { missions } from '#shared/missions/index.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -29,4 +34,54 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
   view.unsubscribe(page)
   vi.advanceTimersByTime(60_000)
   expect(snapshotTimes).toHaveLength(3)
+})
+
+/** Lets a page that watches cluster 3 follow a round in which every cluster has just had new facts. */
+function followRound(clusterCount: number, unreadBytes = (): number => 0) {
+  const mission = missions['election']!
+  const header = createHeader(mission, 1, createSettings(mission, 1, 3, 90_000, 'L2', ['bot', 'bot', 'bot']), '', 1)
+  const events = { fact() {}, entry() {}, due() {} }
+  const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, NO_FAULT_PLAN, events))
+  const share = { run: (task: () => void) => task() } as LoopShare
+  const feed = new InstructorFeed(clusters, share, { round: 1, mission: 'election', level: 'L2' })
+  const updated = new Set<number>()
+  const send: Page['send'] = (type, body) => {
+    if (type === 'facts') updated.add((body as MessagesToClient['facts']).cluster)
+  }
+  const page: Page = { send, unreadBytes, close() {} }
+  feed.sendSnapshot(page, 0)
+  feed.watch(page, 3)
+  vi.advanceTimersByTime(1)
+  for (const cluster of clusters) {
+    cluster.pace.run(0)
+    cluster.sim.runUntil(60_000)
+    feed.handleAdvance(cluster)
+  }
+  vi.advanceTimersByTime(1)
+  return { feed, updated }
+}
+
+test('streams every cluster of a small class at once', () => {
+  expect(followRound(12).updated.size).toBe(12)
+})
+
+test('streams the watched cluster of a large class at once, and spreads the others over a tick', () => {
+  const { feed, updated } = followRound(20)
+  expect([...updated]).toEqual([3])
+  feed.tick(0)
+  vi.advanceTimersByTime(TICK_INTERVAL_MS / 2 - 1)
+  expect(updated.size).toBe(10)
+  vi.advanceTimersByTime(TICK_INTERVAL_MS / 2)
+  expect(updated.size).toBe(20)
+})
+
+test('holds the other clusters back until a slow page has read what it was sent', () => {
+  let unreadBytes = 1_000_000
+  const { feed, updated } = followRound(20, () => unreadBytes)
+  feed.tick(0)
+  vi.advanceTimersByTime(TICK_INTERVAL_MS)
+  expect([updated.size, feed.hasUnsentFacts]).toEqual([1, true])
+  unreadBytes = 0
+  vi.advanceTimersByTime(TICK_INTERVAL_MS)
+  expect([updated.size, feed.hasUnsentFacts]).toEqual([20, false])
 })

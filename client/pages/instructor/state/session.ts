@@ -189,6 +189,9 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     const currentSpeed = speed()
     classView.peek()?.setSpeed(currentSpeed, performance.now())
   })
+  const stopWatching = effect(() => {
+    if (classView.value !== null) link.watchCluster(selected.value)
+  })
   const tickTimer = setInterval(() => {
     tick.value++
   }, TICK_MS)
@@ -221,6 +224,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     },
     close() {
       stop()
+      stopWatching()
       clearInterval(tickTimer)
       clearTimeout(noticeTimer)
       classView.value?.close()
