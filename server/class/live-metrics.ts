@@ -88,7 +88,15 @@ export class LiveMetrics {
   sendToAll(): void {
     if (!this.#clusters.some(cluster => this.#isVisible(cluster))) return
     const cache = new Map<number, MetricsUpdate>()
-    for (const id of this.#context.connections.students.keys()) this.#sendTo(id, cache)
+    const { round, connections } = this.#context
+    for (const id of connections.students.keys()) {
+      if (round?.running !== true) this.#sendTo(id, cache)
+      else
+        round.share.run(() => {
+          // A round that has stopped in the meantime sends newer values.
+          if (round.running) this.#sendTo(id, cache)
+        })
+    }
   }
 
   /** Resends the visible metrics to a student who has connected from a new page. */

@@ -1,4 +1,4 @@
-import { logger, missions } from '#platform'
+import { logger, missions, nextTurn } from '#platform'
 import { compareCauses, isUnsafe } from '#shared/analysis/root-cause.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
@@ -200,8 +200,10 @@ export class RoundLifecycle {
     // A practice round returns to its briefing, which does not form the clusters again.
     this.#inBackground(this.#class.seats.seatWaitingStudents())
     if (round !== null) await runInSlices(this.#class.scores.foldAhead(round))
-    this.sendRecordings()
     this.#class.scores.sendToAll()
+    // Each of these steps writes to every student's socket.
+    await nextTurn()
+    this.sendRecordings()
     // After a practice round, the lesson may have moved on to a prepared question.
     if (hadQuestion || this.#class.record.question !== undefined) this.#class.questions.sendToAll()
     this.#class.changed()

@@ -55,6 +55,8 @@ export class Round {
   readonly number: number
   /** Sends each student the updates of their own node. */
   readonly seatPages: SeatPages
+  /** The round's share of the event loop. */
+  readonly share: LoopShare
   readonly #ports: RoundDependencies
   readonly #log: RoundLog
   readonly #instructorFeed: InstructorFeed
@@ -110,9 +112,9 @@ export class Round {
       return newCluster
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    const share = new LoopShare(() => ports.now())
-    this.#instructorFeed = new InstructorFeed(this.clusters, share, { round, mission, level: settings.level })
-    this.#pump = new ClusterPump(this.seatPages, share, {
+    this.share = new LoopShare(() => ports.now())
+    this.#instructorFeed = new InstructorFeed(this.clusters, this.share, { round, mission, level: settings.level })
+    this.#pump = new ClusterPump(this.seatPages, this.share, {
       now: () => ports.now(),
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {

@@ -164,11 +164,13 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
       <div class="report-ways">
         {clusters.length > 1 && (
           <nav aria-label={texts.clusters}>
-            {clusters.map(item => (
-              <a key={item.id} href={pathTo(`/report/${item.id}`)} aria-current={item.id === id ? 'page' : undefined}>
-                {item.name}
-              </a>
-            ))}
+            {clusters
+              .toSorted((a, b) => a.name.localeCompare(b.name))
+              .map(item => (
+                <a key={item.id} href={pathTo(`/report/${item.id}`)} aria-current={item.id === id ? 'page' : undefined}>
+                  {item.name}
+                </a>
+              ))}
           </nav>
         )}
         <SegmentedControl

@@ -17,7 +17,7 @@ import type { Strategy } from '../../shared/missions/card-students.ts'
 import { decodeFrame, deferRead, LoadClient, PING_EVERY_MS } from '../delay/load-client.ts'
 import type { Frame, ServerMessage } from '../delay/load-client.ts'
 
-export interface CardStudentOptions {
+interface CardStudentOptions {
   /** Default: `answerCorrectly`. */
   strategy?: Strategy
   onMessage?(message: ServerMessage, frame: Frame): void
@@ -122,12 +122,3 @@ export class CardStudent {
     if (this.#cards.update(seat).prompt !== null) this.#cards.act(answer)
   }
 }
-
-/** Joins `count` students at once. `optionsOf` is given each student's index. */
-export const fillClass = (
-  url: string,
-  code: string,
-  count: number,
-  optionsOf: (index: number) => CardStudentOptions = () => ({}),
-): Promise<CardStudent[]> =>
-  Promise.all(Array.from({ length: count }, (_, n) => CardStudent.join(url, code, `Student ${n + 1}`, optionsOf(n))))
