@@ -26,8 +26,8 @@ const sampled = containing(
   [...unit, ...server, ...journeys],
   /\b(sampledMissions|searchedMissions|fastSample)\b|\(\{\s+fast:|\btags: 'slow'/,
 )
-/** Server tests that reset or replace modules, which would break the harness for later files in a shared worker. */
-const isolated = containing(server, /\bresetModules\b|\bvi\.mock\(/)
+/** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
+const isolated = containing(server, /\bresetModules\b/)
 /** Files that assert how long something takes. They run before the others, two at a time. */
 const timed = find(
   'test/attack/**/*.test.ts',

@@ -26,7 +26,7 @@ import { networkOfSocket } from './transport.ts'
 
 const parseMessage = createMessageParser(missions)
 
-// The lobby state of a full class exceeds the default of 16 KB. The library would warn and encode it twice on each join.
+// The lobby state of a full class exceeds the default of 16 KB. The library would warn on each join.
 Encoder.BUFFER_SIZE = 64 * 1024
 
 /**

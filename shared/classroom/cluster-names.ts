@@ -1,4 +1,4 @@
-/** The names of `CLUSTERS_MAX` clusters, in the order in which they are assigned. Screens have room for nine letters. */
+/** The names of `CLUSTERS_MAX` clusters, in order of assignment. Screens have room for nine letters. */
 export const CLUSTER_NAMES: readonly string[] = `
   Heron Plover Curlew Dunlin Avocet Bittern Godwit Sandpiper Redshank Turnstone
   Lapwing Egret Falcon Kestrel Magpie Osprey Puffin Quail Robin Wren

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import { createExercise, fetchOwnPass, fetchPasses, updateExercise } from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
@@ -15,13 +15,10 @@ import type { ServerReason } from '#shared/wire/errors.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { enrolMany, createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 
 const store = memoryStore()
-// Filling a roster of the real size over HTTP would take several seconds.
-vi.mock('#shared/classroom/limits.ts', async original => ({ ...(await original<object>()), TYPED_NAMES_MAX: 50 }))
-
 let server: TestServer
 beforeAll(async () => {
   server = await startTestServer({ store })
@@ -107,9 +104,9 @@ describe('the class list', () => {
     expect([links.length, (await roster()).length]).toEqual([LISTED_STUDENTS_MAX, LISTED_STUDENTS_MAX + 1])
   })
 
-  test('loses nobody when typed names are evicted', async () => {
-    const { code, first, roster } = await createListedClass()
-    for (let n = 0; n <= TYPED_NAMES_MAX; n++) await unwrap(api.enrol(code, `Name ${n}`))
+  test('loses nobody when typed names are evicted', { tags: 'slow', timeout: 120_000 }, async () => {
+    const { instructor, first, roster } = await createListedClass()
+    await enrolMany(server.url, instructor, TYPED_NAMES_MAX + 1)
     expect(await roster()).toHaveLength(TYPED_NAMES_MAX + 1)
     await unwrap(fetchOwnWork(first))
   })

@@ -4,6 +4,7 @@ import { enrol } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { openClassAt } from '../harness/classroom.ts'
+import { httpRequest } from '../harness/played-class.ts'
 
 /** Helpers for testing work submission through the browser's own API functions. */
 
@@ -40,4 +41,13 @@ export async function createClassWithStudents(
     students.push({ code, key: token, id: student.id })
   }
   return { instructor: { code, key: secret }, students }
+}
+
+/** Enrols `count` names. Every fourth request has the instructor's key, to stay within the rate limits. */
+export async function enrolMany(url: string, { code, key }: ClassAccess, count: number): Promise<void> {
+  for (let n = 0; n < count; n++) {
+    const request = { method: 'POST', keys: n % 4 === 0 ? [key] : [], body: { name: `Name ${n}` } }
+    const { status } = await httpRequest(url, `/api/classes/${code}/work/students`, request)
+    if (status !== 200) throw new Error(`enrolment ${n} was answered with ${status}`)
+  }
 }

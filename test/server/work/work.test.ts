@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
@@ -11,7 +11,7 @@ import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/cla
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { enrolMany, createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
@@ -27,9 +27,6 @@ const store: Store = {
     throw storeErrors.storageFailed('the answer is lost')
   },
 }
-// Filling a roster of the real size over HTTP would take several seconds.
-vi.mock('#shared/classroom/limits.ts', async original => ({ ...(await original<object>()), TYPED_NAMES_MAX: 50 }))
-
 let server: TestServer
 beforeAll(async () => {
   server = await startTestServer({ store })
@@ -161,10 +158,10 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.evicted)
 })
 
-test('a full roster evicts a student without work', async () => {
-  const { instructor, all, page } = await withAda(TYPED_NAMES_MAX)
+test('a full roster evicts a student without work', { tags: 'slow', timeout: 120_000 }, async () => {
+  const { instructor, all, page } = await withAda(2)
   await unwrap(page.save(makeWorksheet('mine')))
-  await unwrap(api.enrol(instructor.code, 'One more'))
+  await enrolMany(server.url, instructor, TYPED_NAMES_MAX - 1)
   const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
