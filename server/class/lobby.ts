@@ -67,7 +67,7 @@ export function lobbyFields({
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     scoresLive: record.scoresLive === true,
-    faultsHidden: areFaultsHidden(missions[record.setup.missionId], record.faultsHidden),
+    projectorHidesFaults: areFaultsHidden(missions[record.setup.missionId], record.projectorHidesFaults),
     standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,
   }
 }

@@ -56,9 +56,13 @@ export const areFaultsHidden = (mission: Mission | undefined, choice: boolean | 
 export function publicFaults(
   running: readonly ActiveFault[],
   mission: Mission,
-  { faultsHidden, question }: { faultsHidden?: boolean; question?: object },
+  { projectorHidesFaults, question }: { projectorHidesFaults?: boolean; question?: object },
 ): PublicFault[] | null {
-  if (areFaultsHidden(mission, faultsHidden) || question !== undefined || mission.setup.secretRoles !== undefined)
+  if (
+    areFaultsHidden(mission, projectorHidesFaults) ||
+    question !== undefined ||
+    mission.setup.secretRoles !== undefined
+  )
     return null
   return running.map(({ type, params, phase }) => ({ type, params, phase }))
 }

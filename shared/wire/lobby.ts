@@ -71,7 +71,7 @@ export const Lobby = schema(
     /** Whether scores are shown during a round. */
     scoresLive: t.boolean(),
     /** Whether the projector view leaves out the running faults. */
-    faultsHidden: t.boolean(),
+    projectorHidesFaults: t.boolean(),
     /** Seconds of inactivity after which a bot stands in for a student. 0 means never. */
     standInAfterS: t.number(),
     /** Whether one browser may take several seats. */

@@ -60,7 +60,7 @@ export interface LobbyView {
   sharedLaptops: boolean
   realNames: boolean
   scoresLive: boolean
-  faultsHidden: boolean
+  projectorHidesFaults: boolean
   standInAfterS: number
   /** The slide that the class is being shown. If absent, the screen depends on `phase`. */
   shown?: ActiveSlide
@@ -110,7 +110,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
     scoresLive: state.scoresLive,
-    faultsHidden: state.faultsHidden,
+    projectorHidesFaults: state.projectorHidesFaults,
     standInAfterS: state.standInAfterS,
     ...(state.shown ? { shown: JSON.parse(state.shown) as ActiveSlide } : {}),
     clusters: [...state.clusters].map(cluster => ({

@@ -147,7 +147,7 @@ export function createLocalConnection(
     sharedLaptops: false,
     realNames: false,
     scoresLive: false,
-    faultsHidden: false,
+    projectorHidesFaults: false,
     standInAfterS: 0,
     readAtMs: now(),
     clusters: [

@@ -54,7 +54,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     sharedLaptops: false,
     realNames: false,
     scoresLive: false,
-    faultsHidden: false,
+    projectorHidesFaults: false,
     standInAfterS: 0,
     readAtMs: 0,
     clusters: [

@@ -112,6 +112,8 @@ export function setScoresLive(record: ClassRecord, live: boolean): ClassChange {
 }
 
 /** Sets whether the projector view leaves out the running faults, which a node could not know either. */
-export function setFaultsHidden(record: ClassRecord, faultsHidden: boolean): ClassChange {
-  return record.phase === 'closed' ? rejectChange({ code: 'class-ended' }) : acceptChange({ ...record, faultsHidden })
+export function setFaultsHidden(record: ClassRecord, projectorHidesFaults: boolean): ClassChange {
+  return record.phase === 'closed'
+    ? rejectChange({ code: 'class-ended' })
+    : acceptChange({ ...record, projectorHidesFaults })
 }

@@ -19,7 +19,7 @@ const scriptIdsOf = (plan: SessionPlan): string =>
 describe('the script of a cue', () => {
   test('depends on the rounds before it', () => {
     expect(scriptIdsOf(firstLesson)).toBe(
-      'code rules practice round chart cause answer story card card agree unguided compare-stages card sheet challenge challenge-outcome story home',
+      'code rules practice round chart cause answer story card card agree unguided compare-stages card sheet challenge challenge-outcome story mistakes home',
     )
     const round = { kind: 'round', minutes: 5 } as const
     const cues = [

@@ -31,7 +31,7 @@ describe('the faults in the projector view', () => {
 
   test('are those of each cluster, without id or end, until the round is over', async () => {
     const { instructor, faults } = await startClass(6)
-    expect(await faults()).toEqual([running, []])
+    await expect.poll(faults).toEqual([running, []])
     await expectOk(instructor.command({ kind: 'end' }))
     await instructor.first('recordings')
     expect(await faults()).toEqual([undefined, undefined])
@@ -42,7 +42,7 @@ describe('the faults in the projector view', () => {
     await expectOk(instructor.command({ kind: 'ask', text: 'Has B crashed?', options: ['Yes', 'No'] }))
     expect(await faults()).toEqual([undefined])
     await expectOk(instructor.command({ kind: 'dismiss' }))
-    expect(await faults()).toEqual([running])
+    await expect.poll(faults).toEqual([running])
   })
 
   test('are withheld if roles are secret', async () => {
@@ -53,10 +53,10 @@ describe('the faults in the projector view', () => {
     const { instructor, faults, restart } = await startClass(1)
     await expectOk(instructor.command({ kind: 'projector-faults', hidden: true }))
     const again = await restart()
-    await until('the round', () => again.lobby.faultsHidden && again.lobby.loadState === '')
+    await until('the round', () => again.lobby.projectorHidesFaults && again.lobby.loadState === '')
     expect(await faults()).toEqual([undefined])
     await expectOk(again.command({ kind: 'projector-faults', hidden: false }))
-    expect(await faults()).toEqual([running])
+    await expect.poll(faults).toEqual([running])
   })
 })
 

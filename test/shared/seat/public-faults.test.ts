@@ -9,7 +9,7 @@ describe('publicFaults', () => {
   })
 
   test('lets the instructor override that default, but not the secrecy of roles', () => {
-    expect(publicFaults([], missions['heartbeat']!, { faultsHidden: false })).toEqual([])
-    expect(publicFaults([], missions['byzantine']!, { faultsHidden: false })).toBeNull()
+    expect(publicFaults([], missions['heartbeat']!, { projectorHidesFaults: false })).toEqual([])
+    expect(publicFaults([], missions['byzantine']!, { projectorHidesFaults: false })).toBeNull()
   })
 })
