@@ -27,9 +27,10 @@ import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
 /**
  * Clusters with the same seed or fault plan have events at the same simulated times. So that a large class does not
- * ask for all that work in one instant, each group of clusters runs `lagMs` of simulated time behind the group before.
+ * ask for all that work in one instant, each cluster after the first few runs `lagMs` of simulated time behind the one
+ * before it.
  */
-const STAGGER = { groupSize: 8, lagMs: 30 }
+const STAGGER = { lockstepCount: 8, lagMs: 10 }
 
 export interface RoundDependencies {
   log: ClassLog
@@ -250,8 +251,9 @@ export class Round {
     const wallMs = this.#ports.now()
     const leadMs = Math.max(...this.clusters.map(({ pace }) => pace.simTimeAt(wallMs)))
     for (const { index, pace } of this.clusters) {
+      const lagMs = Math.max(0, index + 1 - STAGGER.lockstepCount) * STAGGER.lagMs
       // After a pause, a cluster already has its lag.
-      const missingLagMs = Math.floor(index / STAGGER.groupSize) * STAGGER.lagMs - (leadMs - pace.simTimeAt(wallMs))
+      const missingLagMs = lagMs - (leadMs - pace.simTimeAt(wallMs))
       pace.run(wallMs + Math.max(0, missingLagMs) / pace.speed)
     }
     this.#reschedule()
