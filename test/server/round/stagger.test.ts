@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { createTestSession, FakePage } from '../harness/session.ts'
 
-test('each eight clusters run a little later, by the same lag after a pause, and share their watermarks', async () => {
+test('clusters after the eighth run a little later, by the same lag after a pause, and share their watermarks', async () => {
   let nowMs = 0
   const session = await createTestSession({ now: () => nowMs })
   onTestFinished(() => session.dispose())
@@ -14,11 +14,11 @@ test('each eight clusters run a little later, by the same lag after a pause, and
   await instructor.command({ kind: 'start', chaos: false })
   await session.log.settled()
   nowMs += 100
-  expect(times()).toEqual([100, 100, 70, 40])
+  expect(times()).toEqual([100, 100, 90, 10])
   await instructor.command({ kind: 'pause' })
   await instructor.command({ kind: 'resume' })
   nowMs += 100
-  expect(times()).toEqual([200, 200, 170, 140])
+  expect(times()).toEqual([200, 200, 190, 110])
 
   nowMs += 600
   const watermarks = async () =>
