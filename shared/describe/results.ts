@@ -19,7 +19,10 @@ export function shortfallKeyOf({
   return key === 'none' ? 'assumption-none' : key
 }
 
-/** Says in a few words whether a cluster was unsafe, lucky or not exercised, and why it lacks a star. */
+/**
+ * Says in a few words whether a cluster was unsafe, lucky or not exercised, and why it lacks a star. It gives no share
+ * of right answers, which on the chart would be mistaken for availability.
+ */
 export function describeBriefly({
   safety,
   shortfall,

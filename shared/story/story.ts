@@ -142,7 +142,8 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   ])
   const [withoutFault] = questions
   const isIncidental = withoutFault && (yield* tryWhatIfInSteps(reality, withoutFault)).violation !== undefined
-  for (const step of steps) if (isIncidental && step.kind === 'fault') step.note = t.fault.incidental
+  const faultStep = steps.find(({ kind }) => kind === 'fault')
+  if (isIncidental && faultStep) Object.assign(faultStep, { heading: t.headings.incidental, note: t.fault.incidental })
   // Another student's later mistake can violate the same invariant. The note then says that it is corrected too.
   const [alone, together] = correctionQuestions(reality, node, correction)
   const first = yield* answerWhatIfInSteps(reality, alone)

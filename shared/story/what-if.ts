@@ -223,6 +223,14 @@ function wasUseful(fork: RoundTrace, message: TracedMessage): boolean {
   return arrivalOf(message) <= Math.min(end.n, ...attempts.map(arrivalOf))
 }
 
+/** Returns a message and those sent with it, so that a broadcast does not seem to have skipped the slower nodes. */
+const broadcastOf = (fork: RoundTrace, { sent }: TracedMessage): TracedMessage[] =>
+  fork
+    .exchangeOf(sent)
+    .filter(
+      ({ sent: { node, atMs, body } }) => node === sent.node && atMs === sent.atMs && body.kind === sent.body.kind,
+    )
+
 /** A fork shows the rest of the outcome's exchanges only if it then has no more messages than this. */
 const FORK_MESSAGES_MAX = 14
 
@@ -246,7 +254,7 @@ function counterpartsOf(
       .flatMap(fact => fork.exchangeOf(fact))
       .filter(message => message.sent.atMs >= forkMs && message.sent.atMs <= untilMs && wasUseful(fork, message))
   const decided = fork.requestOf(incident.decision)
-  const repair = [...same, ...sequelOf(decided ? [decided.start] : [])]
+  const repair = [...same, ...sequelOf(decided ? [decided.start] : []).flatMap(message => broadcastOf(fork, message))]
   const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)])
   const all = new Set([...repair, ...others.filter(({ sent }) => kinds.has(sent.body.kind))])
   return {

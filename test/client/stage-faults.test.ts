@@ -60,7 +60,7 @@ describe('toStageFault', () => {
     ['Partition B D | A C E', 'partition', 'partition', { side: ['A', 'C', 'E'] }],
     ['One-way partition B → A C D E', 'partition', 'one-way', { to: IDS }],
     ['Ring of majorities on 5 links', 'partition', 'ring', {}],
-    ['Adversary on all links', 'none', 'adversary', EVERYWHERE],
+    ['Targeted delays and drops', 'none', 'adversary', EVERYWHERE],
     ['Crash: B', 'down', 'crash', {}],
     ['Slow node: B', 'slow', 'slow-node', {}],
     ['Clock drift: B', 'clock', 'clock-drift', {}],

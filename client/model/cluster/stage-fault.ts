@@ -26,7 +26,8 @@ function appearanceOnLink(effect: LinkEffect, title: string, isEverywhere: boole
   if (latency !== undefined) return { mark: 'delay', what: texts.delay({ title, ms: typicalLatencyMs(latency) }) }
   if (hold === true || rate !== undefined || reorder !== undefined) return { mark: 'delay' }
   // An adversary watches all links for a whole round and touches few messages. Marks would only hide the other faults.
-  return { mark: adversarial === true && isEverywhere ? 'none' : 'other' }
+  if (adversarial === true) return { mark: isEverywhere ? 'none' : 'other', what: texts.adversary }
+  return { mark: 'other' }
 }
 
 function markAtNode(fault: RunningFault, node: NodeId, context: FaultContext): StageFault['mark'] {
@@ -66,6 +67,7 @@ export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): Stage
   if (links[0] === undefined) return { ...common, mark: 'none', label: title }
   const isEverywhere = links.length === ids.length * (ids.length - 1)
   const { mark, what = title } = appearanceOnLink(linkEffectOf(fault, ...links[0], context) ?? {}, title, isEverywhere)
+  if (mark === 'none') return { ...common, mark, label: what }
   // An arrow between the sides of a partition would read as a connection.
   const where = isEverywhere ? texts.everywhere : formatLinks(links, ids).replace('↔', mark === 'partition' ? '|' : '↔')
   return { ...common, mark, label: texts.atLinks({ what, where }), ...(!isEverywhere && { labelWithoutNodes: what }) }

@@ -228,6 +228,14 @@ export function describeSharedFaults(current: RoundResults, previous: RoundResul
   return first ? t.sharedFaults({ round: first.round }) : null
 }
 
+/** Returns the question below the chart. */
+export function describeQuestion(clusters: readonly ClusterResult[], isCompared: boolean, hasClients: boolean): string {
+  const question = chooseChartQuestion(clusters, isCompared)
+  if (question === 'lucky') return t.luckyQuestion({ name: clusters.find(({ safety }) => safety.isLucky)?.name ?? '' })
+  const isAboutClients = question !== 'broken-assumption' && question !== 'none-safe'
+  return t.questions[isAboutClients && !hasClients ? 'without-clients' : question]
+}
+
 interface ResultChartProps {
   current: RoundResults
   previous: RoundResults | null
@@ -240,8 +248,6 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { bars, marks, radius, fontSize } = layout
   const labels = mission?.play.resultLabels
-  const question = chooseChartQuestion(clusters, previous !== null)
-  const isAboutClients = question !== 'broken-assumption' && question !== 'lucky' && question !== 'none-safe'
   const faultNote = describeSharedFaults(current, previous)
   return (
     <Screen
@@ -254,7 +260,7 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
         </>
       }
       aside={<span>{mission && missionName(mission)}</span>}
-      footer={<h2>{t.questions[labels !== undefined && isAboutClients ? 'without-clients' : question]}</h2>}
+      footer={<h2>{describeQuestion(clusters, previous !== null, labels === undefined)}</h2>}
     >
       <svg class="result-chart" viewBox={`0 0 ${CHART.width} ${CHART.height}`}>
         <Axes {...layout} caption={labels?.served ?? t.axis} clusters={clusters} previous={previous} />

@@ -4,6 +4,7 @@ import { initialView } from '#client/pages/report/document.tsx'
 import {
   describeBrokenAssumption,
   describeLargeClass,
+  describeQuestion,
   describeResults,
   describeSafety,
   describeSharedFaults,
@@ -63,8 +64,27 @@ test.each([
 
 test('says on the chart that a cluster was lucky, and why it lacks a star', () => {
   expect(describeBriefly({ shortfall: 'under-half', safety: { ...result.safety, isLucky: true } })).toBe(
-    'safe by luck, under 50% right',
+    'safe by luck, mostly mistakes',
   )
+})
+
+test.each(['under-half', 'under-four-fifths', 'wrong-answer'] as const)(
+  'puts no second kind of percentage on the chart: %s',
+  shortfall => {
+    const cluster = {
+      ...result,
+      scoredBy: 'answers',
+      shortfall,
+      safety: { ...result.safety, isExercised: true },
+    } as const
+    expect(describeBriefly(cluster) + describeResults({ round: 1, clusters: [cluster] }, null)).not.toContain('%')
+  },
+)
+
+test('names the lucky cluster in the question about it', () => {
+  const violated = { ...result, safety: { causes: 1, violations: 2, isExercised: true } }
+  const lucky = { ...result, name: 'Avocet', safety: { ...result.safety, isLucky: true } } as const
+  expect(describeQuestion([violated, lucky], false, true)).toMatch(/^Avocet was safe by luck/)
 })
 
 test.each([
@@ -120,7 +140,7 @@ test('counts the lucky clusters of a large class, and those without a star by re
     shortfall,
   }))
   expect(describeLargeClass([lucky, ...starless])).toContain(
-    'Safe by luck: 1. No star: students away (2), under 50% right (1).',
+    'Safe by luck: 1. No star: students away (2), mostly mistakes (1).',
   )
 })
 

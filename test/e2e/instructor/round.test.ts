@@ -75,6 +75,16 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await nextButton(page).getByText('Pause and ask').waitFor()
   })
 
+  test('lists liveness properties apart from the invariants', async () => {
+    const { page } = await openRound(1, 'heartbeat')
+    const rowsOf = (name: string) => page.getByRole('group', { name }).locator('[data-invariant]').allInnerTexts()
+    expect(await rowsOf('Liveness')).toEqual([
+      expect.stringContaining('Strong completeness'),
+      expect.stringContaining('Eventual accuracy'),
+    ])
+    expect(await rowsOf('Invariants')).toHaveLength(2)
+  })
+
   test('keeps the size of the stage when Advanced is on', async () => {
     const { page } = await openRound(0)
     const before = await page.locator('.stage').boundingBox()

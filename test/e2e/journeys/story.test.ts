@@ -51,6 +51,7 @@ describe.skipIf(isMissing('headless'))('the story on the projector', () => {
     expect(kinds.join(' ')).toMatch(/knowledge decision .*harm what-if$/)
     expect(await projector.locator('h1').innerText()).toBe(answer)
     expect(await projector.locator('.story-step-sentence').innerText()).toMatch(/^Had A /)
+    await page.locator('.frame-bottom', { hasText: 'What is different this time?' }).waitFor()
     expect(await projector.locator('main').innerText()).not.toMatch(/Ada|Heron/)
     expect(await findAxeViolations(projector)).toEqual([])
 

@@ -118,6 +118,14 @@ describe('chooseCauseInSteps', () => {
       })
     })
 
+    test('lets bots show a timeout that is too short if nobody broke a rule', () => {
+      const round = playPacedClass(heartbeat, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
+      expect(choose(heartbeat, [round])).toMatchObject({
+        source: 'bots',
+        slide: { mistake: expect.stringContaining('too short a timeout') },
+      })
+    })
+
     test('still prefers an unsafe violation, however rare', () => {
       const [slow, unsafe] = [playHeartbeat('trusting'), playHeartbeat('fire-and-forget')]
       const rounds = [slow, playHeartbeat('trusting'), unsafe]

@@ -121,6 +121,12 @@ describe('the story of a stale read', () => {
   })
 })
 
+test('a fork draws a write-back to every replica, also to one that it does not reach', () => {
+  const { steps } = play([PARTITION, fault('one-way', { from: ['A'], to: ['D'] }, END_MS)])
+  const stores = steps.at(-1)!.diagram.messages.filter(({ from, label }) => from === 'A' && label === 'store 507')
+  expect(stores.map(({ to }) => to)).toEqual(['B', 'C', 'D', 'E'])
+})
+
 describe('the fault of a cause', () => {
   const SLOW = { from: ['C'], to: ['A'], extraMs: 20_000, spreadMs: 0, share: 100, shape: 'uniform', correlation: 0 }
 
@@ -148,10 +154,12 @@ describe('the fault of a cause', () => {
     expect(sentence).toBe(`The instructor ${verb} a message from node C to node A.`)
   })
 
-  test('is called inessential only if the violation recurs without it', () => {
-    const faultNoteOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')?.note
-    expect(faultNoteOf([PARTITION])).toContain('It ended at 0:21')
-    expect(faultNoteOf([PARTITION, fault('latency', SLOW)])).toContain('not essential')
+  test('is mere background only if the violation recurs without it', () => {
+    const faultStepOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')
+    expect([[PARTITION], [PARTITION, fault('latency', SLOW)]].map(faultStepOf)).toMatchObject([
+      { heading: 'The fault', note: expect.stringContaining('It ended at 0:21') },
+      { heading: 'Background', note: expect.stringContaining('Even without this fault') },
+    ])
   })
 
   test('fails the contract if it is denied, or if it touched nothing', () => {

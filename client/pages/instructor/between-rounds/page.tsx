@@ -15,7 +15,8 @@ import { clusterStoryAction, currentResultPart, useNavigation } from '../session
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
-import { currentResultSlide } from './played-round.ts'
+import { currentResultSlide, projectedStory } from './played-round.ts'
+import type { ProjectedStory } from './played-round.ts'
 import { ClusterSummary, PageLink, ResultList } from './results.tsx'
 import './between-rounds.css'
 
@@ -40,7 +41,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         </>
       }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
-      prompt={currentPrompt(props)}
+      prompt={currentPrompt(props, projectedStory(played))}
       action={next}
       back={back}
     >
@@ -90,8 +91,8 @@ function LessonClock({ session }: { session: InstructorSession }) {
   return <span class="quiet">{texts.minuteOf({ minute, total: plannedMinutes(running.plan) })}</span>
 }
 
-/** Returns the sentence for the running vote, else the plan's sentence, else the usual one for what is projected. */
-function currentPrompt({ session, lobby }: SessionProps): Prompt | null {
+/** Returns the sentence for the running vote or a story's later step, else the plan's, else the slide's usual one. */
+function currentPrompt({ session, lobby }: SessionProps, story: ProjectedStory | null): Prompt | null {
   const question = session.question.value
   const running = session.runningPlan.value
   const say = (text: string): Prompt => ({ kind: 'say', text })
@@ -99,6 +100,9 @@ function currentPrompt({ session, lobby }: SessionProps): Prompt | null {
     const isTalking = question.firstVote !== null || currentAdvice(question)?.next === 'talk'
     return say(isTalking ? texts.say.talk : texts.say.vote)
   }
+  const frame = story !== null && story.index > 0 ? story.frames[story.index] : undefined
+  const step = frame?.steps[frame.index]
+  if (step !== undefined) return say(texts.say.storySteps[step.kind])
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
   const part = currentResultPart(lobby)

@@ -36,7 +36,7 @@ interface SafetyPanelProps {
   onReplay: (item: ClusterViolation) => void
 }
 
-/** Shows the selected cluster's first violation with its cause, its invariants and its availability. */
+/** Shows the selected cluster's first violation with its cause, its invariants, its liveness and its availability. */
 export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: SafetyPanelProps) {
   subscribeToTicks(session)
   subscribeToFacts(session)
@@ -45,6 +45,25 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
   const statuses = cluster.invariantStatuses(nowMs)
   const rankOf = ({ invariant, status }: InvariantStatusView): number =>
     status.state === 'broken' ? Number(isViolatedAsResult(invariant, cluster.causes)) : 2
+  const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
+    mission.scoring.invariants[invariant]?.severity === 'liveness'
+  const list = (title: string, items: readonly InvariantStatusView[]) =>
+    items.length > 0 && (
+      <div role="group" aria-label={title}>
+        <h3 class="frame-label">{title}</h3>
+        {items
+          .toSorted((a, b) => rankOf(a) - rankOf(b))
+          .map(item => (
+            <div key={item.invariant} data-invariant={item.invariant} title={item.description}>
+              <InvariantStatus
+                state={item.status.state}
+                invariant={item.name}
+                note={describeStatus(item, cluster.causes, nowMs)}
+              />
+            </div>
+          ))}
+      </div>
+    )
   return (
     <section
       class="frame-panel safety-panel"
@@ -61,18 +80,11 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
           onReplay={() => onReplay({ cluster: cluster.cluster, violation: cause.effect, cause })}
         />
       )}
-      <h3 class="frame-label">{all.checker.label}</h3>
-      {statuses
-        .toSorted((a, b) => rankOf(a) - rankOf(b))
-        .map(item => (
-          <div key={item.invariant} data-invariant={item.invariant} title={item.description}>
-            <InvariantStatus
-              state={item.status.state}
-              invariant={item.name}
-              note={describeStatus(item, cluster.causes, nowMs)}
-            />
-          </div>
-        ))}
+      {list(
+        all.checker.label,
+        statuses.filter(item => !isLiveness(item)),
+      )}
+      {list(texts.liveness, statuses.filter(isLiveness))}
       <div class="safety-footer">
         <h3 class="frame-label">{texts.availability({ cluster: cluster.name })}</h3>
         <Availability result={cluster.result} />

@@ -48,23 +48,33 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const { node, decision, violation, witness, facts } = cause
   const heard = witness.find(fact => fact.kind === 'delivered')
   const sent = facts.find(fact => fact.kind === 'sent' && fact.message === heard?.message)
-  if (sent === undefined || !violation.because.includes(decision.n)) return null
+  const suspicion = witness.findLast(fact => fact.kind === 'acted')
+  if (sent === undefined || suspicion === undefined) return null
   const isCrash = (fact: Fact<HeartbeatTypes>): boolean => fact.kind === 'crashed' && [node, peer].includes(fact.node)
   const next = facts
     .slice(sent.n)
     .find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeatArrival(fact, { node, peer })))
   const text = t.earlySuspicion
-  return {
+  const common = {
     symptom: text.symptom,
     invariant: text.invariant,
     legend: text.legend({ limitS: wholeSeconds(Number(violation.values['silenceMinMs'])) }),
     ...beliefsAbout(cause, peer, t),
     fault: { title: text.fault({ peer }), fact: sent, notes: { [peer]: linesOf(t.heartbeatTo({ node })) } },
-    decision: {
-      fact: decision,
-      outcome: suspicionOf(node, peer, t),
-      evidence: { nodes: [node] },
-    },
+  }
+  const outcome = suspicionOf(node, peer, t)
+  const evidence = { nodes: [node] }
+  if (cause.mistake.code === 'shortTimeout') {
+    const value = t.duration({ seconds: wholeSeconds(cause.mistake.values.timeoutMs) })
+    return {
+      ...common,
+      decision: { fact: decision, outcome: { ...outcome, heading: text.timeout, value }, evidence },
+      effect: { title: text.effect, fact: suspicion, outcome },
+    }
+  }
+  return {
+    ...common,
+    decision: { fact: decision, outcome, evidence },
     effect:
       next?.kind === 'delivered'
         ? { title: text.refuted, fact: next, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } }
