@@ -53,7 +53,7 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const isCrash = (fact: Fact<HeartbeatTypes>): boolean => fact.kind === 'crashed' && [node, peer].includes(fact.node)
   const next = facts
     .slice(sent.n)
-    .find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeatArrival(fact, { node, peer })))
+    .find(fact => isCrash(fact) || (fact.n > suspicion.n && isHeartbeatArrival(fact, { node, peer })))
   const text = t.earlySuspicion
   const common = {
     symptom: text.symptom,
@@ -65,11 +65,13 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const outcome = suspicionOf(node, peer, t)
   const evidence = { nodes: [node] }
   if (cause.mistake.code === 'shortTimeout') {
+    // If the peer has really crashed, the pictures would speak for the short timeout.
+    if (next?.kind !== 'delivered') return null
     const value = t.duration({ seconds: wholeSeconds(cause.mistake.values.timeoutMs) })
     return {
       ...common,
       decision: { fact: decision, outcome: { ...outcome, heading: text.timeout, value }, evidence },
-      effect: { title: text.effect, fact: suspicion, outcome },
+      effect: { title: text.effect, fact: factAfter(cause, suspicion), outcome },
     }
   }
   return {
