@@ -149,6 +149,7 @@ async function playClass(
 
   await control.command({ kind: 'brief' })
   await control.command({ kind: 'start', chaos: true })
+  for (const [name, page] of pages) page.on('websocket', () => pageErrors.push(`${name}: reconnected`))
   const before = await requestUsage(server)
   const startMs = performance.now()
   const pressing = setInterval(() => void student.keyboard.press('1').catch(() => {}), PRESS_EVERY_MS).unref()
@@ -178,11 +179,11 @@ async function playClass(
   await appears(projector, '.projector-chart')
   await takeShots('chart')
 
-  const addedMs = frameLog
+  const deliveries = frameLog
     .observe(number => arrived[number - 1]?.recording?.cluster)
     .flatMap(cluster => matchDeliveries(cluster, mission.setup.speed(setup.level)).deliveries)
     .filter(({ sentAtMs, measuredMs }) => sentAtMs + measuredMs <= playedUntilMs)
-    .map(({ measuredMs, requestedMs }) => measuredMs - requestedMs)
+  const addedMs = deliveries.map(({ measuredMs, requestedMs }) => measuredMs - requestedMs)
   const disconnectedCount = students.filter(({ isConnected }) => !isConnected).length
   for (const connection of [...students, control.page]) connection.leave()
   return {
@@ -193,6 +194,11 @@ async function playClass(
     pressCount,
     deliveryCount: addedMs.length,
     addedP50Ms: percentile(addedMs, 50),
+    addedP95Ms: percentile(addedMs, 95),
+    uncertaintyP99Ms: percentile(
+      deliveries.map(({ uncertaintyMs }) => uncertaintyMs),
+      99,
+    ),
     addedP99Ms: percentile(addedMs, 99),
     chartMs,
     causeMs,
