@@ -117,7 +117,7 @@ export class InstructorFeed {
       return this.#cluster(cluster, packFacts(facts, cursor.packer), wallMs)
     })
     page.send('instructorView', { ...this.#round, clusters })
-    for (const cluster of this.#clusters) this.#flushSoon(cluster)
+    for (const cluster of this.#clusters) this.scheduleUpdate(cluster)
   }
 
   /** Notes which cluster a page shows on its stage. A snapshot resets that to the first. */
@@ -172,8 +172,8 @@ export class InstructorFeed {
     return cluster.pace.running && !cluster.ended && this.#isInBackground(cluster)
   }
 
-  /** Call after a cluster has advanced. */
-  handleAdvance(cluster: Cluster): void {
+  /** Call when a cluster has unsent facts. In the background even its history takes one message per tick. */
+  scheduleUpdate(cluster: Cluster): void {
     if (!this.#waitsForTick(cluster)) this.#flushSoon(cluster)
   }
 
@@ -256,7 +256,7 @@ export class InstructorFeed {
       facts: packFacts(facts, cursor.packer),
       badges: Object.fromEntries(badges),
     })
-    if (!isLast) this.#flushSoon(cluster)
+    if (!isLast) this.scheduleUpdate(cluster)
   }
 
   /** Sends the pending updates, the changed results and the current time of every cluster. */

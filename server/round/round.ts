@@ -120,7 +120,7 @@ export class Round {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
-        this.#instructorFeed.handleAdvance(cluster)
+        this.#instructorFeed.scheduleUpdate(cluster)
       },
       ended: cluster => this.#close(cluster),
       failed: (cluster, error) => this.#fail(cluster, error),

@@ -141,6 +141,11 @@ const ERROR_TEXT_AFTER_PINGS = 5
 const NO_CLASS_ATTEMPTS_MAX = 6
 /** Consecutive WebSocket failures that indicate a blocking network. A restart or a slow network can cause one. */
 const BLOCKED_ATTEMPTS_MIN = 2
+/**
+ * How many times longer a page waits for a pong while facts keep arriving. On a slow laptop the pong queues behind the
+ * history of a large round, which a reconnect would download again.
+ */
+const PONG_PATIENCE_DURING_FACTS = 5
 
 /**
  * Connects a page to its class. Measures the round-trip time, reconnects after any interruption with the token from
@@ -178,6 +183,8 @@ export function connectToRoom(
   let retryTimer: ReturnType<typeof setTimeout> | undefined
   let wakeTimer: ReturnType<typeof setTimeout> | undefined
   let pingsSent = 0
+  /** The value of `pingsSent` when facts last arrived. */
+  let pingsSentAtFacts = -Infinity
   /** Send times of the unanswered pings, by ping number. */
   const unanswered = new Map<number, number>()
   let role: JoinOptions['role'] = 'student'
@@ -302,6 +309,7 @@ export function connectToRoom(
       void describeReason(message.error).then(reason => requests.onResponse(message.seq, { ok: false, reason }))
     else if ('seq' in message)
       requests.onResponse(message.seq, 'rejection' in message ? { ok: false, reason: message.rejection } : { ok: true })
+    if (type === 'facts') pingsSentAtFacts = pingsSent
     if (type === 'pong' && 'n' in message) {
       const sentAtMs = unanswered.get(message.n)
       if (sentAtMs !== undefined) rttMs.value = performance.now() - sentAtMs
@@ -314,7 +322,8 @@ export function connectToRoom(
 
   function ping(): void {
     if (socket === null) return
-    if (unanswered.size >= pingsUnansweredMax) return scheduleReconnect(null, '')
+    const patience = pingsSent - pingsSentAtFacts < pingsUnansweredMax ? PONG_PATIENCE_DURING_FACTS : 1
+    if (unanswered.size >= patience * pingsUnansweredMax) return scheduleReconnect(null, '')
     unanswered.set(++pingsSent, performance.now())
     socket.send('ping', { n: pingsSent })
   }

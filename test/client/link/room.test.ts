@@ -303,6 +303,16 @@ describe('room connection', () => {
     expect([link.state.value, room.joins.length]).toEqual(['live', 2])
   })
 
+  test('waits half a minute for a pong that queues behind facts', async () => {
+    await connectStudent()
+    for (let second = 0; second < 30; second++) {
+      expect(room.closedByPage).toBe(0)
+      room.events?.message('facts', { cluster: 0, nowMs: 0, facts: [], badges: {} })
+      await advance(1_000)
+    }
+    expect(room.closedByPage).toBe(1)
+  })
+
   test('stays connected on a slow network', async () => {
     const link = await connectStudent()
     for (let second = 0; second < 40; second++) {

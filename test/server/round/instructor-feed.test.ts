@@ -55,7 +55,7 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   for (const cluster of clusters) {
     cluster.pace.run(0)
     cluster.sim.runUntil(60_000)
-    feed.handleAdvance(cluster)
+    feed.scheduleUpdate(cluster)
   }
   vi.advanceTimersByTime(1)
   return { feed, updated }
@@ -84,4 +84,18 @@ test('holds the other clusters back until a slow page has read what it was sent'
   unreadBytes = 0
   vi.advanceTimersByTime(TICK_INTERVAL_MS)
   expect([updated.size, feed.hasUnsentFacts]).toEqual([20, false])
+})
+
+test('spreads the history of a large class over ticks for a page that opens late', () => {
+  const { feed } = followRound(20)
+  const send = vi.fn<Page['send']>()
+  const updatedCount = () =>
+    new Set(send.mock.calls.flatMap(([, body]) => ('badges' in body ? [body.cluster] : []))).size
+  feed.sendSnapshot({ send, close() {} }, 0)
+  vi.advanceTimersByTime(1)
+  // The two pages watch different clusters.
+  expect(updatedCount()).toBe(2)
+  feed.tick(0)
+  vi.advanceTimersByTime(TICK_INTERVAL_MS)
+  expect(updatedCount()).toBe(20)
 })
