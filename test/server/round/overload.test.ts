@@ -40,7 +40,7 @@ test('an instructor view that opens late gets every fact, and then the same mess
   }
   const runUntil = async (atMs: number): Promise<void> => {
     cluster.sim.runUntil(atMs)
-    feed.handleAdvance(cluster)
+    feed.scheduleUpdate(cluster)
     for (let n = 0; n < 50; n++) await nextTurn()
   }
   const early = openPage()
