@@ -11,6 +11,7 @@ import type { Phase } from './phase.ts'
 import type { Question } from './questions/question.ts'
 import type { SurveyStates } from './questions/surveys.ts'
 import type { ServerError } from './errors.ts'
+import type { TakeHomeSheet } from './take-home.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
@@ -51,6 +52,8 @@ export interface ClassRecord {
   earlierSeatings?: PackedSeatings
   /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
+  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  takeHome?: readonly TakeHomeSheet[]
   /** Absent until an instructor changes the default. */
   scale?: GradingScale
   /** Number of votes opened so far. Absent means 0. */

@@ -5,6 +5,7 @@ import type { RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise } from '../classroom/exercises.ts'
 import type { GradingScale } from '../classroom/grading-scale.ts'
 import type { Json } from '../sim/model/types.ts'
+import type { TakeHomeSheet } from '../classroom/take-home.ts'
 
 export type { RosterEntry }
 
@@ -40,6 +41,13 @@ export function parseItemKey(key: string): WorkItem | null {
 export type Occasion = { round: number } | { homework: string }
 
 export const formatOccasion = (when: Occasion): string => ('round' in when ? `r${when.round}` : `h${when.homework}`)
+
+/** Returns the item as which a take-home worksheet is handed in. */
+export const takeHomeItemOf = ({ sheet, round }: TakeHomeSheet): WorkItem => ({
+  kind: 'sheet',
+  name: sheet,
+  occasion: formatOccasion({ round }),
+})
 
 /** Parses the result of `formatOccasion`. Returns null for any other string. */
 export function parseOccasion(occasion: string): Occasion | null {
@@ -136,6 +144,8 @@ export interface ClassWork {
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
+  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  takeHome?: readonly TakeHomeSheet[] | undefined
   /** Absent until an instructor changes the default. */
   scale?: GradingScale | undefined
 }
@@ -175,6 +185,8 @@ export interface OwnWork {
   /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]
+  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  takeHome?: readonly TakeHomeSheet[] | undefined
   pieces: readonly OwnPieceSummary[]
 }
 

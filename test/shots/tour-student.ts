@@ -87,7 +87,7 @@ export async function tourStudentQuestions({
   await capture('instructor-ask-form', instructorView)
   await instructorView.getByRole('radio', { name: 'Yes or no' }).click()
   await instructorView.getByRole('button', { name: 'Pause and ask the class' }).click()
-  await student.getByText('Press its number, or click.').waitFor()
+  await student.getByText('Press its key, or click.').waitFor()
   await capture('round-question', student, true)
   await student.waitForTimeout(PRESS_GUARD_MS)
   await student.keyboard.press('2')

@@ -4,7 +4,7 @@ import type { OwnWork } from '#shared/wire/work.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { seatFragment } from '../../link/storage/seats.ts'
-import { listHomework, gradedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
+import { listHomework, listTakeHome, gradedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
 import type { GradedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '#text/homework'
 import { texts as sheetTexts } from '#text/sheet'
@@ -25,9 +25,18 @@ const gradedSheetPath = (code: string, { sheet, occasion }: GradedSheet): string
 /** Lists a student's open homework and latest grades. Renders nothing if there are neither. */
 export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: OwnWork }) {
   const [open, graded] = [listHomework(ownWork, Date.now()), gradedSheets(ownWork).slice(0, GRADES_MAX)]
-  if (open.length + graded.length === 0) return null
+  const takeHome = listTakeHome(ownWork)
+  if (takeHome.length + open.length + graded.length === 0) return null
   return (
     <ul class="open-homework" aria-label={texts.open.title}>
+      {takeHome.map(({ sheet, round, isDone }) => (
+        <li key={sheet}>
+          <a href={sheetPath({ code, sheet, occasion: { round } }) + seatFragment(code)} target="_blank" rel="noopener">
+            {texts.title}: {sheetTitle(sheet)}
+          </a>{' '}
+          {isDone && <small>{texts.open.done}</small>}
+        </li>
+      ))}
       {open.map(({ exercise, isDone, lateMs }) => (
         <li key={exercise.id}>
           <a href={homeworkPath(code, exercise.id)} target="_blank" rel="noopener">

@@ -11,14 +11,14 @@ async function fetchLastMission(code: string, token: string | null): Promise<str
   return typeof rounds === 'string' ? null : (rounds[0]?.mission ?? null)
 }
 
-/** Links from a class to its worksheets. `mission` is the mission just played, if the page knows it. */
-export function ClassSheetLinks({ code, mission }: { code: string; mission?: string }) {
+/** Links to a class's worksheets. `mission` is the one just played, if known. Null links only to the list. */
+export function ClassSheetLinks({ code, mission }: { code: string; mission?: string | null | undefined }) {
   const loaded = useLoaded(
     () =>
       Promise.all([
         import('./sheet-links.tsx'),
         import('../../link/page/sheet-address.ts'),
-        mission ?? fetchLastMission(code, findSeatToken(code)),
+        mission === undefined ? fetchLastMission(code, findSeatToken(code)) : mission,
       ]),
     [mission],
   )

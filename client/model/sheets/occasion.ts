@@ -14,13 +14,15 @@ export const piecesForSheet = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: Sheet
 /**
  * Chooses the round that a worksheet refers to when the URL does not say. A student continues a started sheet, and sees
  * a submitted one until they play another round that it applies to. A lesson's closing challenge is passed over,
- * because it may have no decisions to ask about. `played` has the latest round first.
+ * because it may have no decisions to ask about. A worksheet that was just assigned to take home opens as that
+ * assignment. `played` has the latest round first.
  */
 export function defaultSheetRound(
   sheet: SheetId,
-  own: Pick<OwnWork, 'round' | 'pieces'>,
+  own: Pick<OwnWork, 'round' | 'pieces' | 'takeHome'>,
   played: readonly PlayedRound[],
 ): number {
+  if (own.takeHome?.some(assigned => assigned.sheet === sheet && assigned.round === own.round)) return own.round
   const [latest] = piecesForSheet(own, sheet)
     .flatMap(({ item, handed }) => {
       const occasion = parseOccasion(item.occasion)

@@ -4,7 +4,7 @@ import type { Exercise } from '#shared/classroom/exercises.ts'
 import { isSheetId, sheetsForMission } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
-import { itemKey, formatOccasion, parseOccasion } from '#shared/wire/work.ts'
+import { itemKey, formatOccasion, parseOccasion, takeHomeItemOf } from '#shared/wire/work.ts'
 import type { WorkItem, Grade, Occasion, OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
 /** How long unsubmitted homework stays listed after its deadline. */
@@ -21,6 +21,18 @@ export function listHomework(
   return own.exercises
     .map(exercise => ({ exercise, isDone: isSubmitted(own, roundItemOf(exercise)), lateMs: nowMs - exercise.dueAtMs }))
     .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_LISTED_MS))
+}
+
+/** Returns the worksheets that were last assigned to take home. A submitted one is listed until the next round. */
+export function listTakeHome(
+  own: Pick<OwnWork, 'pieces' | 'round' | 'takeHome'>,
+): { sheet: SheetId; round: number; isDone: boolean }[] {
+  const { takeHome = [] } = own
+  return takeHome.flatMap(({ sheet, round }) => {
+    const isDone = isSubmitted(own, takeHomeItemOf({ sheet, round }))
+    const isListed = round === (isDone ? own.round : takeHome.at(-1)?.round)
+    return isListed && isSheetId(sheet) ? [{ sheet, round, isDone }] : []
+  })
 }
 
 /**

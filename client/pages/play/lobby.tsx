@@ -11,8 +11,7 @@ import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { TableForm } from './table-form.tsx'
-import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
-import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
+import { OwnHomework, OwnRounds, OwnSheetLinks, useOwnWork } from './own-rounds.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { CoachButton } from './coach/use-coach.tsx'
 import type { CoachControl } from './coach/use-coach.tsx'
@@ -148,7 +147,7 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
               <KeyIdeas />
             </OwnRounds>
           )}
-          {lobby.roundNumber > 0 && <ClassSheetLinks code={game.code} />}
+          {lobby.roundNumber > 0 && <OwnSheetLinks code={game.code} work={work} />}
           {mission && !lobby.isBetweenLessons && (
             <p class="three-mission">
               {texts.nextMission}: <b>{mission.title}</b>

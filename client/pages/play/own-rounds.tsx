@@ -44,8 +44,15 @@ function useWorkModule(isWanted: boolean): typeof Work | null {
 
 /** Shows the student's open homework and latest grades. */
 export function OwnHomework({ work }: { work: SeatWork | null }) {
-  const module = useWorkModule(work !== null && work.ownWork.exercises.length + work.ownWork.pieces.length > 0)
+  const { exercises = [], takeHome = [], pieces = [] } = work?.ownWork ?? {}
+  const module = useWorkModule(exercises.length + takeHome.length + pieces.length > 0)
   return module === null || work === null ? null : <module.OpenHomeworkList {...work} />
+}
+
+/** Links to the worksheets. It suggests that of the latest round, unless the lesson has assigned its own. */
+export function OwnSheetLinks({ code, work }: { code: string; work: SeatWork | null }) {
+  const isAssigned = work?.ownWork.takeHome?.some(({ round }) => round === work.ownWork.round) === true
+  return <ClassSheetLinks code={code} mission={isAssigned ? null : undefined} />
 }
 
 /** Shortcuts to the student's work after a round of `mission`. */
@@ -92,7 +99,7 @@ export function ClassEnded({ game }: { game: StudentSession }) {
         <h1>{texts.ended}</h1>
         <OwnHomework work={work} />
         <OwnRounds game={game} />
-        <ClassSheetLinks code={game.code} />
+        <OwnSheetLinks code={game.code} work={work} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}
         </Button>

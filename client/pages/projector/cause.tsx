@@ -9,6 +9,7 @@ import { BoardPicture } from '../../components/stage/board-picture.tsx'
 import { describeChosenCause } from '../../localized/chosen-cause-text.ts'
 import { texts } from '#text/projector'
 import { Screen } from './screen.tsx'
+import { voteKeysOf } from '../../model/vote-keys.ts'
 import './cause.css'
 
 const t = texts.cause
@@ -60,12 +61,13 @@ function VoteStatus({ open, firstVote, tally, answerCount, participantCount }: Q
 interface BallotOptionProps {
   label: string
   index: number
+  shortcut: string | undefined
   vote: QuestionView | null
   isMarked: boolean
 }
 
 /** Shows an option and, once they are disclosed, its votes. */
-function BallotOption({ label, index, vote, isMarked }: BallotOptionProps) {
+function BallotOption({ label, index, shortcut, vote, isMarked }: BallotOptionProps) {
   const count = vote?.tally?.[index]?.count
   const firstCount = vote?.firstVote?.tally?.[index]?.count
   return (
@@ -73,7 +75,7 @@ function BallotOption({ label, index, vote, isMarked }: BallotOptionProps) {
       class={isMarked ? 'is-right' : undefined}
       style={{ '--share': `${(100 * (count ?? 0)) / Math.max(1, vote?.answerCount ?? 0)}%` }}
     >
-      <b>{isMarked ? '✓' : index + 1}</b> <span>{label}</span>
+      <b>{isMarked ? '✓' : shortcut}</b> <span>{label}</span>
       {count !== undefined && (
         <p>
           {t.votes({ count })} {firstCount !== undefined && <small>{t.firstVotes({ count: firstCount })}</small>}
@@ -112,6 +114,7 @@ export function ProjectorCause({ cause, vote, isAnswered }: ProjectorCauseProps)
                 key={label}
                 label={label}
                 index={index}
+                shortcut={voteKeysOf(ballot.options)[index]}
                 vote={vote}
                 isMarked={isAnswered && index === ballot.rightIndex}
               />

@@ -4,6 +4,7 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
 import { useFittedText } from '../../components/hooks/use-fitted-text.ts'
 import { texts } from '#text/projector'
+import { voteKeysOf } from '../../model/vote-keys.ts'
 import './poll.css'
 
 interface ProjectorPollProps {
@@ -29,7 +30,7 @@ export function ProjectorPoll({ question, header, card = null }: ProjectorPollPr
             <ol class="projector-options">
               {question.options.map((option, index) => (
                 <li key={option}>
-                  <b class="mono">{index + 1}</b> <span>{option}</span>
+                  <b class="mono">{voteKeysOf(question.options)[index]}</b> <span>{option}</span>
                 </li>
               ))}
             </ol>

@@ -110,6 +110,11 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
                   {texts.tools.report}
                 </a>
               )}
+              {document.fullscreenEnabled && (
+                <Button kind="quiet" onClick={() => void document.documentElement.requestFullscreen()}>
+                  {texts.tools.fullScreen}
+                </Button>
+              )}
               <FilePicker label={texts.open.other} kind="button button-quiet" onFile={onFile} />
             </Menu>
           </>

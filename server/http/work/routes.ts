@@ -95,6 +95,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
         formerIds: entry === undefined ? [] : mergedTokensOf(entry).map(token => token.id),
         round: roundNumberOf(record, record.round),
         exercises: record.exercises ?? [],
+        takeHome: record.takeHome,
         pieces,
       }
     }),
@@ -136,7 +137,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       const students = toRoster(record, new Set(rows.map(({ student }) => student)))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       const { title, exercises = [], isListClosed = false } = record
-      return { title, open, students, isListClosed, pieces, exercises, scale: record.scale }
+      return { title, open, students, isListClosed, pieces, exercises, takeHome: record.takeHome, scale: record.scale }
     }),
   )
 

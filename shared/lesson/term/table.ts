@@ -55,12 +55,17 @@ export interface TermTableData {
   rows: readonly StudentRow[]
 }
 
-/** Builds the table, with rows in roster order. `rounds` must be oldest first. */
+/** Returns whether it is known that no student played a round, as when it was ended at 0:00. */
+const isUnplayed = ({ clusters }: SeatedRound, computed: ComputedRounds): boolean =>
+  clusters.every(({ id }) => computed.get(id)?.seats.every(({ played }) => played === 0) === true)
+
+/** Builds the table, with rows in roster order, and without rounds that nobody played. `finished` is oldest first. */
 export function buildTermTable(
   { students, pieces }: ClassWork,
-  rounds: readonly SeatedRound[],
+  finished: readonly SeatedRound[],
   computed: ComputedRounds,
 ): TermTableData {
+  const rounds = finished.filter(round => !isUnplayed(round, computed))
   const items = itemsOf(pieces)
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
   return {

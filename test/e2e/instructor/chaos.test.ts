@@ -248,7 +248,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     await other.getByRole('combobox', { name: 'Mission' }).selectOption('election')
     await showAdvanced(other)
     await other.getByRole('button', { name: /^Use "Distributed systems/ }).click()
-    await other.getByText('3 faults come by the fault plan').waitFor()
+    await other.getByText('injects 3 faults').waitFor()
     const broken = await app.visit('/instructor#plan=AAAA')
     await broken.getByText('The link carries no fault plan').waitFor()
   })

@@ -19,10 +19,11 @@ describe.skipIf(isMissing('headless'))('the survey before the course', () => {
     const page = await app.visit(`/play?code=${opened.code}#name=Ann`)
     for (const [n, id] of SURVEY_QUESTIONS.entries()) {
       if (n === 3) {
-        await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
-        await page.getByText('Press its number, or click.').waitFor()
+        await expectOk(instructor.command({ kind: 'ask', text: 'How many?', options: ['0', '1', '2'] }))
+        await page.getByText('Press its key, or click.').waitFor()
+        await page.keyboard.press('c')
         await page.keyboard.press('2')
-        await page.getByText('Answered.').waitFor()
+        await page.getByRole('button', { name: /^2/, pressed: true }).waitFor()
         await expectOk(instructor.command({ kind: 'dismiss' }))
       }
       if (n === 5) await page.reload()

@@ -51,7 +51,7 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'card', card: 'silence' } }))
   await instructorView.getByText('Question and answer').waitFor()
   await instructorView.keyboard.press('a')
-  await student.getByText('Press its number, or click.').waitFor()
+  await student.getByText('Press its key, or click.').waitFor()
   await allSend('answer', index => ({ question: 3, option: index % 3, confidence: 75 }))
   await projector.getByText('9 of 10 have answered').waitFor()
   await capture('asking-card-projector', projector, true)
@@ -72,7 +72,9 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
   await instructorView.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).first().click()
   for (const [index] of CORRECT_OPTIONS.entries()) {
     await student.locator('h3:focus', { hasText: `Question ${index + 1} of 8` }).waitFor()
-    await student.keyboard.press('5')
+    await student.keyboard.press(
+      (await student.locator('.question-options button').last().getAttribute('aria-keyshortcuts'))!,
+    )
     await student.getByText('your answer', { exact: true }).waitFor()
     if (index === 2) await capture('asking-survey', student)
     await student.keyboard.press('Enter')

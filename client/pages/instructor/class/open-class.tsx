@@ -92,6 +92,7 @@ export function OpenClassPage() {
               {texts.open.button}
             </Button>
           </form>
+          <p class="quiet">{texts.open.classListHint}</p>
           <PendingPlanNotice />
           {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {errorText !== null && <Notice kind="error">{errorText}</Notice>}

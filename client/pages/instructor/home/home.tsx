@@ -1,8 +1,6 @@
 // The home of a class: its next lesson, past lessons, homework and grades. It names no student, so it can be projected.
 
 import type { ComponentChildren } from 'preact'
-import { useMemo } from 'preact/hooks'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
@@ -11,7 +9,6 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
-import { loadSessionPlans } from '../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../localized/course.ts'
 import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
@@ -19,7 +16,7 @@ import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { NextButton } from '../frame/bottom-bar.tsx'
-import { chooseActivity } from '../lobby/activity.ts'
+import { chooseActivity, ownVersionOf, useSavedPlans } from '../lobby/activity.ts'
 import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planName, runningStepName } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
@@ -87,18 +84,12 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
 
 const leaveHome = (): void => void (requestedPage.value = 'class')
 
-/** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
-const ownVersionOf = (plan: SessionPlan): SessionPlan =>
-  loadSessionPlans().find(
-    ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
-  ) ?? plan
-
 /** Leads back to the lesson in progress, or else offers the next one. `lessons` is null until they have loaded. */
 function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonly PastLesson[] | null }) {
   const running = session.runningPlan.value
   const entry = lessons && nextInCourse(courseEntries, lessons)
-  // A dialog that has just closed may have saved a lesson.
-  const plan = useMemo(() => entry && ownVersionOf(lessonOfClass(entry)), [entry, session.sheet.value])
+  useSavedPlans(session)
+  const plan = entry && ownVersionOf(lessonOfClass(entry))
   if (running !== null)
     return (
       <>

@@ -1,4 +1,4 @@
-import { gradingStatusOf } from '#shared/wire/work.ts'
+import { gradingStatusOf, itemKey, takeHomeItemOf } from '#shared/wire/work.ts'
 import { texts } from '#text/class-home'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
@@ -6,6 +6,7 @@ import { formatSubmitted } from '../../../components/homework/hand-ins.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
+import { sheetName } from '../session/names.ts'
 
 const POLL_INTERVAL_MS = 10_000
 
@@ -41,6 +42,13 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
             <a {...linkTo('homework', exercise.id)}>{exerciseTitle(exercise)}</a>{' '}
             <small>{formatSubmitted(work, exercise)}</small>{' '}
             <small>{texts.due({ date: formatDateTime(exercise.dueAtMs) })}</small>
+          </p>
+        ))}
+        {work.takeHome?.toReversed().map(assigned => (
+          <p key={itemKey(takeHomeItemOf(assigned))}>
+            <a {...linkTo('sheets')}>{sheetName(assigned.sheet)}</a>{' '}
+            <small>{formatSubmitted(work, takeHomeItemOf(assigned))}</small>{' '}
+            {assigned.round > 0 && <small>{texts.setAfter({ round: assigned.round })}</small>}
           </p>
         ))}
         <a class="button" {...linkTo('homework', 'new')}>

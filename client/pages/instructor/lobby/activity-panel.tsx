@@ -11,7 +11,7 @@ import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps } from '../state/session.ts'
-import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
+import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf, useSavedPlans } from './activity.ts'
 import type { Activity } from './activity.ts'
 import { StageField } from '../setup/stage-field.tsx'
 import { texts as stageTexts } from '#text/stages'
@@ -21,6 +21,7 @@ const texts = instructorTexts.activities
 /** Offers the first lesson, a mission's lesson or a single round, and the mission. */
 export function ActivityPanel({ session, lobby }: SessionProps) {
   const titleId = useId()
+  useSavedPlans(session)
   const plan = chosenPlan(lobby)
   const chooseMission = (missionId: string, position?: string): void => {
     if (position !== undefined) chooseActivity('single')
@@ -56,7 +57,7 @@ function ActivityOption({ activity, lobby }: Pick<SessionProps, 'lobby'> & { act
   return (
     <label class={isChosen ? 'activity is-chosen' : 'activity'}>
       <input type="radio" name="activity" checked={isChosen} onChange={() => chooseActivity(activity)} />
-      <b>{name}</b>{' '}
+      <b>{plan?.title ?? name}</b>{' '}
       <span>{directTexts.minutes.option({ minutes: plan === null ? lobby.minutes : plannedMinutes(plan) })}</span>{' '}
       <span>{description}</span>
       {isChosen && plan !== null && <PlanOutline plan={plan} />}

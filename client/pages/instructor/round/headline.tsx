@@ -12,6 +12,7 @@ import { texts as all } from '#text/instructor-view'
 import { formatNames, formatTables } from '../class/seat-text.ts'
 import { selectedCluster, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
+import { isWaitingToRun } from './time-controls.tsx'
 
 const texts = all.attention
 
@@ -52,7 +53,7 @@ export function Headline({ session, lobby }: SessionProps) {
   subscribeToFacts(session)
   const mission = session.mission()
   if (mission === null) return null
-  const [first, ...others] = currentAlerts({ session, lobby })
+  const [first, ...others] = isWaitingToRun(lobby) ? [] : currentAlerts({ session, lobby })
   // The safety panel already shows the cause in the selected cluster.
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
@@ -82,6 +83,7 @@ export function Headline({ session, lobby }: SessionProps) {
 
 /** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
 function describeClassStatus({ session, lobby }: SessionProps) {
+  if (isWaitingToRun(lobby)) return { title: texts.notStarted, details: texts.notStartedAdvice }
   const clusters = session.classView.value?.clusters ?? []
   const violatedCount = clusters.filter(({ result }) => result.safety.causes > 0).length
   const away = lobby.clusters.flatMap(({ seats }) => seats.filter(isAway))

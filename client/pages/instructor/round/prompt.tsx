@@ -16,8 +16,7 @@ import { nextPollAction } from '../session/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { pauseAction } from './time-controls.tsx'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { isWaitingToRun, pauseAction } from './time-controls.tsx'
 import { texts as stageTexts } from '#text/stages'
 
 /** A question is due this long after its runbook entry, so that the students have met the situation. Simulated ms. */
@@ -39,8 +38,7 @@ export function useRoundPrompt({ session, lobby }: SessionProps): Pick<BottomBar
     if (question.text === plannedQuestion) markPausedVoteAsked(lobby)
     return { prompt: { kind: 'ask', text: question.text }, action: nextPollAction(session, question, pause) }
   }
-  if (isSliderChallenge(lobby) && lobby.paused && lobby.elapsedMs === 0)
-    return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: { ...pause, label: stageTexts.run } }
+  if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
   const { entry, questionAgeMs, findCause } = currentRunbookState(session, lobby)
   const wanted = running === null ? entry?.question : plannedQuestion
   const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)

@@ -5,7 +5,13 @@ import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/clas
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { cueAt, firstUnskippedCueIndex, roundNumberOfStep, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
+import {
+  cueAt,
+  firstUnskippedCueIndex,
+  roundNumberOfStep,
+  shortenedCueMinutes,
+  stageOfCue,
+} from '#shared/lesson/sessions/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/sessions/cues.ts'
 import { conceptsLecture, firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
@@ -16,6 +22,7 @@ import { texts as cardIndex } from '#text/lesson/card-index'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts } from '#text/session'
 import { texts as scriptTexts } from '#text/session-scripts'
+import { texts as stageTexts } from '#text/stages'
 
 export const conceptCardName = (id: string): string => (isConceptCardId(id) ? cardIndex[id].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
@@ -43,9 +50,14 @@ export function planName(plan: Pick<SessionPlan, 'ready' | 'title'> & { mission:
 export const planNameAndLength = (plan: SessionPlan): string =>
   texts.titles.long({ title: planName(plan), minutes: plannedMinutes(plan) })
 
-/** Returns a step's name, numbered if the plan has several steps of that kind. */
+/**
+ * Returns a step's name, numbered if the plan has several steps of that kind. A round is named by its stage instead,
+ * because its number depends on the rounds that the class has played before.
+ */
 export function stepName({ steps }: SessionPlan, index: number): string {
   const kind = steps[index]?.kind ?? 'orient'
+  const round = steps[index]?.cues.find(cue => cue.kind === 'round')
+  if (kind === 'play') return round === undefined ? texts.steps.play : stageTexts.names[stageOfCue(round)]
   const sameKindIndexes = steps.flatMap((step, stepIndex) => (step.kind === kind ? [stepIndex] : []))
   return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
 }

@@ -4,7 +4,8 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { digitOf } from '../../../model/read-key.ts'
+import { shortcutOf } from '../../../model/read-key.ts'
+import { optionOfKey, voteKeysOf } from '../../../model/vote-keys.ts'
 
 /** The three selectable confidence levels, in percent. */
 export const confidences = [50, 75, 95] as const
@@ -37,8 +38,9 @@ interface OptionButtonsProps {
   onChoose: (index: number) => void
 }
 
-/** A question's options, as buttons with digit shortcuts. */
+/** A question's options, as buttons with keyboard shortcuts. */
 export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
+  const keys = voteKeysOf(options)
   return (
     <div class="question-options">
       {options.map((option, index) => (
@@ -47,11 +49,11 @@ export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps)
           key={index}
           class={chosen === index ? 'key key-hot is-chosen' : 'key key-rest'}
           aria-pressed={chosen === index}
-          aria-keyshortcuts={String(index + 1)}
+          aria-keyshortcuts={keys[index]}
           onClick={() => onChoose(index)}
         >
           <span class="key-cap" aria-hidden="true">
-            {index + 1}
+            {keys[index]}
           </span>
           <span class="key-words">
             <b>{option}</b>
@@ -63,9 +65,9 @@ export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps)
   )
 }
 
-/** Handles a digit key while a question is open. Set by the mounted `QuestionSheet`. */
-let answerHandler: (digit: number) => void = () => undefined
-export const answerQuestionByDigit = (digit: number): void => answerHandler(digit)
+/** Votes for an option of the open question. Set by the mounted `QuestionSheet`. */
+let answerHandler: (option: number) => void = () => undefined
+export const answerQuestion = (option: number): void => answerHandler(option)
 
 /**
  * Shows the instructor's question over the board, with its options and a confidence picker, and afterwards the class's
@@ -87,9 +89,7 @@ export function QuestionSheet({ game }: { game: StudentSession }) {
   const answer = (option: number, confidence: Confidence | null): void => {
     void game.answer(question.n, option, confidence).then(setRefusal)
   }
-  answerHandler = digit => {
-    if (digit <= question.options.length) answer(digit - 1, selectedConfidence)
-  }
+  answerHandler = option => answer(option, selectedConfidence)
   return (
     <section class="question" aria-label={texts.questionTitle}>
       <p class="question-kicker" aria-live="polite">
@@ -121,13 +121,14 @@ export function QuestionSheet({ game }: { game: StudentSession }) {
   )
 }
 
-/** Shows the question outside a round, and handles its digit shortcuts itself. */
+/** Shows the question outside a round, and handles its keyboard shortcuts itself. */
 export function StandaloneQuestion({ game }: { game: StudentSession }) {
   useShortcutKeys(event => {
-    const digit = digitOf(event)
-    if (digit === null || game.student.question.value?.open !== true) return
+    const question = game.student.question.value
+    const option = question?.open === true ? optionOfKey(question.options, shortcutOf(event)) : -1
+    if (option < 0) return
     event.preventDefault()
-    answerQuestionByDigit(digit)
+    answerQuestion(option)
   })
   return <QuestionSheet game={game} />
 }

@@ -38,11 +38,12 @@ import type { MenuItem } from './menu.tsx'
 import { Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
 import { PlayLayout } from './play-layout.tsx'
 import { PastSettings, PolicyCard } from './policy.tsx'
-import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
+import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
 import { SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { ChallengeGoal } from '../../../components/mission-stage/challenge-goal.tsx'
+import { optionOfKey } from '../../../model/vote-keys.ts'
 
 const REFRESH_MS = 200
 /** A situation plays one warning sound when it has less time left than this. */
@@ -167,8 +168,9 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
     const digit = digitOf(event)
     if (readKey(event) === '?') drawer.toggle(RULES_DRAWER)
     else if (readKey(event) === 'Escape') (drawer.openId === null ? cards.cancel : drawer.close)()
-    else if (digit !== null && isQuestionOpen) {
-      if (questionGuard.accepts('key', performance.now())) answerQuestionByDigit(digit)
+    else if (isQuestionOpen) {
+      const option = optionOfKey(question.options, shortcutOf(event))
+      if (option >= 0 && questionGuard.accepts('key', performance.now())) answerQuestion(option)
     } else if ((digit !== null || shortcutOf(event) === WAIT_KEY) && game.isBotPlaying.value) game.resumeControl()
     else if (shortcutOf(event) === SKIP_KEY && drawer.openId === null) skipAhead?.()
   })

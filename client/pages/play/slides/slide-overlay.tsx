@@ -68,7 +68,11 @@ function FullScreenDialog({ onClose, children }: { onClose(): void; children: pr
 }
 
 /** Returns null for slides that appear only in the projector view. */
-function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
+function renderSlide(
+  slide: Slide,
+  sinceMs: number,
+  { code, roundNumber: round }: LobbyView,
+): preact.JSX.Element | null {
   const sheetUrl = (sheet: string, question?: number, untilMs?: number): string =>
     sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
     seatFragment(code)

@@ -11,7 +11,8 @@ import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts as all } from '#text/survey'
 import { OptionButtons } from '../round/question.tsx'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
-import { digitOf, readKey } from '../../../model/read-key.ts'
+import { readKey, shortcutOf } from '../../../model/read-key.ts'
+import { optionOfKey } from '../../../model/vote-keys.ts'
 
 /** Fallback for when browser storage is unavailable. */
 let draftInMemory: string | null = null
@@ -59,6 +60,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const order = orders[index]
   if (id === undefined || order === undefined) return null
   const { question, options } = surveyText[id]
+  const labels = order.map(option => options[option] ?? texts.unknown)
   const chosen = choices[index]
   const isLast = index === QUESTION_COUNT - 1
 
@@ -80,9 +82,9 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   }
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.altKey || event.metaKey || event.repeat) return
-    const digit = digitOf(event)
-    if (digit !== null) {
-      choose(digit - 1)
+    const pressed = optionOfKey(labels, shortcutOf(event))
+    if (pressed >= 0) {
+      choose(pressed)
       heading.current?.focus()
     } else if (readKey(event) === 'Enter' && event.target === heading.current) void advance()
   }
@@ -92,11 +94,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
       <h3 ref={heading} tabIndex={-1}>
         <small>{texts.place({ n: index + 1, count: QUESTION_COUNT })}</small> {question}
       </h3>
-      <OptionButtons
-        options={order.map(option => options[option] ?? texts.unknown)}
-        chosen={order.indexOf(chosen ?? -1)}
-        onChoose={choose}
-      />
+      <OptionButtons options={labels} chosen={order.indexOf(chosen ?? -1)} onChoose={choose} />
       <p role="status">{isSending ? texts.sending : (errorText ?? (isLast && chosen !== undefined && texts.ready))}</p>
       <div class="survey-ways">
         <Button kind="quiet" onClick={onLater}>

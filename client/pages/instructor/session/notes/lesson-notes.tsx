@@ -14,6 +14,7 @@ import { pausedVoteOf } from '../paused-vote.ts'
 import { Markdown } from '../../../../components/slides/markdown.tsx'
 import { texts as voteTexts } from '#text/vote'
 import { isChallengeCue, ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
+import { voteKeysOf } from '../../../../model/vote-keys.ts'
 import './lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
@@ -87,8 +88,10 @@ function Answers({ options, right }: QuestionCue) {
   return (
     <div class="markdown">
       <ol>
-        {options.map(option => (
-          <li key={option}>{option}</li>
+        {options.map((option, index) => (
+          <li key={option} style={{ listStyleType: `'${voteKeysOf(options)[index]}. '` }}>
+            {option}
+          </li>
         ))}
       </ol>
       {right !== undefined && (
