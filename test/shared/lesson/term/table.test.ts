@@ -37,8 +37,8 @@ describe('computeRoundMetrics', () => {
     ])
   })
 
-  test('a round that ended at 0:00 is left out of the term, but not while it is pending', () => {
-    const ended = computeRoundMetrics(mission, encodeRecording(played({ kind: 'end', atMs: 0 })))
+  test('a round that nobody played is left out of the term, but not while it is pending', () => {
+    const ended = { ...metrics!, seats: metrics!.seats.map(seat => ({ ...seat, played: 0 })) }
     const table = buildTermTable(work, rounds, new Map(rounds[0]!.clusters.map(({ id }) => [id, ended])))
     expect(table.rounds).toEqual(rounds.slice(1))
     expect(table.rows[0]?.participations).toHaveLength(rounds.length - 1)
