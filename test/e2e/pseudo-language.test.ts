@@ -33,9 +33,10 @@ const UNTRANSLATED_WORDS = new Set([
   'English',
   // The whole class must call a cluster by one name, whatever each student's language.
   ...CLUSTER_NAMES,
-  // A typed name, a key on the keyboard and a unit's symbol.
+  // A typed name, keys on the keyboard and a unit's symbol.
   'Ana',
   'Esc',
+  'Tab',
   'ms',
 ])
 /** The logo, and the authors and titles of papers. */

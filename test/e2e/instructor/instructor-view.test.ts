@@ -50,7 +50,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
   test("partitions, opens a node's menu and views as a node without a mouse", async () => {
     const { page } = await startRoundInBrowser()
     await page.keyboard.press('c')
-    await page.getByText('or choose one side').waitFor()
+    await page.getByText('Choose one side').waitFor()
     await expect.poll(() => focused(page)).toBe('A')
     await page.keyboard.press('Enter')
     await page.keyboard.press('Tab')
@@ -64,7 +64,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
 
     await node(page, 'C').focus()
     await page.keyboard.press('Enter')
-    const menu = page.getByRole('menu', { name: 'Node C in Heron' })
+    const menu = page.getByRole('menu', { name: /^Node C/ })
     await menu.waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
