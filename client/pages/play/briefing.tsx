@@ -8,7 +8,7 @@ import { usePreloadStage } from './lobby.tsx'
 import { CoachButton } from './coach/use-coach.tsx'
 import type { CoachControl } from './coach/use-coach.tsx'
 import { ClusterRoster } from './cluster-roster.tsx'
-import { TableForm } from './table-form.tsx'
+import { TableLink } from './table-form.tsx'
 import { ScreenGuide, RuleList } from './round/rule-card.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
@@ -78,7 +78,6 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
             </div>
           )}
           {isCoachDue && <CoachButton coach={coach} canSkip />}
-          <TableForm game={game} />
         </section>
         {!isCoachDue && (
           <section class="briefing-rules">
@@ -95,7 +94,9 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
           </section>
         )}
       </main>
-      <ClusterRoster game={game} note={texts.instructorStarts} />
+      <ClusterRoster game={game} note={texts.instructorStarts}>
+        <TableLink game={game} />
+      </ClusterRoster>
       <DisconnectedBanner game={game} />
       <GlossaryTooltip />
     </div>

@@ -1,11 +1,19 @@
+import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
+interface ClusterRosterProps {
+  game: StudentSession
+  note: string
+  /** Shown below the cluster's name. */
+  children?: ComponentChildren
+}
+
 /** Footer that lists the cluster's seats and what the class is waiting for. */
-export function ClusterRoster({ game, note }: { game: StudentSession; note: string }) {
+export function ClusterRoster({ game, note, children }: ClusterRosterProps) {
   const place = game.seating.value
   const [isLinkOpen, setLinkOpen] = useState(false)
   const module = useLoaded(() => (isLinkOpen ? import('./seat-link-dialog.tsx') : undefined), [isLinkOpen])
@@ -13,7 +21,10 @@ export function ClusterRoster({ game, note }: { game: StudentSession; note: stri
     <footer class="mates">
       {place !== null && (
         <>
-          <b class="mates-cluster">{place.cluster}</b>
+          <div>
+            <b class="mates-cluster">{place.cluster}</b>
+            {children}
+          </div>
           <ul>
             {place.seats.map(seat => {
               const isOwn = seat.node === place.node

@@ -3,6 +3,7 @@ import { TABLE_NUMBER_MAX } from '#shared/classroom/limits.ts'
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import { texts as all } from '#text/play'
 import { Button } from '../../components/controls.tsx'
+import { Dialog } from '../../components/dialog.tsx'
 import type { LobbySeat } from '../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
@@ -49,6 +50,23 @@ export function TableForm({ game }: { game: StudentSession }) {
         {error === null ? describeTable(own, seats) : <b>{error}</b>}
       </p>
     </form>
+  )
+}
+
+/** Opens the form in a dialog, for a screen that has no room for it. */
+export function TableLink({ game }: { game: StudentSession }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <button type="button" class="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {texts.open}
+      </button>
+      {isOpen && (
+        <Dialog name="table" title={texts.open} closeLabel={all.seatLink.close} onClose={() => setOpen(false)}>
+          <TableForm game={game} />
+        </Dialog>
+      )}
+    </>
   )
 }
 
