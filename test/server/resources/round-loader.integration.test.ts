@@ -46,6 +46,7 @@ async function startRunningClass(disk = createDiskLimits()) {
       await instructor.command({ kind: 'pause' })
       await instructor.command({ kind: 'end' })
       await until('the scores', () => ana.received.result)
+      await until('the stored facts', () => !session.roundLoader.isClosing)
     },
     restart: async (): Promise<ClassSession> => {
       await session.dispose()
