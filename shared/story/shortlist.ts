@@ -9,6 +9,8 @@ import type { RoundResult } from '../sim/model/results.ts'
 import { storyRankOf } from './class-stories.ts'
 
 export const SHORTLIST_LENGTH = 8
+/** A challenge without cards runs at high speed, and each of its recordings takes several times as long to replay. */
+const CHALLENGE_SHORTLIST_LENGTH = 2
 
 interface FinishedCluster {
   results: ResultWatcher
@@ -31,8 +33,9 @@ export function shortlistClusters(mission: Mission, clusters: readonly FinishedC
   const byCase = rankCases(clusters.flatMap(cluster => bestCasesOf(mission, cluster))).flat()
   const lucky = clusters.filter(({ result }) => result.safety.isLucky)
   const byWrongMoves = clusters.toSorted((a, b) => b.result.moves.wrong - a.result.moves.wrong)
+  const isLong = mission.stages.challenge.level === 'L3' && clusters.some(({ result }) => result.challenge)
   return [...new Set([...byStory.slice(0, 1), ...byCase.map(({ round }) => round), ...lucky, ...byWrongMoves])]
-    .slice(0, SHORTLIST_LENGTH)
+    .slice(0, isLong ? CHALLENGE_SHORTLIST_LENGTH : SHORTLIST_LENGTH)
     .map(cluster => clusters.indexOf(cluster))
     .toSorted((a, b) => a - b)
 }

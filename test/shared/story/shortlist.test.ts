@@ -27,6 +27,12 @@ describe('shortlistClusters', () => {
     expect(shortlistClusters(mission, [good, unnoticed, noQuorum])).toEqual([0, 1, 2])
   })
 
+  test('lists only two clusters of a challenge, one of them with the violation', () => {
+    const challenge = { objectives: [], violations: 0, isMet: false }
+    const clusters = [...times(7, good), noOverlap].map(one => ({ ...one, result: { ...one.result, challenge } }))
+    expect(shortlistClusters(mission, clusters)).toEqual([0, 7])
+  })
+
   test.each([
     ['one client noticed', [...times(59, unnoticed), noOverlap]],
     ['another mistake is more frequent', [...times(9, noQuorum), ...times(51, noOverlap)]],
