@@ -63,6 +63,8 @@ describe.skipIf(isMissing('headless'))('the class home', () => {
     )
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
     await page.getByRole('heading', { name: 'The challenge has not started' }).waitFor()
+    await expectOk(instructor.command({ kind: 'resume' }))
+    await page.getByRole('heading', { name: 'Clusters that meet the goal so far: 0 of 1' }).waitFor()
     await expectOk(instructor.command({ kind: 'end' }))
     await instructor.first('recordings')
     await expectOk(instructor.command({ kind: 'session-go', ...positions.at(-1)! }))

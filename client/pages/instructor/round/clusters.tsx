@@ -26,8 +26,8 @@ interface LiveClusterListProps extends SessionProps {
 }
 
 /**
- * Lists the clusters with their nodes, safety and availability. Those of the headline come first, then those with an
- * earlier violation, then those in which one student is not playing.
+ * Lists the clusters with their nodes, safety and availability. Those of the headline come first, then those in which
+ * a student is not playing, then those with an earlier violation, which can wait for the debrief.
  */
 export function LiveClusterList(props: LiveClusterListProps) {
   const { session, lobby } = props
@@ -42,7 +42,7 @@ export function LiveClusterList(props: LiveClusterListProps) {
   // A student who only hesitates does not count, or the rows would change places all the time.
   const lacksStudent = (cluster: ObservedCluster): boolean =>
     seatsOf(cluster).some(isAway) || idleOf(cluster).some(({ hasStandIn }) => hasStandIn)
-  const byUrgency = [...alerts.values(), ...clusters.filter(isViolated), ...clusters.filter(lacksStudent), ...clusters]
+  const byUrgency = [...alerts.values(), ...clusters.filter(lacksStudent), ...clusters.filter(isViolated), ...clusters]
 
   function renderDetails(cluster: ObservedCluster) {
     const nowMs = cluster.clock.at(performance.now())

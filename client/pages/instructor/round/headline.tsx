@@ -93,7 +93,10 @@ function describeClassStatus({ session, lobby }: SessionProps) {
   const missingCount = away.length + idle.length + (lobby.waiting?.length ?? 0)
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
   const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
-  const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : texts.nobody
+  const onTargetCount = clusters.filter(({ result }) => result.challenge?.isMet).length
+  const progress =
+    lobby.stage === 'challenge' ? texts.onTarget({ count: onTargetCount, all: clusters.length }) : texts.nobody
+  const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : progress
   return {
     title: violatedCount > 0 ? texts.violatedCount({ count: violatedCount, all: clusters.length }) : studentStatus,
     details: (
