@@ -112,27 +112,23 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     writeLobby(this.state, session)
   }
 
-  /** Sends the changes of the lobby state to all pages. */
-  #patch(session: ClassSession): void {
-    // Browsers extrapolate the timer from when they receive it, so a time that has waited for its patch is renewed.
-    const hasWaited = this.#patchTimer !== undefined
+  /**
+   * Updates the lobby state and sends its changes to all pages. The two must happen together: a page that got the whole
+   * state in between would apply the changes to its arrays a second time. Browsers extrapolate the timer from when they
+   * receive it, so `renewsTime` is needed after a join.
+   */
+  #patch(session: ClassSession, renewsTime = this.#patchTimer !== undefined): void {
     clearTimeout(this.#patchTimer)
     this.#patchTimer = undefined
     this.#guard('The lobby', () => {
-      writeLobby(this.state, session, hasWaited)
+      writeLobby(this.state, session, renewsTime)
       this.broadcastPatch()
     })
   }
 
-  #patchSoon(session: ClassSession): void {
-    if (this.clients.length <= SHARED_PATCHES.pagesMin) this.#patch(session)
+  #patchSoon(session: ClassSession, renewsTime?: true): void {
+    if (this.clients.length <= SHARED_PATCHES.pagesMin) this.#patch(session, renewsTime)
     else this.#patchTimer ??= setTimeout(() => this.#patch(session), SHARED_PATCHES.intervalMs)
-  }
-
-  /** Brings the state up to date for a page that is about to receive all of it. */
-  #prepareFullState(session: ClassSession): void {
-    writeLobby(this.state, session, true)
-    this.#patchSoon(session)
   }
 
   override async onJoin(client: Client, options: unknown): Promise<void> {
@@ -150,7 +146,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       const who = await session.join(join.value, page)
       if (who.role === 'instructor') allowLessonMessages(socketOf(client))
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
-      this.#prepareFullState(session)
+      this.#patchSoon(session, true)
       setTimeout(() => {
         if (client.state === ClientState.JOINING)
           this.#closeConnection(client, 'join-timeout', RECONNECT_CODE, TOO_SLOW)
