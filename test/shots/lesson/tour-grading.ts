@@ -2,7 +2,7 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import type { TourContext } from '../tour-context.ts'
-import { showClassHome, showDrawerSection } from '../../e2e/instructor/steps.ts'
+import { showClassHome } from '../../e2e/instructor/steps.ts'
 
 const STUDENTS = 14
 const SUBMISSION_COUNT = 11
@@ -47,7 +47,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.locator('li [aria-haspopup]').first().waitFor()
   await capture('grades-students', page)
   await page.goto(`${url}/instructor?lang=es#${code}`)
-  await showDrawerSection(page, 'Clase')
-  await page.getByRole('link', { name: 'Calificaciones' }).waitFor()
+  await page.getByRole('button', { name: 'Inicio de la clase' }).click()
+  await page.locator('.home-work').first().waitFor()
   await capture('grades-way-es', page)
 }
