@@ -57,6 +57,7 @@ describe.skipIf(isMissing('chromium'))('seating', () => {
     await view.getByRole('searchbox').fill('hero')
     await expect.poll(() => view.locator('.people b').count()).toBe(3)
     await expectOk(instructor.command({ kind: 'end' }))
+    await instructor.first('recordings')
     await expectOk(instructor.command({ kind: 'brief' }))
     await late.locator('.briefing-you').waitFor()
   })

@@ -63,7 +63,7 @@ describe.skipIf(isMissing('headless'))('the clicks of an instructor', () => {
 
       const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
       await page.getByRole('button', { name: /^Replay from/ }).waitFor()
-      await healButton(page, 'Drop').waitFor()
+      await healButton(page, 'Drop 100%').waitFor()
       expect(instructor.lobby.clusters).toHaveLength(8)
       // The stage is one tab stop, and counts as one control.
       const controls = [...(await visibleControls(page)), 'the stage']
