@@ -3,6 +3,7 @@
  * Reports missing browser features and uncaught errors. It does not depend on the page's code.
  */
 import { texts } from '#text/boot'
+import { configureZod } from './configure-zod.ts'
 import { findMissingFeatures } from './missing-features.ts'
 import { restoreQuery } from './query-copy.ts'
 import { BROWSER_VERSIONS_MIN } from './browser-versions.ts'
@@ -53,5 +54,6 @@ addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> })
   if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) showError(texts.failed, String(reason))
 })
 
+configureZod()
 restoreQuery()
 addEventListener('hashchange', () => restoreQuery() && location.reload())

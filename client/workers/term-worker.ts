@@ -1,12 +1,8 @@
 // A worker that analyses recordings, given as text, for the table of a class's results over the academic term.
 
-import { config } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { recordedMissionId } from '#shared/recording/format.ts'
-
-// The Content-Security-Policy forbids the code generation that Zod uses by default.
-config({ jitless: true })
 
 export interface TermRequest {
   text: string

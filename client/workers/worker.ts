@@ -1,6 +1,7 @@
 // The entry point of every Web Worker. The worker's name is its program and its language. Vite bundles each entry point
 // separately, so one entry point keeps the missions from being built and downloaded once per program.
 
+import { configureZod } from '../boot/configure-zod.ts'
 import { importChunks } from '../link/loader/import-chunks.ts'
 import { inPageLanguage } from '../link/loader/page-files.ts'
 
@@ -35,5 +36,6 @@ async function run(): Promise<void> {
   notifyPage('ready')
 }
 
+configureZod()
 Object.assign(globalThis, { loadChunks })
 run().catch(reportError)

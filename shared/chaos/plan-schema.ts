@@ -8,10 +8,6 @@ import { PLAN_FORMAT } from './plan.ts'
 import type { PlanExpectedValue } from './plan-errors.ts'
 import { boundedList, boundedKeyCount, FIELDS_MAX } from './bounded-schemas.ts'
 
-// The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it, which would be reported as a policy
-// violation.
-z.config({ jitless: true })
-
 /** Maximum number of steps in a plan. */
 export const PLAN_STEPS_MAX = 40
 /** Maximum length of a plan as compact JSON. It must fit in a WebSocket message of 8,192 bytes. */

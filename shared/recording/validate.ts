@@ -17,9 +17,6 @@ import type { Mission } from '../sim/model/mission.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
-// The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it and causing a violation report.
-z.config({ jitless: true })
-
 /** Maximum number of messages and requests that a `seat` input can reserve for later inputs, as forks do. */
 const RESERVED_IDS_MAX = 20_000
 const atMs = z.int().min(0).max(TIME_MS_MAX)

@@ -100,6 +100,12 @@ export async function newStrictPage(browser: Browser): Promise<Page> {
   context.on('weberror', error => {
     throw error.error()
   })
+  // Chromium logs nothing for a blocked `eval` whose error the page catches.
+  await context.addInitScript(() =>
+    addEventListener('securitypolicyviolation', ({ violatedDirective, sourceFile }) =>
+      console.error(`Content Security Policy: ${sourceFile} violates ${violatedDirective}`),
+    ),
+  )
   context.on('console', message => {
     if (message.text().includes('Content Security Policy')) throw new Error(message.text())
   })

@@ -1,4 +1,3 @@
-import { config } from 'zod'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { SheetView } from './parts/view.ts'
@@ -9,9 +8,6 @@ import { partitionTableView } from './views/partition-table.tsx'
 import { reflectionView } from './views/reflection.tsx'
 import { timestampsView } from './views/timestamps/view.tsx'
 import { timeBudgetView } from './views/time-budget/view.tsx'
-
-// The Content-Security-Policy forbids the code generation that Zod uses by default.
-config({ jitless: true })
 
 const views: readonly SheetView[] = [
   partitionTableView,

@@ -7,9 +7,6 @@ import { fetchOwnWork } from '../api/own-work.ts'
 import { tryOr, storeItem } from './safe-storage.ts'
 import { loadSeat, saveSeat } from './seats.ts'
 
-// The pages' Content-Security-Policy forbids `eval`, which Zod would try when it builds the first schema.
-z.config({ jitless: true })
-
 const identitiesSchema = z.object({
   previous: z.array(z.object({ id: z.string(), name: z.string(), token: z.string() })),
 })

@@ -1,4 +1,3 @@
-import { config } from 'zod'
 import { RECORDING_CHARS_MAX, recordedMissionId } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
@@ -16,9 +15,6 @@ import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '#text/common'
 import { download } from '../../link/loader/download.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
-
-// Our Content-Security-Policy forbids `eval`, and even zod's probe for it would be reported as a violation.
-config({ jitless: true })
 
 /** The state of loading a recording. */
 export type LoadState =

@@ -1,6 +1,6 @@
 // Serialises and validates session plan files.
 
-import { z } from 'zod'
+import type { z } from 'zod'
 import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT, SESSION_VALUES_MAX } from '../../classroom/session/plan.ts'
 import type { CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import { sessionPlanSchema } from '../../wire/session/schemas.ts'
@@ -8,9 +8,6 @@ import { cuePositionsOf } from './cues.ts'
 import { findUnknownIdInPlan } from './unknown-ids.ts'
 import type { UnknownId } from './unknown-ids.ts'
 import { upgradeSessionPlan } from '../../sim/model/stored-names.ts'
-
-// Pages are not allowed to evaluate generated code.
-z.config({ jitless: true })
 
 /** Maximum length of a file in characters: enough for the largest plan with any indentation. */
 export const SESSION_TEXT_MAX = 262_144

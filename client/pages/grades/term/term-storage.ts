@@ -1,4 +1,4 @@
-import { config, z } from 'zod'
+import { z } from 'zod'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
@@ -18,9 +18,6 @@ import { COUNTING_VERSION } from '#shared/lesson/homework/result.ts'
 export interface StoredTerm extends GradingScale {
   metrics: { readonly [recording: string]: RoundMetrics }
 }
-
-// The Content-Security-Policy forbids zod from compiling validators at run time.
-config({ jitless: true })
 
 /** Metrics of version 1.0 or later are never dropped: once their mission has changed, they cannot be computed again. */
 const RETAINED_COUNTING_MIN = 4
