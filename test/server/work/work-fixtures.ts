@@ -43,10 +43,13 @@ export async function createClassWithStudents(
   return { instructor: { code, key: secret }, students }
 }
 
-/** Enrols `count` names. Every fourth request has the instructor's key, to stay within the rate limits. */
+/**
+ * Enrols `count` names. Three requests in ten have the instructor's key, so that a full roster stays within both rate
+ * limits (360 of 400 and 840 of 900) even if all requests fall into one window.
+ */
 export async function enrolMany(url: string, { code, key }: ClassAccess, count: number): Promise<void> {
   for (let n = 0; n < count; n++) {
-    const request = { method: 'POST', keys: n % 4 === 0 ? [key] : [], body: { name: `Name ${n}` } }
+    const request = { method: 'POST', keys: n % 10 < 3 ? [key] : [], body: { name: `Name ${n}` } }
     const { status } = await httpRequest(url, `/api/classes/${code}/work/students`, request)
     if (status !== 200) throw new Error(`enrolment ${n} was answered with ${status}`)
   }
