@@ -44,6 +44,16 @@ describe.skipIf(isMissing('headless'))('the class home', () => {
     await page.getByRole('radio', { name: /^Single round/, checked: true }).waitFor()
   })
 
+  test('opens the survey between lessons', async () => {
+    const { page, instructor, code } = await openDebrief()
+    await expectOk(instructor.command({ kind: 'session', plan: null }))
+    const student = await app.visit(`/play?code=${code}#name=Ann`)
+    await page.getByRole('button', { name: 'Ask', exact: true }).click()
+    await page.getByRole('radio', { name: 'Before and after' }).click()
+    await page.locator('.ask-sitting').first().getByRole('button', { name: 'Open', exact: true }).click()
+    await student.getByText('Question 1 of 8').waitFor()
+  })
+
   test('lists the worksheet that the last slide assigned, to which students are led', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
     const student = await app.visit(`/play?code=${opened.code}#name=Ann`)

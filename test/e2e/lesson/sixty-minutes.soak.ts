@@ -245,7 +245,6 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
       expect(await table.getByRole('link', { name: new RegExp(`^${level}`, 'i') }).count()).toBe(DELIVERABLES.length)
     await shoot('term', { gradingPage })
     await gradingPage.getByRole('link', { name: 'To the class' }).click()
-    await showAdvanced(gradingPage)
     await gradingPage.getByRole('button', { name: 'Ask', exact: true }).click()
     await gradingPage.getByRole('radio', { name: 'Before and after' }).waitFor()
   })

@@ -4,7 +4,7 @@ import { Button, SegmentedControl } from '../../../components/index.ts'
 import { texts as allTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
-import { initialQuestion } from '../lesson/poll/open-poll.ts'
+import { openPoll } from '../lesson/poll/open-poll.ts'
 import { ProjectorConceptCards } from '../lesson/projector-cards.tsx'
 import { isBlanked, toggleBlank, toggleOneScreenMode } from '../session/navigation.ts'
 import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
@@ -35,10 +35,6 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
   ]
   const [chosen, setChosen] = useState<Section | null>(null)
   const section = sections.find(candidate => candidate === chosen) ?? sections[0] ?? 'round'
-  const openPoll = (): void => {
-    initialQuestion.value = ''
-    session.sheet.value = 'ask'
-  }
   return (
     <>
       <div class="advanced-tools">
@@ -49,7 +45,7 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
           options={sections.map(value => ({ value, label: texts.sections[value] }))}
         />
         <SessionPlansButton session={session} />
-        <Button kind="quiet" icon="help" opensDialog onClick={openPoll}>
+        <Button kind="quiet" icon="help" opensDialog onClick={() => openPoll(session)}>
           {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
         </Button>
         <Button kind="quiet" pressed={isBlanked(lobby)} onClick={() => toggleBlank(props)}>

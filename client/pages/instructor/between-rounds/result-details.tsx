@@ -15,7 +15,7 @@ import { describeEvidence } from '../../../model/replay/evidence.ts'
 import { texts } from '#text/instructor-view'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
-import { initialQuestion } from '../lesson/poll/open-poll.ts'
+import { openPoll } from '../lesson/poll/open-poll.ts'
 import { CauseItem } from '../round/cause-item.tsx'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -42,10 +42,6 @@ export function ResultDetails({ session, played }: { session: InstructorSession;
 /** Lists the mission's discussion questions, each with evidence from this round and a button that asks it. */
 export function DiscussionQuestions({ session, mission }: { session: InstructorSession; mission: Mission }) {
   subscribeToFacts(session)
-  const ask = (question: string): void => {
-    initialQuestion.value = question
-    session.sheet.value = 'ask'
-  }
   return (
     <ol class="debrief-ask">
       {mission.lesson.questions.map(({ question, facts }) => (
@@ -56,7 +52,7 @@ export function DiscussionQuestions({ session, mission }: { session: InstructorS
               type="button"
               class="link"
               aria-label={`${directTexts.poll.this}: ${question}`}
-              onClick={() => ask(question)}
+              onClick={() => openPoll(session, question)}
             >
               {directTexts.poll.this}
             </button>

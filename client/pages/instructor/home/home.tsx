@@ -6,6 +6,7 @@ import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import { texts } from '#text/class-home'
 import { texts as frameTexts } from '#text/instructor-frame'
+import { texts as voteTexts } from '#text/vote'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
@@ -16,6 +17,7 @@ import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { NextButton } from '../frame/bottom-bar.tsx'
+import { openPoll } from '../lesson/poll/open-poll.ts'
 import { chooseActivity, ownVersionOf, useSavedPlans } from '../lobby/activity.ts'
 import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planName, runningStepName } from '../session/names.ts'
@@ -139,6 +141,9 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
             {texts.single}
           </button>
         )}
+        <button type="button" class="link" aria-haspopup="dialog" onClick={() => openPoll(session)}>
+          {voteTexts.key}
+        </button>
       </div>
     </>
   )
