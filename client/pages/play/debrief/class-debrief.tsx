@@ -65,9 +65,7 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
     <PlayTopBar game={game} buttons={buttons}>
       <h1>{mission && missionName(mission)}</h1>
       <span>{playTexts.round({ n: lobby.roundNumber })}</span>
-      {place !== null && (
-        <span class="wide-only">{texts.inClass.youWere({ node: place.node, cluster: place.cluster })}</span>
-      )}
+      {place !== null && <span>{texts.inClass.youWere({ node: place.node, cluster: place.cluster })}</span>}
     </PlayTopBar>
   )
   const extras = (
