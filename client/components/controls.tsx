@@ -217,9 +217,14 @@ function InlineSliderValue({
     reset.onPress()
   }
   return (
-    <button type="button" class="open-slider-value" aria-label={reset.label} title={reset.label} onClick={press}>
-      {valueOutput}
-      <small>{reset.text}</small>
+    <button
+      type="button"
+      class="open-slider-value"
+      aria-label={`${text} ${reset.text}. ${reset.label}`}
+      title={reset.label}
+      onClick={press}
+    >
+      {valueOutput} <small>{reset.text}</small>
     </button>
   )
 }
