@@ -10,7 +10,7 @@ import { openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { hideAdvanced, openSessionPlans, pressSpaceFor, showAdvanced, stepThroughStory } from '../instructor/steps.ts'
+import { hideAdvanced, openSessionPlans, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 import { endRound, setSpeed } from '../instructor/round-steps.ts'
 import { skipCoach } from '../student/steps.ts'
 
