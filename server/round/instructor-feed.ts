@@ -108,13 +108,14 @@ export class InstructorFeed {
         pages: new Set([page]),
         packer: new FactPacker(),
         next: facts.length,
-        plans: cluster.plans,
+        // A fault plan can take 30 kB, so those of background clusters follow with their first update.
+        plans: this.#isInBackground(cluster) ? [] : cluster.plans,
         bookmarks: cluster.bookmarks,
         summary: this.#summaryOf(cluster),
         flush: () => this.#flush(cluster, cursor),
       }
       this.#cursors[cluster.index]?.add(cursor)
-      return this.#cluster(cluster, packFacts(facts, cursor.packer), wallMs)
+      return this.#cluster(cluster, packFacts(facts, cursor.packer), cursor.plans, wallMs)
     })
     page.send('instructorView', { ...this.#round, clusters })
     for (const cluster of this.#clusters) this.scheduleUpdate(cluster)
@@ -138,7 +139,7 @@ export class InstructorFeed {
       for (const cursor of cursors) if (cursor.pages.delete(page) && cursor.pages.size === 0) cursors.delete(cursor)
   }
 
-  #cluster(cluster: Cluster, facts: PackedFact[], wallMs: number): InstructorCluster {
+  #cluster(cluster: Cluster, facts: PackedFact[], plans: readonly ActivePlan[], wallMs: number): InstructorCluster {
     return {
       cluster: cluster.index,
       name: cluster.header.cluster,
@@ -149,7 +150,7 @@ export class InstructorFeed {
       nowMs: cluster.displayMs(wallMs),
       facts,
       badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
-      plans: cluster.plans,
+      plans,
       bookmarks: cluster.bookmarks,
       ...this.#summaryOf(cluster),
     }

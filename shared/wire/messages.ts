@@ -301,6 +301,7 @@ export interface InstructorCluster extends ClusterSummary {
   nowMs: SimMs
   facts: PackedFact[]
   badges: NodeBadge[]
+  /** Empty if a large class sends this cluster's plans later, in a `plans` message. */
   plans: readonly ActivePlan[]
   /** Times of the instructors' bookmarks, in order. */
   bookmarks: readonly SimMs[]

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -36,12 +36,18 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
   expect(snapshotTimes).toHaveLength(3)
 })
 
+const PLAN: InitialFaultPlan = {
+  steps: [{ do: 'fault', atMs: 80_000, type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 }],
+  name: '',
+  seed: null,
+}
+
 /** Lets a page that watches cluster 3 follow a round in which every cluster has just had new facts. */
 function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   const mission = missions['election']!
   const header = createHeader(mission, 1, createSettings(mission, 1, 3, 90_000, 'L2', ['bot', 'bot', 'bot']), '', 1)
   const events = { fact() {}, entry() {}, due() {} }
-  const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, NO_FAULT_PLAN, events))
+  const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, PLAN, events))
   const share = { run: (task: () => void) => task() } as LoopShare
   const feed = new InstructorFeed(clusters, share, { round: 1, mission: 'election', level: 'L2' })
   const updated = new Set<number>()
@@ -98,4 +104,18 @@ test('spreads the history of a large class over ticks for a page that opens late
   feed.tick(0)
   vi.advanceTimersByTime(TICK_INTERVAL_MS)
   expect(updatedCount()).toBe(20)
+})
+
+test("sends the background clusters' fault plans after the snapshot", () => {
+  const { feed } = followRound(20)
+  const clustersWithPlan: number[] = []
+  const send: Page['send'] = (_type, body) => {
+    const parts = (body as Partial<MessagesToClient['instructorView']>).clusters ?? [body as MessagesToClient['plans']]
+    for (const part of parts) if ('plans' in part && part.plans.length > 0) clustersWithPlan.push(part.cluster)
+  }
+  feed.sendSnapshot({ send, close() {} }, 0)
+  expect(clustersWithPlan).toEqual([0, 3])
+  feed.tick(0)
+  vi.advanceTimersByTime(TICK_INTERVAL_MS)
+  expect(clustersWithPlan.toSorted((a, b) => a - b)).toEqual([...Array(20).keys()])
 })
