@@ -30,10 +30,10 @@ const parseMessage = createMessageParser(missions)
 Encoder.BUFFER_SIZE = 64 * 1024
 
 /**
- * Each patch of the lobby state goes to every page, so a patch per join or leave is quadratic work. In a room with more
- * than `pagesMin` pages, such changes share one patch per interval.
+ * Each patch of the lobby state compares every seat and goes to every page, so a patch per join or leave is quadratic
+ * work. In a room with more than `sizeMin` pages or seats, such changes share one patch per interval.
  */
-const SHARED_PATCHES = { pagesMin: 50, intervalMs: 500 }
+const SHARED_PATCHES = { sizeMin: 50, intervalMs: 500 }
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
 /**
@@ -127,7 +127,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 
   #patchSoon(session: ClassSession, renewsTime?: true): void {
-    if (this.clients.length <= SHARED_PATCHES.pagesMin) this.#patch(session, renewsTime)
+    const seatCount = session.record.clusters.reduce((sum, { seats }) => sum + seats.length, 0)
+    if (Math.max(this.clients.length, seatCount) <= SHARED_PATCHES.sizeMin) this.#patch(session, renewsTime)
     else this.#patchTimer ??= setTimeout(() => this.#patch(session), SHARED_PATCHES.intervalMs)
   }
 
