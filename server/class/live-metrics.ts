@@ -90,11 +90,11 @@ export class LiveMetrics {
     const cache = new Map<number, MetricsUpdate>()
     const { round, connections } = this.#context
     for (const id of connections.students.keys()) {
-      if (round?.running !== true) this.#sendTo(id, cache)
+      if (round?.running !== true) this.sendTo(id, cache)
       else
         round.share.run(() => {
           // A round that has stopped in the meantime sends newer values.
-          if (round.running) this.#sendTo(id, cache)
+          if (round.running) this.sendTo(id, cache)
         })
     }
   }
@@ -102,7 +102,7 @@ export class LiveMetrics {
   /** Resends the visible metrics to a student who has connected from a new page. */
   resendTo(id: string): void {
     this.#lastSent.delete(id)
-    this.#sendTo(id, new Map())
+    this.sendTo(id)
   }
 
   /** Returns whether a cluster's students may see its metrics now. */
@@ -111,8 +111,8 @@ export class LiveMetrics {
     return phase === 'debrief' || (phase === 'round' && areVisibleLive)
   }
 
-  /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
-  #sendTo(id: string, cache: Map<number, MetricsUpdate>): void {
+  /** Sends one student their metrics, if visible and changed. `cache` holds the computed metrics by cluster. */
+  sendTo(id: string, cache = new Map<number, MetricsUpdate>()): void {
     const { record, connections } = this.#context
     const place = seatOf(record, id)
     const cluster = place === null ? undefined : this.#clusters[place.cluster]

@@ -200,7 +200,7 @@ export class RoundLifecycle {
     // A practice round returns to its briefing, which does not form the clusters again.
     this.#inBackground(this.#class.seats.seatWaitingStudents())
     if (round !== null) await runInSlices(this.#class.scores.foldAhead(round))
-    this.#class.scores.sendToAll()
+    await runInSlices(this.#class.scores.sendInSteps())
     // Each of these steps writes to every student's socket.
     await nextTurn()
     this.sendRecordings()

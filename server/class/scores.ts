@@ -156,18 +156,21 @@ export class Scores {
    * metrics at help level L3.
    */
   sendLive(wallMs: number): void {
+    const { record, round, connections } = this.#context
+    if (round === null) return
     // Keep up even if nobody is watching. Otherwise the first read would process the whole round at once.
-    for (const cluster of this.#context.round?.clusters ?? []) {
-      const { tally, metrics } = this.#foldsOf(cluster)
-      tally.foldTo()
-      metrics.foldTo()
-      cluster.results.causes()
-    }
+    for (const cluster of round.clusters) round.share.run(() => this.#foldNewFacts(cluster))
     this.#metrics.sendThrottled(wallMs)
-    const { record } = this.#context
     if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS) return
     this.#lastSentMs = wallMs
-    this.sendToAll()
+    for (const id of connections.students.keys()) round.share.run(() => this.sendTo(id))
+  }
+
+  #foldNewFacts(cluster: Cluster): void {
+    const { tally, metrics } = this.#foldsOf(cluster)
+    tally.foldTo()
+    metrics.foldTo()
+    cluster.results.causes()
   }
 
   /**
@@ -177,6 +180,15 @@ export class Scores {
   sendToAll(): void {
     for (const id of this.#context.connections.students.keys()) this.sendTo(id)
     this.#metrics.sendToAll()
+  }
+
+  /** Like `sendToAll`, but yields after each student, because a lecture hall takes 900 writes to sockets. */
+  *sendInSteps(): Generator<void, void, void> {
+    for (const id of this.#context.connections.students.keys()) {
+      this.sendTo(id)
+      this.#metrics.sendTo(id)
+      yield
+    }
   }
 
   sendTo(id: string): void {

@@ -65,6 +65,15 @@ export class ClusterPump {
     this.#share.run(task)
   }
 
+  /**
+   * Runs a cluster after an input or a change of pace. A paused cluster runs at once, because the caller reports its
+   * new state. A running one waits for its turn: it applies an input only when the input's time has come.
+   */
+  runAfterChange(cluster: Cluster): void {
+    if (cluster.pace.running) this.runInTurn(cluster)
+    else this.run(cluster)
+  }
+
   /** Schedules the next run of a cluster in `ms` of wall time, replacing its current timer. */
   schedule(cluster: Cluster, ms: number): void {
     this.#stop(cluster)

@@ -48,11 +48,7 @@ export class RoundInputs {
       durable = true
     } finally {
       for (const { slot } of prepared) slot.settle(durable)
-      for (const { cluster } of prepared) {
-        // A running cluster applies the input when its time has come, so callers do not expect it to be applied yet.
-        if (cluster.pace.running) this.#pump.runInTurn(cluster)
-        else this.#pump.run(cluster)
-      }
+      for (const { cluster } of prepared) this.#pump.runAfterChange(cluster)
     }
   }
 

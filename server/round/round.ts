@@ -333,7 +333,7 @@ export class Round {
    * Runs all clusters after a change of state or speed, and starts or stops the tick for watermarks and time updates.
    */
   #reschedule(): void {
-    for (const cluster of this.clusters) this.#pump.run(cluster)
+    for (const cluster of this.clusters) this.#pump.runAfterChange(cluster)
     this.#ports.changed()
     if (!this.running) {
       this.#stopTicks?.()

@@ -4,7 +4,7 @@ import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import type { IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
-import type { Cluster } from '../../round/cluster/cluster.ts'
+import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Seats } from './seats.ts'
 
@@ -66,20 +66,21 @@ export class IdleStudents {
     const { record, round, connections } = this.#context
     if (round?.running === true && elapsedMs < CHECK_GAP_MS_MIN) return
     this.#lastCheckMs = wallMs
-    if (record.phase !== 'round' || round === null) this.#idle.clear()
-    else if (round.running) {
+    if (record.phase !== 'round' || round === null) return this.clear()
+    if (round.running) {
       for (const id of this.#idle.keys()) if (!connections.students.has(id)) this.#idle.delete(id)
-      for (const id of connections.students.keys()) {
-        const place = seatOf(record, id)
-        const cluster = place === null ? undefined : round.clusters[place.cluster]
-        if (place !== null && cluster !== undefined) this.#checkStudent(id, cluster, place.seat, elapsedMs)
-      }
+      for (const id of connections.students.keys()) round.share.run(() => this.#checkStudent(id, round, elapsedMs))
     }
-    this.#sendIfChanged()
+    round.share.run(() => this.#sendIfChanged())
   }
 
-  #checkStudent(student: string, cluster: Cluster, seat: number, elapsedMs: number): void {
-    const { seats, record } = this.#context
+  /** Runs in the round's turn, by which time the round may have stopped or the student may have left. */
+  #checkStudent(student: string, round: Round, elapsedMs: number): void {
+    const { seats, record, connections } = this.#context
+    const place = seatOf(record, student)
+    const cluster = place === null ? undefined : round.clusters[place.cluster]
+    if (!round.running || !connections.students.has(student) || place === null || cluster === undefined) return
+    const { seat } = place
     const node = cluster.sim.world.nodes[seat]
     const before = this.#idle.get(student)
     const standIn = seats.standIns.get(student)
