@@ -21,8 +21,8 @@ export function loadErrorText(): Promise<void> {
 }
 
 /**
- * Formats an error or notice from the server in the page's language. If the text cannot be loaded in time, resolves to
- * a generic sentence with the code. Never rejects.
+ * Formats an error from the server in the page's language. If the text cannot be loaded in time, resolves to a generic
+ * sentence with the code. Never rejects.
  */
 export async function describeReason(reason: { code: string }): Promise<string> {
   if (format === undefined)
@@ -30,5 +30,15 @@ export async function describeReason(reason: { code: string }): Promise<string> 
       setTimeout(resolve, TEXT_TIMEOUT_MS)
       void loadErrorText().then(resolve)
     })
+  return formatIfLoaded(reason)
+}
+
+/** Like `describeReason`, but waits for a slow download of the text, because no request is waiting for a notice. */
+export async function describeNotice(reason: { code: string }): Promise<string> {
+  await loadErrorText()
+  return formatIfLoaded(reason)
+}
+
+function formatIfLoaded(reason: { code: string }): string {
   return format?.(reason) ?? texts.unknown({ code: reason.code })
 }

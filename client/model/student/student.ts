@@ -24,7 +24,7 @@ import type {
   StudentModel,
 } from './student-types.ts'
 import { createNodeClock } from './node-clock.ts'
-import { describeReason } from '../../link/server-errors.ts'
+import { describeNotice } from '../../link/server-errors.ts'
 
 export const REQUEST_OUTCOMES_MAX = 6
 const OPERATIONS_MAX = 64
@@ -227,7 +227,7 @@ export function createStudentModel(
     },
     notice(message) {
       if ('text' in message) announcement.value = { key: ++count, text: message.text }
-      else void describeReason(message.reason).then(text => notify(text, message.kind))
+      else void describeNotice(message.reason).then(text => notify(text, message.kind))
     },
     question: message => {
       question.value = message.question

@@ -85,6 +85,19 @@ describe('a Spanish page', () => {
     vi.doUnmock(TEXT_MODULE)
     expect(await describeReason({ code: 'round-over' })).toBe('La ronda ha terminado.')
   })
+
+  test('lets a notice wait for text that takes too long for an error', async () => {
+    let finishDownload = (): void => {}
+    const download = new Promise<void>(resolve => {
+      finishDownload = resolve
+    })
+    vi.doMock(TEXT_MODULE, importOriginal => download.then(() => importOriginal<object>()))
+    const { describeNotice, describeReason } = await import('#client/link/server-errors.ts')
+    const notice = describeNotice({ code: 'round-over' })
+    expect(await describeReason({ code: 'round-over' })).toBe('El servidor informó de un problema (round-over).')
+    finishDownload()
+    expect(await notice).toBe('La ronda ha terminado.')
+  })
 })
 
 test('no code of the server is also the code of a rejection', () => {
