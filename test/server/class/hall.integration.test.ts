@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { firstWrite } from '../../attack/cases/work/fixtures.ts'
-import { createTestClass, expectOk, joinAt, openClassAt, startTestServer } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, openClassAt, startRound, startTestServer } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
@@ -98,6 +98,22 @@ test(
     expect(statusesOf(handIns)).toEqual([200])
   },
 )
+
+test('the last students to leave a large class share their patches of the lobby', async () => {
+  const server = await startTestServer()
+  onTestFinished(() => server.stop())
+  const { instructor, students } = await createTestClass(server.url, 60)
+  await startRound(instructor)
+  await expectOk(instructor.command({ kind: 'pause' }))
+  let patchCount = 0
+  instructor.room.onStateChange(() => patchCount++)
+
+  const startMs = performance.now()
+  for (const student of students) await student.leave()
+  await expect.poll(() => instructor.lobby.here, PATIENT).toBe(0)
+  const elapsedSeconds = Math.ceil((performance.now() - startMs) / 1_000)
+  expect(patchCount).toBeLessThanOrEqual(2 * elapsedSeconds)
+})
 
 test('300 students enrol for work at once', async () => {
   const server = await startTestServer()
