@@ -3,7 +3,7 @@
 import { texts as t } from '#text/story'
 import { actsOnNodes, involvementOf, subjectsOf } from '../analysis/involvement.ts'
 import type { Exposure } from '../analysis/involvement.ts'
-import type { Disturbance, RoundTrace, TracedFault, TracedRequest } from '../analysis/round-trace.ts'
+import type { Disturbance, RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../analysis/round-trace.ts'
 import { describeFact, describeViolation } from '../describe/facts.ts'
 import { invariantName } from '../describe/invariant-name.ts'
 import { linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
@@ -37,6 +37,9 @@ function agentOf({ nodes: ids }: RoundTrace, { fault, message: { sent } }: Distu
   return linkEffectOf(fault.start, sent.node, sent.to, { ids, phase: 0 })?.partitioned ? 'partition' : 'network'
 }
 
+const isLost = ({ endings }: TracedMessage): boolean =>
+  endings.length > 0 && endings.every(({ kind }) => kind === 'lost')
+
 /** Says what a fault did: to its nodes, or to the most important message that it disturbed and to its like. */
 export function draftFault(run: TracedRun, incident: Incident, exposure: Exposure, labels: SequenceLabels): Draft {
   const { fault, disturbances } = exposure
@@ -61,7 +64,9 @@ export function draftFault(run: TracedRun, incident: Incident, exposure: Exposur
   if (fault !== null && (first === undefined || actsOnNodes(fault)))
     return { ...draft, sentence: describeNodeFault(run, fault) }
   if (first === undefined) return { ...draft, sentence: t.fault.none }
-  const sentence = t.fault[first.kind]({
+  // The diagram ends a lost message in a cross, even if only its delay mattered.
+  const areAllLost = named.every(({ message }) => isLost(message))
+  const sentence = t.fault[first.kind === 'delayed' && areAllLost ? 'delayedAndLost' : first.kind]({
     agent: agentOf(run.trace, first),
     label: labelOf(first),
     from: [...new Set(facts.map(({ node }) => node))].toSorted(),

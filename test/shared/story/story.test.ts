@@ -60,7 +60,7 @@ function play(started: readonly Input[], { byHand, isCareful }: { byHand?: Inter
     inputs.push(input)
     sim.submit(input)
   }
-  started.forEach(submit)
+  started.filter(({ atMs }) => atMs <= MISTAKE_MS).forEach(submit)
   for (let atMs = 0; atMs < MISTAKE_MS; atMs += 500) {
     sim.runUntil(atMs)
     for (const fact of facts.splice(0))
@@ -68,6 +68,7 @@ function play(started: readonly Input[], { byHand, isCareful }: { byHand?: Inter
         submit({ kind: 'catch', atMs, message: fact.message, copy: 0, how: byHand })
   }
   if (!isCareful) submit({ kind: 'act', atMs: MISTAKE_MS, seat: 0, action: { kind: 'reply-value', request: READ } })
+  started.filter(({ atMs }) => atMs > MISTAKE_MS).forEach(submit)
   submit({ kind: 'end', atMs: END_MS })
   return analyse(mission, recordInputs(mission, 1, settings, inputs)).story
 }
@@ -152,6 +153,16 @@ describe('the fault of a cause', () => {
   ] as const)('is the instructor who chose to %s a message', (byHand, verb) => {
     const [, { sentence }] = describeChain(play([], { byHand }).cause!, mission)
     expect(sentence).toBe(`The instructor ${verb} a message from node C to node A.`)
+  })
+
+  test('is said to have delayed a message, and its later loss is mentioned', () => {
+    const latency = fault('latency', SLOW, 15_000)
+    const laterLoss = { ...fault('one-way', { from: ['C'], to: ['A'] }), atMs: MISTAKE_MS + 100 }
+    const sentenceOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')?.sentence
+    expect([[latency], [latency, laterLoss]].map(sentenceOf)).toEqual([
+      'The network delayed “store 507” on its way from C to A.',
+      'The network delayed “store 507” on its way from C to A, and it was later lost.',
+    ])
   })
 
   test('is mere background only if the violation recurs without it', () => {
