@@ -24,6 +24,7 @@ import type { CommandContext } from './commands/run-command.ts'
 import { SessionNotifier } from './commands/session-notifier.ts'
 import { Connections } from './attendance/connections.ts'
 import type { REMOVAL_REASONS } from './attendance/connections.ts'
+import { AutoResume } from './auto-resume.ts'
 import { FailureHandler } from './failures.ts'
 import { IdleStudents } from './attendance/idle-students.ts'
 import { Newcomers } from './attendance/newcomers.ts'
@@ -60,6 +61,8 @@ export interface ClassSessionOptions {
   now(): number
   /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
   gracePeriodMs: number
+  /** For a restored class in a round: when its log was last written, on the clock of `now`. */
+  interruptedAtMs?: number
   /** Source of seeds for new rounds. Defaults to random seeds. */
   newSeed?: () => Seed
   /** The clock used for retention, in ms since 1970. Defaults to `Date.now`. */
@@ -90,7 +93,8 @@ export class ClassSession implements CommandContext {
   readonly questions = new Questions(this)
   readonly survey = new Survey(this)
   readonly scores = new Scores(this)
-  readonly failures = new FailureHandler(this)
+  readonly failures: FailureHandler = new FailureHandler(this, () => this.#config.now())
+  readonly autoResume: AutoResume = new AutoResume(this, () => this.#config.now())
   readonly newcomers: Newcomers
   readonly seats: Seats
   readonly idle: IdleStudents
@@ -112,8 +116,6 @@ export class ClassSession implements CommandContext {
   #isLogUnread: boolean
   #logLoading: Promise<void> | null = null
   #hasEnded = false
-  /** Whether `stopServing` was called, which leaves the class open in the store. */
-  wasDropped = false
 
   constructor(config: ClassSessionOptions) {
     this.#config = config
@@ -145,7 +147,7 @@ export class ClassSession implements CommandContext {
     this.idle = new IdleStudents(this)
     this.commandDeduplicator = new CommandDeduplicator(this)
     this.#rounds = new RoundLifecycle(this, () => config.now())
-    this.roundLoader = new RoundLoader(this, this.#rounds, config.memory, () => config.now())
+    this.roundLoader = new RoundLoader(this, this.#rounds, config.memory, () => config.now(), config.interruptedAtMs)
     this.lessonTimeout = new LessonTimeout(this, this.#rounds)
   }
 
@@ -337,6 +339,7 @@ export class ClassSession implements CommandContext {
     this.#rounds.sendRecordings(page)
     this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
+    this.autoResume.check()
   }
 
   /** Seats a returning student. If there is no seat for them, they wait for one. */
@@ -402,7 +405,6 @@ export class ClassSession implements CommandContext {
   /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
   stopServing(why: string): void {
     if (this.#hasEnded) return
-    this.wasDropped = true
     logger.warn({ class: this.id }, `This server stopped hosting the class: ${why}`)
     this.roundLoader.dispose()
     this.round?.dispose()
@@ -419,6 +421,7 @@ export class ClassSession implements CommandContext {
   async dispose(): Promise<void> {
     this.#hasEnded = true
     this.roundLoader.dispose()
+    this.autoResume.dispose()
     this.questions.dispose()
     this.round?.dispose()
     this.connections.cancelGracePeriods()

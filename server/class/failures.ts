@@ -2,14 +2,21 @@ import { logger } from '#platform'
 import type { ClassContext } from './context.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 
-type Dependencies = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
+interface Dependencies extends Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'> {
+  /** Starts to wait for the students of a round that was interrupted at `interruptedAtMs`. */
+  readonly autoResume: { start(interruptedAtMs: number, reason: ServerReason): void }
+}
 
 /** Handles failures in a class by pausing the round and notifying the users. */
 export class FailureHandler {
   readonly #context: Dependencies
+  readonly #now: () => number
+  /** When a storage failure stopped the running round, or null if none has. */
+  #interruptedAtMs: number | null = null
 
-  constructor(context: Dependencies) {
+  constructor(context: Dependencies, now: () => number) {
     this.#context = context
+    this.#now = now
   }
 
   /**
@@ -23,17 +30,22 @@ export class FailureHandler {
 
   diskFailed(why: string, isRefusal: boolean): void {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
+    this.#interruptedAtMs = this.#context.round?.running === true ? this.#now() : null
     const reason: ServerReason = { code: isRefusal ? 'storage-refused' : 'disk-failed' }
     this.#freeze(reason)
     this.#context.connections.notifyStudents({ reason, kind: 'warning' })
   }
 
   /**
-   * Notifies the instructor that the store responds again. A full disk still serves reads and occasional small writes,
-   * so if `wasFull` is set, the notice asks for free space instead of announcing a recovery.
+   * Resumes the round that the failure interrupted, or notifies the instructor that the store responds again. A full
+   * disk still serves reads and occasional small writes, so if `wasFull` is set, the notice asks for free space.
    */
   diskRecovered(wasFull: boolean): void {
-    this.explainPause(wasFull ? { code: 'disk-full' } : { code: 'disk-recovered' })
+    const { round, autoResume } = this.#context
+    if (wasFull) this.explainPause({ code: 'disk-full' })
+    else if (this.#interruptedAtMs !== null && round?.pauseReason?.code === 'disk-failed')
+      autoResume.start(this.#interruptedAtMs, { code: 'disk-recovered' })
+    else this.explainPause({ code: 'disk-recovered' })
   }
 
   /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */

@@ -63,7 +63,7 @@ export class Questions {
     if (!validation.ok) return validation.reason
     // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
     // leave the command recorded as done and lose the question.
-    if (round !== null && round.running) await round.pause(null)
+    if (round !== null && (round.running || round.isWaitingForStudents)) await round.pause(null)
     return this.open(commandId, before => openQuestion(before, { n: (before.questions ?? 0) + 1, ...fields }))
   }
 

@@ -146,6 +146,10 @@ export class Round {
   get pauseReason(): ServerReason | null {
     return 'why' in this.#state ? this.#state.why : null
   }
+  /** Whether the round was interrupted, and will resume by itself once its students are back. */
+  get isWaitingForStudents(): boolean {
+    return this.pauseReason?.code === 'waiting-for-students' && !this.over
+  }
   get speed(): number {
     return this.#speed
   }

@@ -197,9 +197,11 @@ type ServerNotice =
   | { code: 'disk-full' }
   | { code: 'disk-recovered' }
   | { code: 'paused-by-restart' }
+  | { code: 'waiting-for-students' }
   | { code: 'paused-while-empty' }
   | { code: 'paused-for-memory' }
   // Other events
+  | { code: 'resumed-after-interruption' }
   | { code: 'round-closed-by-bug'; round: number; time: string }
   | { code: 'round-closed-by-update'; round: number; time: string }
   | { code: 'class-quota-low'; maxMb: number }

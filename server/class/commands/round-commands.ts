@@ -114,7 +114,7 @@ async function dispatchRoundCommand(
   if (targets.length === 0) return { code: 'round-over' }
   switch (command.kind) {
     case 'pause':
-      if (!round.running) return { code: 'already-paused' }
+      if (!round.running && !round.isWaitingForStudents) return { code: 'already-paused' }
       await round.pause(commandId)
       return null
     case 'resume':
@@ -128,6 +128,7 @@ async function dispatchRoundCommand(
       return null
     case 'step':
       if (round.running) return { code: 'pause-required' }
+      if (round.isWaitingForStudents) await round.pause(null)
       await round.step(targets, commandId)
       return null
     case 'end':

@@ -9,6 +9,8 @@ import { NotStoredError } from '../../round/class-log.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { Round } from '../../round/round.ts'
 import { StoreError } from '../../store/types.ts'
+import { wasRunning } from '../auto-resume.ts'
+import type { AutoResume } from '../auto-resume.ts'
 import type { ClassContext } from '../context.ts'
 import type { FailureHandler } from '../failures.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
@@ -21,6 +23,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { createRecordings, listRecordingsOf, recordingHeadersOf } from '../../round/recordings.ts'
 import { RoundLog } from '../../round/round-log.ts'
+import type { ClusterLog } from '../../round/round-log.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import type { StoredRecord } from '../../store/types.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
@@ -130,6 +133,7 @@ const PUBLIC_LOAD_STATES: { readonly [Is in LoadState['is']]: RoundLoadState } =
 interface Dependencies extends ClassContext, OwnedClass {
   readonly network: string
   readonly failures: FailureHandler
+  readonly autoResume: AutoResume
   readonly scores: Scores
   /** Resolves once the existing log has been read, after which appending is safe. */
   loadLog(): Promise<void>
@@ -150,8 +154,17 @@ export class RoundLoader implements MemoryTenant {
   #loading: Promise<void> = Promise.resolve()
   /** The last time at which the round was in use or requested, in wall-clock ms. */
   #lastUsedMs = 0
+  readonly #interruptedAtMs: number
 
-  constructor(context: Dependencies, rounds: RoundLifecycle, budget: MemoryBudget, now: () => number) {
+  /** `interruptedAtMs` is when the previous owner of the class last wrote to its log, on the clock of `now`. */
+  constructor(
+    context: Dependencies,
+    rounds: RoundLifecycle,
+    budget: MemoryBudget,
+    now: () => number,
+    interruptedAtMs = -Infinity,
+  ) {
+    this.#interruptedAtMs = interruptedAtMs
     this.#class = context
     this.#rounds = rounds
     this.#budget = budget
@@ -326,8 +339,15 @@ export class RoundLoader implements MemoryTenant {
     await runInSlices(context.scores.foldAhead(round), signal)
     signal.throwIfAborted()
     this.#rounds.reactivate(round, logged)
-    if (context.record.phase === 'round') context.failures.explainPause(WHY_PAUSED[this.#whyPaused])
+    if (context.record.phase === 'round') this.#resumeOrExplain(logged)
     this.markLoaded()
+  }
+
+  #resumeOrExplain(logged: readonly ClusterLog[]): void {
+    const { autoResume, failures } = this.#class
+    const reason = WHY_PAUSED[this.#whyPaused]
+    if (this.#whyPaused === 'restart' && wasRunning(logged)) autoResume.start(this.#interruptedAtMs, reason)
+    else failures.explainPause(reason)
   }
 
   /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */

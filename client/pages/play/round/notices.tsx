@@ -1,5 +1,6 @@
 // The notices that appear over the board.
 
+import { decodeReason } from '#shared/wire/errors.ts'
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
@@ -74,7 +75,9 @@ export function Announcement({ game }: { game: StudentSession }) {
 
 /** Says that the round is paused. `onResume` is set if the student can resume it. */
 export function PauseNotice({ lobby, onResume }: { lobby: LobbyView; onResume: (() => void) | undefined }) {
-  const instructorText = lobby.pauseReason === '' ? texts.stopped : texts.stoppedItself
+  const isWaiting = decodeReason(lobby.pauseReason)?.code === 'waiting-for-students'
+  const serverText = isWaiting ? texts.waitingForStudents : texts.stoppedItself
+  const instructorText = lobby.pauseReason === '' ? texts.stopped : serverText
   return (
     <div class="pause-notice" role="status">
       <p>

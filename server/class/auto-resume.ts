@@ -1,0 +1,109 @@
+import { inputsOf } from '#shared/recording/format.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import type { Round } from '../round/round.ts'
+import { ignoreNotStored } from '../round/round-log.ts'
+import type { ClusterLog } from '../round/round-log.ts'
+import type { ClassContext } from './context.ts'
+import type { FailureHandler } from './failures.ts'
+
+/** Longest interruption after which a round resumes by itself, in wall-clock ms. Later, the class has moved on. */
+export const INTERRUPTION_MS_MAX = 60_000
+/** The share of the students who were playing that must be connected again. */
+const STUDENTS_BACK_MIN = 0.8
+
+interface Dependencies extends Pick<ClassContext, 'record' | 'round' | 'connections' | 'changed'> {
+  readonly failures: FailureHandler
+}
+
+interface Wait {
+  readonly round: Round
+  /** The ids of the students who were playing their own nodes. */
+  readonly players: readonly string[]
+  /** The reason to display if the round stays paused. */
+  readonly reason: ServerReason
+  readonly timer: ReturnType<typeof setTimeout>
+}
+
+/** Returns whether a round was running at the end of its log. Only a deliberate pause is logged. */
+export function wasRunning(logged: readonly ClusterLog[]): boolean {
+  return logged.some(({ entries }) => {
+    const last = inputsOf({ entries }).findLast(({ kind }) => kind === 'phase' || kind === 'end')
+    return last?.kind === 'phase' && last.phase === 'running'
+  })
+}
+
+/**
+ * Resumes a round that was running when a restart, a failover or a storage failure interrupted it, once most of its
+ * students are back. Any other pause in the meantime, such as the instructor's, ends the wait.
+ */
+export class AutoResume {
+  readonly #class: Dependencies
+  readonly #now: () => number
+  #wait: Wait | null = null
+
+  constructor(context: Dependencies, now: () => number) {
+    this.#class = context
+    this.#now = now
+  }
+
+  /**
+   * Starts to wait for the students of the current round. `interruptedAtMs` is on the clock of `now`. If they are not
+   * back in time, the round stays paused with `reason`.
+   */
+  start(interruptedAtMs: number, reason: ServerReason): void {
+    this.dispose()
+    const { round, record } = this.#class
+    if (round === null || round.over) return
+    const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#now()
+    if (leftMs <= 0) return this.#stayPaused(round, reason)
+    const players = record.clusters.flatMap(({ seats }, cluster) =>
+      seats.filter((id, seat): id is string => id !== null && round.playedBy(cluster, seat) === 'student'),
+    )
+    this.#wait = { round, players, reason, timer: setTimeout(() => this.#giveUp(), leftMs) }
+    round.explain({ code: 'waiting-for-students' })
+    this.#class.changed()
+    this.check()
+  }
+
+  /** Resumes the round if enough students are back. Call it when one has connected. */
+  check(): void {
+    if (this.#wait === null) return
+    const { round, players } = this.#wait
+    const { connections } = this.#class
+    if (players.filter(id => connections.students.has(id)).length < STUDENTS_BACK_MIN * players.length) return
+    if (!this.#endWait()) return
+    this.#inBackground(
+      round.run(null).then(() => {
+        if (round.running)
+          connections.notifyInstructors({ reason: { code: 'resumed-after-interruption' }, kind: 'info' })
+      }),
+    )
+  }
+
+  dispose(): void {
+    clearTimeout(this.#wait?.timer)
+    this.#wait = null
+  }
+
+  /** Stops waiting, and returns whether the round was still paused only for that. */
+  #endWait(): boolean {
+    const round = this.#wait?.round
+    this.dispose()
+    return round === this.#class.round && round.isWaitingForStudents
+  }
+
+  #giveUp(): void {
+    const wait = this.#wait
+    if (wait !== null && this.#endWait()) this.#stayPaused(wait.round, wait.reason)
+  }
+
+  /** Logs the pause, so that a later restart does not resume the round either. */
+  #stayPaused(round: Round, reason: ServerReason): void {
+    this.#inBackground(round.pause(null))
+    this.#class.failures.explainPause(reason)
+  }
+
+  #inBackground(write: Promise<void>): void {
+    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.reportBug('The round', error))
+  }
+}
