@@ -29,7 +29,7 @@ const licenses: Plugin = {
 }
 
 /** Packages that Colyseus and its dependencies use only if they are installed. */
-const OPTIONAL = ['@colyseus/redis-driver', '@colyseus/redis-presence', '@pm2/io', 'msgpackr-extract', 'supports-color']
+const OPTIONAL = ['@pm2/io', 'msgpackr-extract', 'supports-color']
 
 const common = {
   platform: 'node',

@@ -1,5 +1,15 @@
-# Two servers and one database behind one proxy. See docs/operators/deployment.md.
+# Three servers, PostgreSQL and Redis behind one proxy. See docs/operators/deployment.md.
 name: netsplit
+
+x-environment: &environment
+  DATABASE_URL: postgres://netsplit:${POSTGRES_PASSWORD:?Set POSTGRES_PASSWORD in deploy/.env}@database:5432/netsplit
+  REDIS_URL: redis://redis:6379
+  # The proxy is in this network, and says for whom it asks.
+  TRUSTED_PROXIES: uniquelocal
+  OPEN_CLASS_KEY: ${OPEN_CLASS_KEY:?Set OPEN_CLASS_KEY in deploy/.env}
+  BASE_PATH: ${BASE_PATH:-}
+  KEEP_DAYS: ${KEEP_DAYS:-}
+  METRICS_TOKEN: ${METRICS_TOKEN:-}
 
 x-server: &server
   build:
@@ -7,15 +17,10 @@ x-server: &server
     dockerfile: deploy/Dockerfile
   restart: unless-stopped
   stop_grace_period: 15s
-  environment:
-    DATABASE_URL: postgres://netsplit:${POSTGRES_PASSWORD:?Set POSTGRES_PASSWORD in deploy/.env}@database:5432/netsplit
-    # The proxy and the other server are in this network, and say for whom they ask.
-    TRUSTED_PROXIES: uniquelocal
-    OPEN_CLASS_KEY: ${OPEN_CLASS_KEY:?Set OPEN_CLASS_KEY in deploy/.env}
-    KEEP_DAYS: ${KEEP_DAYS:-}
-    METRICS_TOKEN: ${METRICS_TOKEN:-}
   depends_on:
     database:
+      condition: service_healthy
+    redis:
       condition: service_healthy
 
 services:
@@ -25,14 +30,33 @@ services:
     ports: ['80:80', '443:443']
     environment:
       SITE: ${SITE:-http://:80}
-      SERVERS: one:2567 two:2567
+      BASE_PATH: ${BASE_PATH:-}
     volumes:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
-    depends_on: [one, two]
+    depends_on: [one, two, three]
 
-  one: *server
-  two: *server
+  # Each name has a route in the Caddyfile.
+  one:
+    <<: *server
+    environment: { <<: *environment, SERVER_NAME: one }
+  two:
+    <<: *server
+    environment: { <<: *environment, SERVER_NAME: two }
+  three:
+    <<: *server
+    environment: { <<: *environment, SERVER_NAME: three }
+
+  redis:
+    image: redis:8
+    restart: unless-stopped
+    # Redis holds nothing that has to survive a restart.
+    command: ['redis-server', '--save', '']
+    healthcheck:
+      test: ['CMD', 'redis-cli', 'ping']
+      interval: 2s
+      timeout: 2s
+      retries: 30
 
   database:
     image: postgres:17

@@ -8,7 +8,7 @@ import { logger } from './infra/logger.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'
-import type { RunningServer } from './start.ts'
+import type { RunningServer, StartOptions } from './start.ts'
 import { describeLocalFolder } from './store/default-folder.ts'
 import { describeLocation, findVolatileStorage, locationFromEnvironment } from './store/location.ts'
 import { StoreError } from './store/types.ts'
@@ -32,13 +32,18 @@ function parsePort(text: string): number {
   return port
 }
 
-/** Parses PEER_ADDRESS, the URL at which other servers on the same database reach this one. */
-function parsePeerAddress(text = ''): string | undefined {
-  if (text === '') return undefined
-  const url = URL.parse(text)
-  if (url === null || !/^https?:$/.test(url.protocol) || url.origin !== text.replace(/\/$/, ''))
-    fail(`PEER_ADDRESS must read http://HOST:PORT, not "${text.slice(0, 80)}".`)
-  return url.origin
+/** Parses REDIS_URL and SERVER_NAME. No error quotes the URL, because it may hold a password. */
+function parseCluster(redisUrl = '', serverName = ''): StartOptions['cluster'] {
+  if (redisUrl === '') return undefined
+  if (!/^rediss?:$/.test(URL.parse(redisUrl)?.protocol ?? ''))
+    fail('REDIS_URL must read redis://HOST:6379, or redis://:PASSWORD@HOST:6379. With TLS, it begins with rediss://.')
+  if (location.databaseUrl === undefined)
+    fail('REDIS_URL needs DATABASE_URL, because several servers share their classes through PostgreSQL.')
+  if (!/^[a-z\d][a-z\d-]{0,29}$/.test(serverName))
+    fail(
+      `With REDIS_URL, SERVER_NAME must be up to 30 lowercase letters, digits and hyphens, such as "one", not "${serverName.slice(0, 40)}". The reverse proxy must route /servers/NAME/ to this server.`,
+    )
+  return { redisUrl, serverName }
 }
 
 function parseProxies(text = ''): string | undefined {
@@ -94,7 +99,8 @@ function describeData({ stored, isStoreNew }: RunningServer): string[] {
 }
 
 function describeStartError(error: unknown, port: number, host: string): string | null {
-  if (error instanceof StoreError) return error.message
+  // The class of a `RedisError` is loaded only in a cluster.
+  if (error instanceof StoreError || (error instanceof Error && error.name === 'RedisError')) return error.message
   const code = error instanceof Error && 'code' in error ? error.code : null
   switch (code) {
     case 'EADDRINUSE':
@@ -127,11 +133,11 @@ const port = parsePort(process.env['PORT'] ?? '2567')
 const host = process.env['HOST'] ?? '0.0.0.0'
 // An empty value means unset, because Compose files cannot omit a variable conditionally.
 const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
-const address = parsePeerAddress(process.env['PEER_ADDRESS'])
 const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
 const basePath = parseBasePath(process.env['BASE_PATH'])
 const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
 const location = locationFromEnvironment()
+const cluster = parseCluster(process.env['REDIS_URL'], process.env['SERVER_NAME'])
 
 try {
   const running = await startServer({
@@ -139,7 +145,7 @@ try {
     host,
     ...location,
     openClassKey,
-    address,
+    cluster,
     trustedProxies,
     retentionDays,
     basePath,

@@ -1,24 +1,22 @@
-import { randomUUID } from 'node:crypto'
 import { createServer } from 'node:http'
 import type { IncomingMessage, Server } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
-import { reachableAddresses } from './infra/reachable-addresses.ts'
 import { createApp } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { ClassRegistry, CLASS_ROOM_NAME } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
-import { createForwarder } from './http/forward-to-owner.ts'
-import { Lease } from './ownership/lease.ts'
 import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
 import { createColyseusLogger } from './socket/library-log.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
-import { startFailover } from './ownership/failover.ts'
-import { watchOutsideChanges } from './ownership/outside-changes.ts'
+import type { DatabaseLock } from './store/postgres-lock.ts'
+import type { ServerCluster } from './ownership/server-cluster.ts'
+import { watchStore } from './ownership/store-watch.ts'
+import { startSweeping } from './ownership/sweep.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { HeartbeatTransport } from './socket/transport.ts'
 import { ReplayPool } from './work/replay/pool.ts'
@@ -41,8 +39,8 @@ export interface StartOptions {
   folder: string
   /** The URL of a PostgreSQL database to use instead of SQLite. */
   databaseUrl?: string | undefined
-  /** With PostgreSQL, the URL at which other servers reach this one. Default: this machine's likeliest address. */
-  address?: string | undefined
+  /** Makes this one of several servers on `databaseUrl`. The reverse proxy routes `/servers/NAME/` to it alone. */
+  cluster?: { redisUrl: string; serverName: string } | undefined
   /** The proxies whose X-Forwarded-For header is trusted, in the format of `parseTrustedProxies`. */
   trustedProxies?: string | undefined
   /** The path prefix under which browsers reach this server, such as `/netsplit`. */
@@ -76,36 +74,33 @@ export interface RunningServer {
 }
 
 /**
- * Starts the server, with pages, HTTP API and rooms on one port. With SQLite, open classes are restored before the port
- * opens. With PostgreSQL, the server restores the classes that no other server holds once it is listening, and takes
- * over others when their lease expires.
+ * Starts the server, with pages, HTTP API and rooms on one port. The only server restores the open classes before the
+ * port opens. In a cluster, a class is restored when somebody asks for it.
  *
- * Rejects with the system's error if it cannot listen, or with a `StoreError` if the storage is unusable. Only one
- * server can run in a process at a time.
+ * Rejects with the system's error if it cannot listen, with a `StoreError` if the storage is unusable, or with a
+ * `RedisError`. Only one server can run in a process at a time.
  */
 export async function startServer(options: StartOptions): Promise<RunningServer> {
-  const store = options.store ?? (await openStore(options))
+  const { store, lock } = await openStore(options)
+  const cluster = await createCluster(options)
   const http = createServer({
     requestTimeout: REQUEST_TIMEOUT_MS,
     connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
   })
   const trust = parseTrustedProxies(options.trustedProxies)
-  const lease = options.databaseUrl === undefined ? null : new Lease(store, randomUUID())
   const clock = new WallClock(store, options.wallMs)
-  const classes = new ClassRegistry(
-    store,
-    {
-      now: () => performance.now(),
-      gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
-      ...(options.newSeed === undefined ? {} : { newSeed: options.newSeed }),
-    },
-    lease,
-    options.retentionDays,
+  const classes = new ClassRegistry(store, {
+    now: () => performance.now(),
+    gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
+    ...(options.newSeed === undefined ? {} : { newSeed: options.newSeed }),
+    retentionDays: options.retentionDays,
     clock,
-  )
-  const peerForwarder = lease === null ? null : createForwarder(classes, store, trust)
+    cluster,
+    mayClaim: () => lock?.isHeld ?? true,
+  })
   const server = defineServer({
-    rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom) },
+    rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom, { classes }) },
+    ...cluster?.colyseusOptions,
     greet: false,
     gracefullyShutdown: false,
     logger: createColyseusLogger(
@@ -114,32 +109,32 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     ),
     transport: new HeartbeatTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
   })
-  const endPreflight = guardUpgrades(http, peerForwarder?.forwardUpgrade ?? null, trust)
+  const endPreflight = guardUpgrades(http, trust)
   const { basePath } = options
-  if (basePath !== undefined)
-    for (const event of ['request', 'upgrade'])
-      http.prependListener(event, (request: IncomingMessage) => stripBasePath(request, basePath))
-  const stopWatching = lease === null && options.store === undefined ? watchOutsideChanges(classes, store) : null
+  const prefixes = [basePath, cluster?.publicAddress].filter(prefix => prefix !== undefined)
+  for (const event of ['request', 'upgrade'])
+    http.prependListener(event, (request: IncomingMessage) => {
+      for (const prefix of prefixes) stripBasePath(request, prefix)
+    })
   const replays = new ReplayPool()
+  const stopTimers: (() => void)[] = []
   const close = async (): Promise<void> => {
-    stopWatching?.()
+    for (const stop of stopTimers) stop()
+    cluster?.stop()
     classes.dispose()
     endPreflight()
     await replays.close()
-    await lease?.stop()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
-    // All writes are flushed, so other servers need not wait for the lease to expire.
-    await lease?.release().catch(() => {})
     await store.close()
+    await lock?.release()
   }
   try {
     await matchMaker.onReady
     const stored = await store.countClasses()
     const isStoreNew = stored === 0 && (await store.readDates()) === null
     await clock.check()
-    if (lease === null) await classes.restoreAll((await store.openClasses()).map(({ classId }) => classId))
-    await matchMaker.accept()
+    await (cluster === null ? classes.restoreAll() : cluster.connect())
     // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
     // control.
     http.on(
@@ -154,20 +149,14 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
         openClassKey: options.openClassKey,
         wallMs: () => clock.nowMs(),
         trust,
-        forwarder: peerForwarder,
       }),
     )
     const port = await listen(http, options.port, options.host)
-    // The lease publishes this server's address, so the server must already be listening.
-    if (lease !== null)
-      await startFailover(
-        classes,
-        store,
-        lease,
-        options.address ?? `http://${(await reachableAddresses(options.host))[0] ?? '127.0.0.1'}:${port}`,
-      )
-    const restored = classes.size
-    classes.startSweeping()
+    // From here on other servers place rooms on this one, so it must already be listening.
+    await matchMaker.accept()
+    const restored = classes.loaded.length
+    if (options.store === undefined) stopTimers.push(watchStore(classes, store, cluster))
+    stopTimers.push(startSweeping(classes, store, cluster))
     const clockWarning = clock.doubt === null ? null : formatClockWarning(clock.doubt)
     return { port, restored, stored, isStoreNew, clockWarning, close }
   } catch (error) {
@@ -176,11 +165,27 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   }
 }
 
-async function openStore({ databaseUrl, folder }: StartOptions): Promise<Store> {
-  if (databaseUrl === undefined) return openSqliteStore({ folder })
-  // Most servers use SQLite, and start sooner without loading PostgreSQL's driver.
+// Most servers use SQLite, and start sooner without loading the drivers of PostgreSQL and Redis.
+
+async function openStore(options: StartOptions): Promise<{ store: Store; lock?: DatabaseLock }> {
+  const { databaseUrl: url, folder, cluster } = options
+  if (options.store !== undefined) return { store: options.store }
+  if (url === undefined) return { store: await openSqliteStore({ folder }) }
   const { openPostgresStore } = await import('./store/postgres.ts')
-  return openPostgresStore({ url: databaseUrl })
+  const { DatabaseLock } = await import('./store/postgres-lock.ts')
+  const store = await openPostgresStore({ url })
+  try {
+    return { store, lock: await DatabaseLock.acquire(url, cluster === undefined ? 'exclusive' : 'shared') }
+  } catch (error) {
+    await store.close()
+    throw error
+  }
+}
+
+async function createCluster({ cluster }: StartOptions): Promise<ServerCluster | null> {
+  if (cluster === undefined) return null
+  const { ServerCluster } = await import('./ownership/server-cluster.ts')
+  return new ServerCluster(cluster.redisUrl, cluster.serverName)
 }
 
 function listen(http: Server, port: number, host: string): Promise<number> {

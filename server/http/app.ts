@@ -3,8 +3,8 @@ import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addresses.ts'
+import { ClassElsewhere } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
-import type { Forwarder } from './forward-to-owner.ts'
 import { roundRoutes } from './class-rounds.ts'
 import { summarizeSurveys } from '#shared/lesson/survey/lifecycle.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -70,13 +70,11 @@ export interface AppOptions {
   wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: ProxyTrust
-  /** Forwards requests for classes that other servers own. */
-  forwarder?: Forwarder | null
 }
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
 export function createApp(settings: AppOptions): Express {
-  const { classes, store, replays, dist, basePath, host, openClassKey, wallMs, trust, forwarder } = settings
+  const { classes, store, replays, dist, basePath, host, openClassKey, wallMs, trust } = settings
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
@@ -93,7 +91,6 @@ export function createApp(settings: AppOptions): Express {
     if (request.method === 'GET' || request.method === 'HEAD' || isSameOrigin(request.headers)) next()
     else refuseOrigin(request.headers, response)
   })
-  forwarder?.routes(router, access)
   const json = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
   healthRoutes(router, classes, store)
@@ -138,7 +135,7 @@ export function createApp(settings: AppOptions): Express {
   })
 
   const dependencies = { classes, store, access, recordings: new RecordingFinder(store), json, wallMs }
-  joinRoutes(router, dependencies)
+  joinRoutes(router, dependencies, basePath)
   recordingRoutes(router, dependencies)
   roundRoutes(router, dependencies)
   surveyRoutes(router, dependencies)
@@ -147,8 +144,13 @@ export function createApp(settings: AppOptions): Express {
   workRoutes(router, dependencies, replays)
 
   pageRoutes(router, { dist, build, basePath })
-  router.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
+  router.use((error: unknown, request: Request, response: Response, next: NextFunction) => {
     if (response.headersSent) return next(error)
+    // Status 307 preserves the method and the body. The origin stays the same, so browsers also repeat the keys.
+    if (error instanceof ClassElsewhere)
+      return response
+        .setHeader('Cache-Control', 'no-store')
+        .redirect(307, `${basePath ?? ''}${error.publicAddress}${request.originalUrl}`)
     if (error instanceof TooManyGuesses)
       return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')

@@ -6,18 +6,12 @@
 // the answers that they would get one after the other: no guess slips through while earlier ones are being looked up,
 // and no right code is refused because others are in flight.
 
-import type { IncomingHttpHeaders } from 'node:http'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
 import { networkOf } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 
 const WRONG_GUESSES = { points: 60, windowS: 300 }
-/**
- * Header with which a server that forwards a request says that the requester's network has reached the limit there.
- * Wrong codes are never forwarded, so the owner would not know. Forging it harms only the forger.
- */
-export const LIMIT_REACHED_HEADER = 'x-netsplit-limit-reached'
 
 /** A request from a network that has reached the limit. The app answers it with status 429. */
 export class TooManyGuesses extends Error {
@@ -35,7 +29,6 @@ export interface Verdict {
 /** The parts of a request that the limit reads. */
 export interface GuessRequest {
   readonly ip: string | undefined
-  readonly headers: IncomingHttpHeaders
 }
 
 export class GuessLimit {
@@ -53,13 +46,12 @@ export class GuessLimit {
   }
 
   /** Like `require`, but resolves to whether the request passes. Rejects if the lookup does. */
-  async admits({ ip, headers }: GuessRequest, lookup: Verdict | Promise<Verdict>): Promise<boolean> {
+  async admits({ ip }: GuessRequest, lookup: Verdict | Promise<Verdict>): Promise<boolean> {
     const network = networkOf(ip)
     const turn = this.#turns.run(network, async () => this.#count(network, (await lookup).wrongGuesses))
     // A failed lookup is reported below.
     turn.catch(() => {})
-    if ((await lookup).isExempt) return true
-    return (await turn) && headers[LIMIT_REACHED_HEADER] === undefined
+    return (await lookup).isExempt || turn
   }
 
   async #count(network: string, wrongGuesses: number): Promise<boolean> {

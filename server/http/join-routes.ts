@@ -1,7 +1,7 @@
 // The routes through which a browser enters a class by its code: the lookup of the join page, the projector view and
-// joins. Each checks the limit on wrong guesses before it loads a dormant class into memory.
+// joins. Each checks the limit on wrong guesses before it loads a dormant class or redirects to its server.
 
-import { matchMaker } from '@colyseus/core'
+import { initializeRoomCache, matchMaker } from '@colyseus/core'
 import type { Express, Request } from 'express'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
@@ -12,6 +12,7 @@ import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { findInstructorRank, findStudentByToken, explainRefusedToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
+import { CLASS_ROOM_NAME, ClassElsewhere } from '../ownership/class-registry.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { NO_CLASS } from './class-access.ts'
 import { sendError } from './errors.ts'
@@ -33,8 +34,21 @@ function checkCredentials({ record, instructorSecretHash }: ClassKeys, options: 
   return record !== null && findStudentByToken(record, options.token) !== null
 }
 
+/**
+ * Reserves a connection in a room of this server. `matchMaker.joinById` would read the room's listing, and so fail
+ * without Redis. In a cluster, the reservation names the address at which the browser reaches this server alone.
+ */
+function reserveSeat({ headers }: Request, code: string, options: JoinOptions, basePath: string) {
+  const { processId, publicAddress } = matchMaker
+  // The origin has been checked against the host, and a proxy does not change it.
+  const host = URL.parse(headers.origin ?? '')?.host ?? headers.host
+  const address = publicAddress && { publicAddress: `${host}${basePath}${publicAddress}` }
+  const room = { ...initializeRoomCache({ name: CLASS_ROOM_NAME, processId }), roomId: code, ...address }
+  return matchMaker.reserveSeatFor(room, options)
+}
+
 /** Registers the routes that look up a class, show its projector view and reserve a connection to it. */
-export function joinRoutes(router: Express, { classes, access, json }: RouteDependencies): void {
+export function joinRoutes(router: Express, { classes, access, json }: RouteDependencies, basePath = ''): void {
   const { guesses, knownNetworks } = access
   const summaries = new FairLookups(code => classes.summarize(code))
 
@@ -61,8 +75,10 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
       request,
       lookup.then(found => ({ summary: found, wrongGuesses: found === null ? 1 : 0, isExempt })),
     )
-    if (summary === null) sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
-    else response.setHeader('Cache-Control', 'no-store').json(summary)
+    if (summary === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    // Only the owner knows how many students are connected. If it is unavailable, the stored summary will do.
+    if (summary.phase !== 'closed') await classes.routeToOwner(summary.code, networkOf(request.ip))
+    response.setHeader('Cache-Control', 'no-store').json(summary)
   })
 
   router.get('/api/projector/:code', async (request, response) => {
@@ -120,7 +136,11 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
             JOIN_ERROR_CODES.badToken,
             explainRefusedToken(found.record, options.value.token ?? '') ?? { code: 'unknown-token' },
           )
-    const refusal = await classes.wake(code, network)
+    const refusal = await classes.wake(code, network).catch((error: unknown) => {
+      // This server must also let the classroom pass the limit, although it only redirects the joins.
+      if (error instanceof ClassElsewhere) knownNetworks.add(code, network)
+      throw error
+    })
     if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
     const admission = classes.find(code)?.checkAdmission(options.value)
     if (admission === undefined) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
@@ -130,6 +150,6 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     response
       .setHeader('Connection', 'close')
       .setHeader('Cache-Control', 'no-store')
-      .json(await matchMaker.joinById(code, options.value))
+      .json(await reserveSeat(request, code, options.value, basePath))
   })
 }

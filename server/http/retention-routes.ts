@@ -4,6 +4,8 @@ import { parseRetention } from '#shared/wire/parse.ts'
 import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/logger.ts'
+import { networkOf } from '../infra/networks.ts'
+import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import { eraseClass, erasePersonalData } from '../ownership/erase.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
@@ -85,6 +87,9 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
         erase === eraseClass ? 'binned too' : 'found',
       )
       if (row === null) return
+      // The owner knows whether a round is in progress, and has to disconnect the pages.
+      if ((await classes.routeToOwner(row.classId, networkOf(request.ip))) === CLASS_RESTORING)
+        return sendError(response, JOIN_ERROR_CODES.unavailable, CLASS_RESTORING)
       const refusal = await erase({ classes, store, guardedStore: store.guardedByKey(row) }, row.classId)
       if (refusal === null) response.status(204).end()
       else sendError(response, 409, refusal)

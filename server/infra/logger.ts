@@ -14,12 +14,6 @@ export interface LogFields {
   round?: number
   /** The address that the request came from. A whole school may share one. */
   network?: string
-  /** The server's id, if several share a database. */
-  server?: string
-  /** The fencing epoch under which the server owns the class. */
-  epoch?: number
-  /** The expiry of the server's lease, in Unix ms. */
-  untilMs?: number
   err?: unknown
 }
 

@@ -1,210 +1,236 @@
+// Finds the room of a class, and creates it if there is none. An open class without a room is dormant: it stays in the
+// store until a request wakes it. That is also how failover works, since the pages of a dead server ask for their class
+// again. With several servers, Colyseus may create the room on another one, and the request is redirected there.
+
+import { setTimeout as sleep } from 'node:timers/promises'
 import { matchMaker } from '@colyseus/core'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
-import { hasHomework } from '#shared/classroom/class-record.ts'
-import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import { isListed } from '#shared/classroom/seats.ts'
-import { lessonsOf } from '#shared/lesson/sessions/ending.ts'
+import { cleanTitle } from '#shared/classroom/names.ts'
+import { firstMission } from '#shared/missions/index.ts'
+import { decodeReason, encodeReason } from '#shared/wire/errors.ts'
+import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
-import { cleanTitle } from '#shared/classroom/names.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
-import { firstMission } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
+import { recordOf } from '../class/record-store.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
-import { hashSecret, hashDerivedKeys, newCode, newSecret } from '../infra/secrets.ts'
-import { logger } from '../infra/logger.ts'
-import { recordOf } from '../class/record-store.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
-import { chooseClassToEvict } from './eviction.ts'
-import type { Lease } from './lease.ts'
-import { restoreClass } from './restore.ts'
-import { DAY_MS, WallClock } from './wall-clock.ts'
-import { deleteExpiredClasses, deleteExpiredShares, DEFAULT_RETENTION_DAYS, workRetentionDays } from './retention.ts'
-import type { SharedOptions, ClassTimingOptions } from './restore.ts'
+import { logger } from '../infra/logger.ts'
+import { hashDerivedKeys, hashSecret, newCode, newSecret } from '../infra/secrets.ts'
 import { StoreError } from '../store/types.ts'
-import type { Store } from '../store/types.ts'
+import type { ClassOwner, Store } from '../store/types.ts'
+import { chooseClassToEvict } from './eviction.ts'
+import { restoreClass } from './restore.ts'
+import type { ClassRoomOptions, ClassTimingOptions, SharedOptions } from './restore.ts'
+import { DEFAULT_RETENTION_DAYS } from './retention.ts'
+import type { ServerCluster } from './server-cluster.ts'
+import { WallClock } from './wall-clock.ts'
 
 /** The name of the only Colyseus room type. */
 export const CLASS_ROOM_NAME = 'class'
-/** Maximum number of classes in memory. Further open classes are dormant: they stay on disk until requested. */
+/** Maximum number of classes in the memory of one server. */
 const CLASSES_MAX = 200
 /** How long a request for a class counts as recent. By then the browser has connected or given up. */
 const RECENT_REQUEST_MS = 20_000
 /** Maximum number of attempts to generate an unused class code. */
 const CODE_ATTEMPTS_MAX = 20
-/** Minimum age at which an empty class is closed automatically. */
-const CLASS_LIFE_MS = 36 * 3_600_000
-const SWEEP_MS = 3_600_000
-/** Minimum time since its last use before an empty class is closed automatically. */
-const CLASS_EMPTY_MS = 2 * SWEEP_MS
+/** Time for another server to finish loading a class that it claimed first. */
+const LOST_CLAIM_WAIT_MS = 250
 
 export const CLASS_RESTORING: ServerError = { code: 'class-restoring' }
 const SERVER_FULL: ServerError = { code: 'server-full', max: CLASSES_MAX }
+const STORAGE_UNAVAILABLE: ServerError = { code: 'storage-unavailable' }
+const STORAGE_REFUSED: ServerError = { code: 'storage-refused' }
+const CODE_TAKEN: ServerError = { code: 'no-free-class-code' }
+/** The class is closed or deleted, or a bug prevents its restore. */
+const NOT_RESTORABLE: ServerError = { code: 'class-not-found' }
+
+/** The reason is in the message, because nothing else of an error reaches the server that asked for the room. */
+const refusal = (reason: ServerError): Error => new Error(encodeReason(reason))
+const REFUSALS = [CLASS_RESTORING, SERVER_FULL, STORAGE_UNAVAILABLE, STORAGE_REFUSED, CODE_TAKEN, NOT_RESTORABLE]
+
+/** A request needs a class whose room is on another server. The app answers it with a redirect. */
+export class ClassElsewhere extends Error {
+  override name = 'ClassElsewhere'
+  /** The path of that server below the site's address, such as `/servers/two`. */
+  readonly publicAddress: string
+  constructor(publicAddress: string) {
+    super(`The class is served at ${publicAddress}.`)
+    this.publicAddress = publicAddress
+  }
+}
 
 interface LoadedClass {
-  session: ClassSession
-  createdAtMs: number
+  readonly session: ClassSession
+  readonly createdAtMs: number
   /** When the class was loaded or last requested, on the clock of `performance.now()`. */
   requestedAtMs: number
 }
 
 export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
-/**
- * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
- * memory when the server is full, and periodically closes and deletes old ones.
- */
+export interface RegistryOptions extends ClassTimingOptions {
+  /** Days after its last use until a class is deleted. */
+  retentionDays?: number | undefined
+  clock?: WallClock
+  /** Null if this is the only server. */
+  cluster?: ServerCluster | null
+  /** Returns whether this server may claim classes now. Default: always. */
+  mayClaim?: () => boolean
+}
+
+/** The classes whose rooms are on this server, by class code. */
 export class ClassRegistry {
   /** Days after its last use until a class is deleted. */
   readonly retentionDays: number
   /** The wall clock for retention. */
   readonly clock: WallClock
   readonly #store: Store
+  readonly #cluster: ServerCluster | null
+  readonly #mayClaim: () => boolean
   readonly #sessionlessQueues = new KeyedQueues()
   readonly #sharedOptions: SharedOptions
-  /** This server's lease, or null if the store is not shared with other servers. */
-  readonly #lease: Lease | null
   readonly #open = new Map<string, LoadedClass>()
   /** Codes of the classes that are being created or restored. */
   readonly #loading = new Set<string>()
   /** Codes of the classes whose restore failed because of a bug. They are not retried. */
   readonly #broken = new Set<string>()
-  /** Codes of the open classes that this server owns but does not hold in memory. */
-  readonly #dormant = new Set<string>()
-  /** Restores of dormant classes in progress, by code. All students join at once, and their requests share one. */
+  /** Searches for a room in progress, by code. All students join at once, and their requests share one. */
   readonly #waking = new Map<string, Promise<ServerError | null>>()
-  #sweeper: NodeJS.Timeout | null = null
-  #disposed = false
+  #isDisposed = false
 
-  constructor(
-    store: Store,
-    timing: ClassTimingOptions,
-    lease: Lease | null = null,
-    retentionDays = DEFAULT_RETENTION_DAYS,
-    clock = new WallClock(store),
-  ) {
-    this.retentionDays = retentionDays
+  constructor(store: Store, options: RegistryOptions) {
+    const { retentionDays, clock = new WallClock(store), cluster = null, mayClaim = () => true, ...timing } = options
+    this.retentionDays = retentionDays ?? DEFAULT_RETENTION_DAYS
     this.clock = clock
     this.#store = store
-    this.#lease = lease
-    // A class's clock stops when the lease expires. Its simulation later resumes from the log, here or on another
-    // server.
+    this.#cluster = cluster
+    this.#mayClaim = mayClaim
     this.#sharedOptions = {
       ...timing,
       memory: new MemoryBudget(),
       disk: createDiskLimits(),
-      now: () => Math.min(timing.now(), lease?.untilMs ?? Infinity),
       wallMs: () => clock.nowMs(),
     }
   }
 
-  get size(): number {
-    return this.#open.size
+  get loaded(): readonly LoadedClass[] {
+    return [...this.#open.values()]
   }
   get sessions(): ClassSession[] {
-    return [...this.#open.values()].map(({ session }) => session)
+    return this.loaded.map(({ session }) => session)
+  }
+  /** Whether the server takes classes: shutdown has not begun, and no other server has locked it out of the store. */
+  get isReady(): boolean {
+    return !this.#isDisposed && this.#mayClaim()
+  }
+  get #isFull(): boolean {
+    return this.#open.size + this.#loading.size >= CLASSES_MAX
   }
 
   find(code: string): ClassSession | null {
     return this.#open.get(code)?.session ?? null
   }
 
-  isDormant(code: string): boolean {
-    return this.#dormant.has(code)
+  /** Returns whether a class is served here, is being loaded, or has a room here that is still disconnecting. */
+  isInMemory(code: string): boolean {
+    return this.#open.has(code) || this.#loading.has(code) || matchMaker.getLocalRoomById(code) !== undefined
   }
 
-  get #isFull(): boolean {
-    return this.#open.size + this.#loading.size >= CLASSES_MAX
+  isBroken(code: string): boolean {
+    return this.#broken.has(code)
   }
 
-  /** Whether the server is ready: the stored classes have been restored, and shutdown has not begun. */
-  get isReady(): boolean {
-    return this.#sweeper !== null
+  dispose(): void {
+    this.#isDisposed = true
   }
+
+  // Requests.
 
   /**
-   * Restores the given classes one at a time, skipping those that are already loaded or dormant. One failure does not
-   * affect the others. Classes that do not fit in memory become dormant.
+   * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
    */
-  async restoreAll(classIds: readonly string[]): Promise<void> {
-    for (const classId of classIds) {
-      if (!this.isDormant(classId)) await this.#restore(classId)
+  async open(rawTitle: string, network: string): Promise<CreateClassResult> {
+    const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
+    if (!title.ok) return { ok: false, status: 400, reason: title.reason }
+    const secret = newSecret()
+    const instructorSecretHash = hashSecret(secret)
+    const record = createClassRecord(firstMission, title.name, hashDerivedKeys(secret))
+    for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
+      const code = newCode()
+      const room = await createRoom({ kind: 'new', code, network, instructorSecretHash, record })
+      if (room.ok) return { ok: true, opened: { code, secret } }
+      const { storageRefused, unavailable } = JOIN_ERROR_CODES
+      if (room.reason !== CODE_TAKEN)
+        return { ...room, status: room.reason === STORAGE_REFUSED ? storageRefused : unavailable }
     }
+    return { ok: false, status: JOIN_ERROR_CODES.unavailable, reason: CODE_TAKEN }
+  }
+
+  /** Restores the open classes one at a time, as many as fit in memory. One failure does not affect the others. */
+  async restoreAll(): Promise<void> {
+    for (const { classId: code, ownerEpoch: expectedEpoch } of await this.#store.openClasses())
+      if (!this.#isFull) await createRoom({ kind: 'stored', code, network: '', expectedEpoch })
   }
 
   /**
-   * Call before reading the epochs from the store, and pass them to the returned function. It drops the classes that
-   * were held at the first call and have since been lost, logging `why`, and returns the sessions that are still owned.
-   * A class that is acquired between the two calls is left alone, because the epochs may predate it.
-   */
-  startEpochCheck(why: string): (epochs: ReadonlyMap<string, number>) => ClassSession[] {
-    const { sessions } = this
-    const dormantIds = [...this.#dormant]
-    return epochs => {
-      const owned: ClassSession[] = []
-      for (const session of sessions) {
-        if (session.record.phase === 'closed' || this.find(session.id) !== session) continue
-        if (epochs.get(session.id) === session.ownerEpoch) owned.push(session)
-        else session.stopServing(why)
-      }
-      for (const classId of dormantIds) if (!epochs.has(classId)) this.#dormant.delete(classId)
-      return owned
-    }
-  }
-
-  #mayRestore(classId: string): boolean {
-    // If this server has just dropped the class, its old room must finish disconnecting first.
-    const isLoaded =
-      this.#open.has(classId) || this.#loading.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
-    return !isLoaded && !this.#broken.has(classId) && this.#lease?.isValid !== false && !this.#disposed
-  }
-
-  async #restore(classId: string, network = ''): Promise<void> {
-    if (!this.#mayRestore(classId)) return
-    try {
-      if (this.#isFull) {
-        // Requests are routed by lease, so a dormant class must be acquired too.
-        if (this.#lease !== null) await this.acquire(classId)
-        this.#dormant.add(classId)
-        return
-      }
-      this.#loading.add(classId)
-      const restored = await restoreClass(this.#store, classId, this.#sharedOptions, this.#lease)
-      if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, network)
-      this.#dormant.delete(classId)
-    } catch (error) {
-      if (!(error instanceof StoreError && (error.isTransient || error.isRefusal))) this.#dormant.delete(classId)
-      if (error instanceof StoreError && (error.code === 'leased' || error.code === 'unknown-class')) return
-      if (!(error instanceof StoreError)) {
-        this.#broken.add(classId)
-        // Release the class: another server, perhaps with another version, may be able to restore it.
-        if (this.#lease !== null) await this.#store.acquire(classId).catch(() => {})
-      }
-      logger.error({ class: classId, err: error }, 'Failed to restore a class.')
-    } finally {
-      this.#loading.delete(classId)
-    }
-  }
-
-  /**
-   * Records a request for a class from `network`, and restores the class if it is dormant. Returns a message for the
-   * user if it is still dormant afterwards, otherwise null.
+   * Records a request for a class from `network`, and makes sure that the class has a room. Resolves to the reason if
+   * that is impossible for now. Otherwise it resolves to null, and `find` has the session unless the class is not open.
+   *
+   * Rejects with `ClassElsewhere` if the room is on another server. That reveals that the code exists, so call it only
+   * for a request that has passed the limit on wrong guesses.
    */
   async wake(code: string, network: string): Promise<ServerError | null> {
     const open = this.#open.get(code)
-    if (open !== undefined) open.requestedAtMs = performance.now()
-    if (!this.isDormant(code)) return null
+    if (open !== undefined) {
+      open.requestedAtMs = performance.now()
+      return null
+    }
     const waking = this.#waking.get(code) ?? this.#wake(code, network).finally(() => this.#waking.delete(code))
     this.#waking.set(code, waking)
     return waking
   }
 
-  async #wake(code: string, network: string): Promise<ServerError | null> {
-    if (this.#mayRestore(code) && !this.#makeRoom(network)) return SERVER_FULL
-    await this.#restore(code, network)
-    return this.isDormant(code) ? CLASS_RESTORING : null
+  /** Like `wake`, for a request that needs no room unless there is one. The only server leaves the class dormant. */
+  async routeToOwner(code: string, network: string): Promise<ServerError | null> {
+    return this.#cluster === null ? null : this.wake(code, network)
+  }
+
+  async #wake(code: string, network: string, mayRetry = true): Promise<ServerError | null> {
+    const owner = await this.#store.findOwner(code)
+    if (owner === null || this.#open.has(code) || this.#broken.has(code)) return null
+    const liveOwner = await this.#findLiveOwner(owner)
+    if (liveOwner === null) return CLASS_RESTORING
+    const room = await createRoom({ kind: 'stored', code, network, expectedEpoch: owner.ownerEpoch, ...liveOwner })
+    if (room.ok) return room.processId === matchMaker.processId ? null : this.#redirectTo(room.publicAddress)
+    if (room.reason === NOT_RESTORABLE) return null
+    if (room.reason !== CLASS_RESTORING || !mayRetry) return room.reason
+    await sleep(LOST_CLAIM_WAIT_MS)
+    return this.#wake(code, network, false)
+  }
+
+  /**
+   * Throws `ClassElsewhere` if the stored owner is alive and lists the room. If it is alive without a listing, only it
+   * knows whether it has the room, so its id is returned. No id means that any server may claim the class, and null
+   * that the owner's health is unknown.
+   */
+  async #findLiveOwner({ classId, processId }: ClassOwner): Promise<{ processId?: string } | null> {
+    if (this.#cluster === null || processId === null) return {}
+    const health = await this.#cluster.checkHealth(processId)
+    if (health !== 'alive') return health === 'dead' ? {} : null
+    const address = processId === matchMaker.processId ? null : await this.#cluster.findAddress(classId, processId)
+    if (address === null) return { processId }
+    this.#redirectTo(address)
+    return null
+  }
+
+  /** Throws `ClassElsewhere`, unless the redirect would come back here. */
+  #redirectTo(publicAddress = ''): ServerError {
+    if (publicAddress !== this.#cluster?.publicAddress) throw new ClassElsewhere(publicAddress)
+    logger.error({}, 'Another server has the same SERVER_NAME as this one. Give each server its own.')
+    return CLASS_RESTORING
   }
 
   /** Serialises changes to a class that has no session, because each `acquire` invalidates the previous epoch. */
@@ -212,84 +238,86 @@ export class ClassRegistry {
     return this.#sessionlessQueues.run(classId, work)
   }
 
-  /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
-  acquire(classId: string, store = this.#store): Promise<{ readonly ownerEpoch: number }> {
-    return store.acquire(classId, this.#lease?.serverId)
-  }
-
-  /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
-  startSweeping(): void {
-    const sweep = (): void => {
-      this.#sweep().catch((error: unknown) =>
-        logger.warn({ err: error }, 'Failed to delete expired classes and links.'),
-      )
+  /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */
+  async summarize(code: string): Promise<ClassSummary | null> {
+    const session = this.find(code)
+    const row = session === null ? await this.#store.readClass(code) : null
+    const record = session?.record ?? (row?.open === true && !this.#broken.has(code) ? recordOf(row) : null)
+    if (record !== null) {
+      const { title, phase, realNames } = record
+      const connectedCount = session?.connectedIds.size ?? 0
+      return { code, title, connectedCount, phase, ...(realNames === true && { realNames }) }
     }
-    this.#sweeper = setInterval(sweep, SWEEP_MS).unref()
-    sweep()
+    return row === null || row.open ? null : { code, title: '', connectedCount: 0, phase: 'closed' }
   }
 
-  async #serve(session: ClassSession, createdAtMs: number, network: string): Promise<void> {
-    await matchMaker.createRoom(CLASS_ROOM_NAME, { session })
-    session.network = network
-    this.#open.set(session.id, { session, createdAtMs, requestedAtMs: performance.now() })
-    this.#loading.delete(session.id)
-    const { gone } = session.events
-    session.events.gone = () => {
-      if (this.find(session.id) === session) {
-        this.#open.delete(session.id)
-        // Without a lease no other server takes the class, so the next request must read it from the store again.
-        if (session.wasDropped && this.#lease === null) this.#dormant.add(session.id)
-      }
-      gone()
+  // Rooms.
+
+  /** Creates or claims the class for a new room on this server. Rejects with a reason that `createRoom` understands. */
+  async load(options: ClassRoomOptions): Promise<ClassSession> {
+    const { code, network, kind, processId = matchMaker.processId } = options
+    if (this.#broken.has(code)) throw refusal(NOT_RESTORABLE)
+    if (this.isInMemory(code)) throw refusal(kind === 'new' ? CODE_TAKEN : CLASS_RESTORING)
+    // Colyseus creates the room here if the chosen process is slow to answer, but that does not prove it dead.
+    if (!this.isReady || processId !== matchMaker.processId)
+      throw refusal(kind === 'new' ? STORAGE_UNAVAILABLE : CLASS_RESTORING)
+    if (!this.#makeRoom(network)) throw refusal(SERVER_FULL)
+    this.#loading.add(code)
+    try {
+      const loaded = await (options.kind === 'new' ? this.#create(options) : this.#restore(options))
+      loaded.session.network = network
+      this.#open.set(code, { ...loaded, requestedAtMs: performance.now() })
+      return loaded.session
+    } finally {
+      this.#loading.delete(code)
     }
   }
 
-  /**
-   * Closes old, empty classes, and deletes expired share links and classes. Nothing expires while the system date is
-   * distrusted (see `WallClock`).
-   *
-   * Closing is irreversible, and a system date that is only a few days ahead is still trusted. A class's age is
-   * therefore measured against the confirmed date (`sureMs`): the last time that a server ran on an earlier day.
-   * Starting once with a wrong date moves the confirmed date only up to the previous run. The cost is that a class
-   * stays open up to a day longer, or a week longer on a server that runs weekly. A date that stays wrong for more than
-   * a day still closes it.
-   */
-  async #sweep(): Promise<void> {
-    const { clock } = this
-    await clock.check()
-    for (const { session, createdAtMs } of [...this.#open.values()]) {
-      if (!session.isEmpty) await session.recordStore.touch()
-      else if (await this.#shouldClose(session.id, createdAtMs, session.record)) await this.#close(session)
+  /** Removes a class whose room is about to close, so that requests no longer find it. */
+  forget(session: ClassSession): void {
+    if (this.find(session.id) === session) this.#open.delete(session.id)
+  }
+
+  /** Finishes the writes of a class whose room has closed, and then lets any server claim the class at once. */
+  async unload(session: ClassSession): Promise<void> {
+    this.forget(session)
+    await session.dispose()
+    await this.#release(session.id, session.ownerEpoch)
+  }
+
+  /** A failure is harmless: other servers then ask this one for the class, or find it dead. */
+  async #release(code: string, ownerEpoch: number): Promise<void> {
+    if (this.#cluster !== null) await this.#store.release(code, ownerEpoch).catch(() => {})
+  }
+
+  async #create({ code: classId, instructorSecretHash, record }: ClassRoomOptions & { kind: 'new' }) {
+    const store = this.#store
+    const createdAtMs = this.clock.nowMs()
+    const { ownerEpoch } = await store
+      .createClass({ classId, createdAtMs, instructorSecretHash, body: record }, matchMaker.processId)
+      .catch((error: unknown) => {
+        if (!(error instanceof StoreError)) throw error
+        if (error.code === 'class-taken') throw refusal(CODE_TAKEN)
+        throw refusal(error.isRefusal ? STORAGE_REFUSED : STORAGE_UNAVAILABLE)
+      })
+    const options = { store, classId, ownerEpoch, instructorSecretHash, record, ...this.#sharedOptions }
+    return { session: new ClassSession(options), createdAtMs }
+  }
+
+  async #restore({ code, expectedEpoch }: ClassRoomOptions & { kind: 'stored' }) {
+    let ownerEpoch: number | null = null
+    try {
+      ownerEpoch = (await this.#store.claim(code, expectedEpoch, matchMaker.processId)).ownerEpoch
+      const restored = await restoreClass(this.#store, code, ownerEpoch, this.#sharedOptions)
+      if (restored !== null) return restored
+    } catch (error) {
+      if (ownerEpoch !== null) await this.#release(code, ownerEpoch)
+      // The store logs its own failures.
+      if (error instanceof StoreError) throw refusal(error.code === 'unknown-class' ? NOT_RESTORABLE : CLASS_RESTORING)
+      this.#broken.add(code)
+      logger.error({ class: code, err: error }, 'Failed to restore a class.')
     }
-    for (const classId of [...this.#dormant]) await this.#sweepDormant(classId)
-    if (clock.doubt === null) await deleteExpiredShares(this.#store, clock.nowMs())
-    await deleteExpiredClasses(this.#store, this.retentionDays, clock)
-  }
-
-  async #shouldClose(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
-    const { clock } = this
-    if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
-    // Check the last use too, because every class is empty just after a restart.
-    const { usedAtMs } = (await this.#store.readRetention(classId)) ?? { usedAtMs: null }
-    // A class with work, homework, a class list or a lesson will meet again, so it stays open for its retention period.
-    const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
-    const isCourse =
-      record !== null && (hasHomework(record) || record.students.some(isListed) || lessonsOf(record).length > 0)
-    const openDays = hasWork ? workRetentionDays(this.retentionDays) : isCourse ? this.retentionDays : 0
-    return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
-  }
-
-  async #sweepDormant(classId: string): Promise<void> {
-    const row = await this.#store.readClass(classId)
-    if (row?.open === true && !(await this.#shouldClose(classId, row.createdAtMs, recordOf(row)))) return
-    // A request may have started to restore the class during the awaits above.
-    if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
-    await this.#store.closeClass(classId, (await this.acquire(classId)).ownerEpoch, this.clock.nowMs())
-  }
-
-  async #close(session: ClassSession): Promise<void> {
-    await this.#store.closeClass(session.id, session.ownerEpoch, this.clock.nowMs())
-    session.disconnectAll()
+    throw refusal(NOT_RESTORABLE)
   }
 
   /**
@@ -298,7 +326,7 @@ export class ClassRegistry {
    */
   #makeRoom(network: string): boolean {
     if (!this.#isFull) return true
-    const occupants = [...this.#open.values()].map(({ session, requestedAtMs }) => ({
+    const occupants = this.loaded.map(({ session, requestedAtMs }) => ({
       session,
       network: session.network,
       isIdle: session.isEmpty && session.round === null,
@@ -306,76 +334,20 @@ export class ClassRegistry {
       hasPlayed: session.record.round > 0,
       students: session.connections.students.size,
     }))
-    const session = chooseClassToEvict(occupants, network)?.session
-    if (session === undefined) return false
-    this.#dormant.add(session.id)
-    session.stopServing('it is dormant, since the server is full.')
+    chooseClassToEvict(occupants, network)?.session.stopServing('it is dormant, since the server is full.')
     return !this.#isFull
   }
+}
 
-  /**
-   * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
-   */
-  async open(rawTitle: string, network: string): Promise<CreateClassResult> {
-    const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
-    if (!title.ok) return { ok: false, status: 400, reason: title.reason }
-    if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: SERVER_FULL }
-    const secret = newSecret()
-    const instructorSecretHash = hashSecret(secret)
-    const record = createClassRecord(firstMission, title.name, hashDerivedKeys(secret))
-    for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
-      const code = newCode()
-      const createdAtMs = this.clock.nowMs()
-      this.#loading.add(code)
-      try {
-        const { ownerEpoch } = await this.#store.createClass(
-          { classId: code, createdAtMs, instructorSecretHash, body: record },
-          this.#lease?.serverId,
-        )
-        this.#lease?.logOwnership(code, ownerEpoch)
-        await this.#serve(
-          new ClassSession({
-            store: this.#store,
-            classId: code,
-            ownerEpoch,
-            instructorSecretHash,
-            record,
-            ...this.#sharedOptions,
-          }),
-          createdAtMs,
-          network,
-        )
-        return { ok: true, opened: { code, secret } }
-      } catch (error) {
-        if (!(error instanceof StoreError)) throw error
-        if (error.isRefusal)
-          return { ok: false, status: JOIN_ERROR_CODES.storageRefused, reason: { code: 'storage-refused' } }
-        if (error.code !== 'class-taken') return { ok: false, status: 503, reason: { code: 'storage-unavailable' } }
-      } finally {
-        this.#loading.delete(code)
-      }
-    }
-    return { ok: false, status: 503, reason: { code: 'no-free-class-code' } }
-  }
-
-  /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */
-  async summarize(code: string): Promise<ClassSummary | null> {
-    const session = this.find(code)
-    const isDormant = this.isDormant(code)
-    const row = session === null ? await this.#store.readClass(code) : null
-    const record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
-    if (record !== null) {
-      const seats = record.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
-      const { title, phase, realNames } = record
-      const connectedCount = session?.connectedIds.size ?? 0
-      return { code, title, connectedCount, seats, phase, ...(realNames === true && { realNames }) }
-    }
-    return row === null || row.open ? null : { code, title: '', connectedCount: 0, seats: 0, phase: 'closed' }
-  }
-
-  dispose(): void {
-    this.#disposed = true
-    if (this.#sweeper !== null) clearInterval(this.#sweeper)
-    this.#sweeper = null
+/** Has Colyseus create a room, on any server. Returns where it is, or the reason with which `load` refused there. */
+async function createRoom(
+  options: ClassRoomOptions,
+): Promise<{ ok: true; processId: string; publicAddress?: string } | { ok: false; reason: ServerError }> {
+  try {
+    return { ok: true, ...(await matchMaker.createRoom(CLASS_ROOM_NAME, options)) }
+  } catch (error) {
+    // Colyseus has logged the error. One without a reason comes from a server that has begun to shut down.
+    const reason: ServerReason | null = error instanceof Error ? decodeReason(error.message) : null
+    return { ok: false, reason: REFUSALS.find(({ code }) => code === reason?.code) ?? CLASS_RESTORING }
   }
 }

@@ -21,7 +21,7 @@ const ROUND_IN_PROGRESS: ServerError = { code: 'round-in-progress' }
 
 /** Deletes a class and all its data. If the class is open, ends it and disconnects everyone. */
 export async function eraseClass(
-  { classes, store, guardedStore }: Dependencies,
+  { classes, store, guardedStore = store }: Dependencies,
   classId: string,
 ): Promise<ServerError | null> {
   const session = classes.find(classId)
@@ -30,7 +30,7 @@ export async function eraseClass(
   await session?.dispose()
   try {
     await classes.runExclusive(classId, async () => {
-      const { ownerEpoch } = await classes.acquire(classId, guardedStore)
+      const { ownerEpoch } = await guardedStore.acquire(classId)
       await deleteClassNow(store, classId, ownerEpoch, classes.clock.nowMs())
     })
     return null
@@ -44,7 +44,7 @@ export async function eraseClass(
  * text in its recordings. An open class is closed, because a later join would add a name again.
  */
 export async function erasePersonalData(
-  { classes, store, guardedStore }: Dependencies,
+  { classes, store, guardedStore = store }: Dependencies,
   classId: string,
 ): Promise<ServerError | null> {
   const session = classes.find(classId)
@@ -57,7 +57,7 @@ export async function erasePersonalData(
     // After this, the session writes nothing, so the writes below are the last.
     await session?.dispose()
     await classes.runExclusive(classId, async () => {
-      const { ownerEpoch } = await classes.acquire(classId, guardedStore)
+      const { ownerEpoch } = await guardedStore.acquire(classId)
       await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
       // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true

@@ -5,7 +5,6 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassSessionOptions } from '../class/class-session.ts'
-import type { Lease } from './lease.ts'
 import { logger } from '../infra/logger.ts'
 import { restoresCounter } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -26,22 +25,32 @@ export interface ClassTimingOptions {
 /** The dependencies that all classes on a server share. */
 export type SharedOptions = ClassTimingOptions & Pick<ClassSessionOptions, 'memory' | 'disk'>
 
+/** The options of a class's room. They are plain JSON, because another server may be the one to create the room. */
+export type ClassRoomOptions = {
+  readonly code: string
+  /** The network of the request that needs the room, to which the class's memory is charged. */
+  readonly network: string
+  /** The process that must create the room. Default: the one with the fewest rooms. */
+  readonly processId?: string
+} & (
+  | { readonly kind: 'new'; readonly instructorSecretHash: string; readonly record: ClassRecord }
+  /** `expectedEpoch` is the epoch that the class had when it was found to have no room. */
+  | { readonly kind: 'stored'; readonly expectedEpoch: number }
+)
+
 /**
- * Acquires a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a
- * large class does not delay startup. Returns null, after closing the class, if its closing or deletion had been
- * interrupted. Rejects with 'leased' if another server holds it.
+ * Restores the roster and phase of a class that the caller has claimed with `ownerEpoch`. The log and the round are
+ * loaded only when someone joins, so a large class does not delay startup. Returns null, after closing the class, if
+ * its closing or deletion had been interrupted.
  */
 export async function restoreClass(
   store: Store,
   classId: string,
+  ownerEpoch: number,
   options: SharedOptions,
-  lease: Lease | null = null,
 ): Promise<{ session: ClassSession; createdAtMs: number } | null> {
-  const { ownerEpoch } = await store.acquire(classId, lease?.serverId)
-  lease?.logOwnership(classId, ownerEpoch)
   let outcome = 'failed'
   try {
-    // Read after acquiring the class, because the previous owner can write until then.
     const row = await store.readClass(classId)
     if (row === null) throw storeErrors.unknownClass(classId)
     // The previous owner crashed partway through closing or deleting the class, or it was closed just now.
@@ -55,12 +64,14 @@ export async function restoreClass(
     // An earlier version did not store the time of the last command.
     record.commandedAtMs ??=
       record.session?.sinceMs ?? (await store.readRetention(classId))?.usedAtMs ?? row.createdAtMs
+    const logAgeMs = record.phase === 'round' ? await store.logAgeMs(classId) : null
     const session = new ClassSession({
       store,
       classId,
       ownerEpoch,
       instructorSecretHash: row.instructorSecretHash,
       record,
+      ...(logAgeMs !== null && { interruptedAtMs: options.now() - logAgeMs }),
       ...options,
     })
     outcome = 'restored'

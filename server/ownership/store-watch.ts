@@ -1,30 +1,64 @@
-// `netsplit classes` changes the store while a server may hold the class in memory. Each such change increments the
-// class's epoch, so the store rejects the server's later writes at once. The server also has to notice the change when
-// it writes nothing, in order to close the connections that an old key opened. With PostgreSQL, each renewal of the
-// lease reports the epochs. With SQLite there is no lease, and this module polls for them.
+// Each claim of a class, and each change by `netsplit classes`, increments the class's epoch, so the store rejects the
+// former owner's later writes at once. That server also has to notice the change when it writes nothing, in order to
+// close its connections. This module polls the store for that, which also shows whether the server can reach it.
 
+import { matchMaker } from '@colyseus/core'
+import { logger } from '../infra/logger.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
+import type { ServerCluster } from './server-cluster.ts'
 
 const POLL_INTERVAL_MS = 1_000
+/**
+ * The number of intervals without an answer after which a server leaves its cluster. It would otherwise pass every
+ * health check, and keep classes that it cannot serve. There is time to replace one dead connection first.
+ */
+const SILENT_INTERVALS_MAX = 5
 
-/** Starts to drop the classes whose epoch has changed in the store. Returns a function that stops it. */
-export function watchOutsideChanges(classes: ClassRegistry, store: Store): () => void {
+/** Starts to drop the classes that this server has lost or cannot write. Returns a function that stops it. */
+export function watchStore(classes: ClassRegistry, store: Store, cluster: ServerCluster | null): () => void {
   let isPolling = false
-  const poll = async (): Promise<void> => {
-    if (isPolling) return
-    isPolling = true
-    try {
-      const dropLost = classes.startEpochCheck('An operator deleted it or replaced its key or links.')
-      dropLost(new Map((await store.listEpochs()).map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
-    } catch (error) {
-      // The classes report a failing store themselves, and the next poll tries again.
-      if (!(error instanceof StoreError)) throw error
-    } finally {
-      isPolling = false
+  let isStopped = false
+  // Intervals are counted instead of time, so that a stall of this process is not blamed on the store.
+  let silentIntervals = 0
+
+  async function poll(): Promise<void> {
+    // A class that is claimed during the poll is left alone, because the answer may predate the claim.
+    const { sessions } = classes
+    const owned = await store.listOwned(matchMaker.processId)
+    if (isStopped) return
+    if (cluster !== null && silentIntervals > SILENT_INTERVALS_MAX) {
+      logger.warn({}, 'The database is reachable again, so this server rejoins the cluster.')
+      cluster.rejoin()
+    }
+    silentIntervals = 0
+    const epochs = new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch]))
+    for (const session of sessions) {
+      if (session.record.phase === 'closed' || classes.find(session.id) !== session) continue
+      if (epochs.get(session.id) !== session.ownerEpoch)
+        session.stopServing('Another server took it over, or an operator deleted it or replaced its key or links.')
     }
   }
-  const timer = setInterval(() => void poll(), POLL_INTERVAL_MS).unref()
-  return () => clearInterval(timer)
+
+  const timer = setInterval(() => {
+    if (silentIntervals++ === SILENT_INTERVALS_MAX && cluster !== null) {
+      logger.warn({}, 'The database is unreachable, so this server leaves the cluster.')
+      cluster.leave()
+      for (const session of classes.sessions) session.stopServing('This server cannot reach the database.')
+    }
+    if (isPolling) return
+    isPolling = true
+    poll()
+      .catch((error: unknown) => {
+        // The store has logged its failure, and the next poll tries again.
+        if (!(error instanceof StoreError)) throw error
+      })
+      .finally(() => (isPolling = false))
+  }, POLL_INTERVAL_MS).unref()
+
+  return () => {
+    isStopped = true
+    clearInterval(timer)
+  }
 }

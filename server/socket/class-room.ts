@@ -20,6 +20,8 @@ import { isValidClientFrame, decodeMessage } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
+import type { ClassRegistry } from '../ownership/class-registry.ts'
+import type { ClassRoomOptions } from '../ownership/restore.ts'
 import type { Page } from '../round/page.ts'
 import { allowLessonMessages, isLessonCommand, TOO_BIG_CODE } from './lesson-messages.ts'
 import { networkOfSocket } from './transport.ts'
@@ -65,6 +67,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
    * the message that caused it. Null is no alternative: Colyseus would then tick 60 times a second for each class.
    */
   override patchRate = 86_400_000
+  #classes: ClassRegistry | null = null
   #session: ClassSession | null = null
   readonly #joined = new Map<string, Member>()
   readonly #share = new LoopShare(() => performance.now())
@@ -97,8 +100,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     }
   }
 
-  override onCreate(options: { session: ClassSession }): void {
-    const { session } = options
+  /** `classes` comes from the room's definition on this server. The other options may come from another server. */
+  override async onCreate(options: { classes: ClassRegistry }): Promise<void> {
+    // The cast is safe because only `ClassRegistry` creates rooms.
+    const { classes, ...roomOptions } = options as typeof options & ClassRoomOptions
+    const session = await classes.load(roomOptions)
+    this.#classes = classes
     this.#session = session
     this.roomId = session.id
     this.autoDispose = false
@@ -106,6 +113,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       changed: when => (when === 'soon' ? this.#patchSoon(session) : this.#patch(session)),
       // If the class has ended, its connections are already closed. Any others reconnect, possibly to another server.
       gone: () => {
+        classes.forget(session)
         this.disconnect(RECONNECT_CODE).catch((error: unknown) => session.failures.reportBug('The room', error))
       },
     }
@@ -169,7 +177,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   override async onDispose(): Promise<void> {
     clearTimeout(this.#patchTimer)
-    await this.#session?.dispose()
+    if (this.#session !== null) await this.#classes?.unload(this.#session)
   }
 
   /** Without this handler, an exception in one room would terminate the process and every class in it. */

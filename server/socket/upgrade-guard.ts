@@ -4,7 +4,6 @@
 import type { Server } from 'node:http'
 import { Protocol } from '@colyseus/core'
 import { unpack } from 'msgpackr/unpack-no-eval'
-import type { Forwarder } from '../http/forward-to-owner.ts'
 import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { isPlainMsgpack } from './msgpack-guard.ts'
 import { PreflightConnections } from './preflight.ts'
@@ -19,14 +18,10 @@ const FIXSTR_LENGTH_MAX = 31
 
 /**
  * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
- * or from programs other than browsers. Preflight connections are handled here, and `forwardUpgrade` forwards
- * connections to classes on other servers. Returns a function that terminates the preflight connections.
+ * or from programs other than browsers. Preflight connections are handled here. Returns a function that terminates
+ * them.
  */
-export function guardUpgrades(
-  http: Server,
-  forwardUpgrade: Forwarder['forwardUpgrade'] | null,
-  trust: ProxyTrust,
-): () => void {
+export function guardUpgrades(http: Server, trust: ProxyTrust): () => void {
   const listeners = http.listeners('upgrade')
   const preflight = new PreflightConnections(trust)
   http.removeAllListeners('upgrade')
@@ -45,11 +40,7 @@ export function guardUpgrades(
     }
     if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
       return preflight.handleUpgrade(request, socket, head)
-    const handleLocally = (): void => {
-      for (const listener of listeners) listener.call(http, request, socket, head)
-    }
-    if (code === undefined || forwardUpgrade === null) handleLocally()
-    else forwardUpgrade(code, request, socket, head, handleLocally)
+    for (const listener of listeners) listener.call(http, request, socket, head)
   })
   return () => preflight.terminateAll()
 }

@@ -33,9 +33,7 @@ export type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }
  * number, or null for an omitted argument. `createStore` converts them.
  */
 interface ConvertedCalls {
-  createClass(row: ClassText, serverId: string | null): { ownerEpoch: number }
-  acquire(classId: string, serverId: string | null): { ownerEpoch: number }
-  openClasses(): ClassRowText[]
+  createClass(row: ClassText, processId: string | null): { ownerEpoch: number }
   readClass(classId: string): ClassRowText | null
   updateBody(
     classId: string,

@@ -60,13 +60,11 @@ export function createStore(
       groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
 
-    createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, serverId) =>
+    createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, processId) =>
       groups.submit({
         name: 'createClass',
-        args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, serverId ?? null],
+        args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, processId ?? null],
       }),
-    acquire: async (classId, serverId) => groups.submit({ name: 'acquire', args: [classId, serverId ?? null] }),
-    openClasses: async () => (await groups.submit({ name: 'openClasses', args: [] })).map(toRow),
     async readClass(classId) {
       const row = await groups.submit({ name: 'readClass', args: [classId] })
       return row === null ? null : toRow(row)

@@ -19,7 +19,6 @@ export const storeErrors = {
       `Class ${classId} belongs to owner ${current} now; owner ${actual} may not write to it.`,
     ),
   staleKey: (classId: string) => new StoreError('stale-key', `The instructor key of class ${classId} was replaced.`),
-  leased: (classId: string) => new StoreError('leased', `Class ${classId} is served by another server.`),
   sequenceGap: (classId: string, actual: number, expected: number) =>
     new StoreError(
       'sequence-gap',

@@ -14,8 +14,8 @@ export const CONNECT_TIMEOUT_MS = 5_000
 export const STATEMENT_TIMEOUT_MS = 10_000
 
 /**
- * The same for renewals of the lease and for lookups, which wait for no class. It is short so that a dead connection is
- * replaced before the lease expires.
+ * The same for lookups, which wait for no class. It is short so that a dead connection is replaced before the server
+ * concludes that it has lost the database.
  */
 export const SHORT_STATEMENT_TIMEOUT_MS = 1_000
 

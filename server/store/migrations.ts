@@ -62,6 +62,10 @@ const migrations: readonly Migration[] = [
      FOREIGN KEY (class_id, student, item) REFERENCES work ON DELETE CASCADE
    ) STRICT;`,
   'ALTER TABLE recordings ADD COLUMN started_at_ms INTEGER;',
+  // From here on, `server_id` is the id of a Colyseus process instead of a key of `servers`.
+  `DROP TABLE servers;
+   UPDATE classes SET server_id = NULL WHERE server_id IS NOT NULL;
+   ALTER TABLE records ADD COLUMN stored_at_ms INTEGER;`,
 ]
 
 /**
@@ -118,9 +122,14 @@ export function forPostgres(migration: string): string {
 
 export const SCHEMA_VERSION = migrations.length
 
-/** The tables that the migrations create. */
-export const TABLE_NAMES: readonly string[] = migrations.flatMap(migration =>
-  typeof migration === 'string' ? (migration.match(/(?<=CREATE TABLE )\w+/g) ?? []) : [],
+const tablesAfter = (statement: string): string[] =>
+  migrations.flatMap(migration =>
+    typeof migration === 'string' ? (migration.match(new RegExp(`(?<=${statement} )\\w+`, 'g')) ?? []) : [],
+  )
+
+/** The tables of the current schema. */
+export const TABLE_NAMES: readonly string[] = tablesAfter('CREATE TABLE').filter(
+  name => !tablesAfter('DROP TABLE').includes(name),
 )
 
 /** Returns the migrations that a database at `version` lacks. Throws if the database is newer than this program. */

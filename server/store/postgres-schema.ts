@@ -16,9 +16,7 @@ const MIGRATION_LOCK = 0x6e657473
 const NO_PRIVILEGE = '42501'
 /** The SQLSTATEs for a table, index or type that exists already. */
 const NAME_TAKEN: ReadonlySet<string> = new Set(['42P07', '42710'])
-/**
- * Uses `clock_timestamp()` because `now()` is fixed for the transaction, and `acquire` may wait for the lease's lock.
- */
+/** Uses `clock_timestamp()` because `now()` is fixed for the transaction, which may have waited for a lock. */
 const NOW_MS = '(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
 
 /** What a database reports about itself. */

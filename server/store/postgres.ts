@@ -1,9 +1,8 @@
 // The PostgreSQL backend, which lets several servers share the same classes. Each group of calls is one transaction,
 // with a savepoint per call.
 //
-// A store has three connections, each with its own queue: one for the lease, one for owner lookups and readiness
-// probes, and the main one for everything else. Load on the main connection thus delays neither the lease nor requests
-// for other servers' classes, and a flood of lookups delays neither of the other two.
+// A store has two connections, each with its own queue: one for owner lookups and readiness probes, and the main one
+// for everything else. Load on one thus does not delay the other. A server has a third, in `postgres-lock.ts`.
 //
 // Fencing relies on row locks: a transaction that writes to a class or claims it first locks the class's row and holds
 // the lock until it commits. Under READ COMMITTED, a transaction that waited for the lock reads the updated row, so
@@ -69,11 +68,10 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
   const useSameSchema = async (client: PostgresClient): Promise<void> => {
     client.searchPath = searchPath
   }
-  const lease = createPostgresBackend(url, SHORT_STATEMENT_TIMEOUT_MS, useSameSchema)
   const lookups = createPostgresBackend(url, SHORT_STATEMENT_TIMEOUT_MS, useSameSchema)
-  const groups = routeCalls(main, lease, lookups)
+  const groups = routeCalls(main, lookups)
   try {
-    for (const backend of [main, lease, lookups]) await backend.connect()
+    for (const backend of [main, lookups]) await backend.connect()
   } catch (error) {
     await groups.close()
     throw error
@@ -82,21 +80,17 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
 }
 
 /** Gives each connection a queue of its own, and sends each call to the queue that it belongs in. */
-function routeCalls(main: PostgresBackend, lease: PostgresBackend, lookups: PostgresBackend): GroupCommitter {
+function routeCalls(main: PostgresBackend, lookups: PostgresBackend): GroupCommitter {
   const mainQueue = createGroupCommitter(main)
-  const leaseQueue = createGroupCommitter(lease)
   const lookupQueue = createGroupCommitter(lookups)
   return {
     submit(call, bytes) {
       switch (call.name) {
         // A server that has lost its main connection and cannot open another must neither keep its classes nor report
         // that it is ready. A main connection that is merely busy is open, and causes no wait here.
-        case 'renewLease':
-          return main.connect().then(() => leaseQueue.submit(call))
+        case 'listOwned':
         case 'ping':
           return main.connect().then(() => lookupQueue.submit(call))
-        case 'endLease':
-          return leaseQueue.submit(call)
         case 'findOwner':
           return lookupQueue.submit(call)
         default:
@@ -105,7 +99,7 @@ function routeCalls(main: PostgresBackend, lease: PostgresBackend, lookups: Post
     },
     counts: () => mainQueue.counts(),
     async close() {
-      await Promise.all([mainQueue.close(), leaseQueue.close(), lookupQueue.close()])
+      await Promise.all([mainQueue.close(), lookupQueue.close()])
     },
   }
 }
@@ -202,6 +196,8 @@ function toRefusal(error: unknown): StoreError | null {
 function classToLock(call: StoreCall): string | null {
   if (call.guard !== undefined) return call.guard.classId
   switch (call.name) {
+    case 'claim':
+    case 'release':
     case 'acquire':
     case 'updateBody':
     case 'rewrite':
@@ -227,7 +223,7 @@ function classToLock(call: StoreCall): string | null {
 
 async function runGroup(client: PostgresClient, calls: readonly StoreCall[]): Promise<readonly StoreCallOutcome[]> {
   const classIds = new Set(calls.map(classToLock).filter(id => id !== null && isStorable(id)))
-  if (calls.some(({ name }) => name === 'acquire')) await endStalledTransactions(client)
+  if (calls.some(({ name }) => name === 'claim' || name === 'acquire')) await endStalledTransactions(client)
   // Pipelined. The locks are taken before the savepoint, because rolling back to it would otherwise release them.
   await Promise.all([
     client.begin(),

@@ -85,19 +85,13 @@ export interface ShareLimit {
 /** A class with the hash of the instructor key that it had when a request was authenticated. */
 export type KeyGuard = Pick<ClassRow, 'classId' | 'instructorSecretHash'>
 
-/**
- * One of several servers that share a database. A single lease covers all of its classes, and each class also has an
- * epoch as a fencing token.
- */
-interface LeaseHolder {
-  readonly serverId: string
-  /** The URL at which other servers reach this one, such as `http://10.0.0.5:2567`. */
-  readonly address: string
-}
-
-/** The location of an open class: the address of the server with a valid lease on it, or null if there is none. */
-export interface OwnerLocation {
-  readonly address: string | null
+/** Who owns an open class. */
+export interface ClassOwner {
+  readonly classId: string
+  /** The fencing token. Every claim increments it. */
+  readonly ownerEpoch: number
+  /** The Colyseus process that claimed the class last, and may have died since. Null if it has released the class. */
+  readonly processId: string | null
 }
 
 /**
@@ -155,7 +149,6 @@ export type StoreErrorCode =
   | 'has-submissions' // an item that was to be withdrawn has been submitted
   | 'too-many-items' // the student has the maximum number of work items
   | 'quota-exceeded' // the student's work would exceed their storage quota
-  | 'leased' // another server holds a valid lease on the class
   | 'unknown-class'
   | 'unknown-recording'
   | 'class-closed'
@@ -246,16 +239,14 @@ export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedA
 }
 
 /**
- * The store's calls for an operator. The changes need no epoch and ignore leases. They increment the epoch, so that a
- * server that holds the class in memory cannot overwrite them.
+ * The store's calls for an operator. The changes need no epoch. They increment it, so that a server that holds the
+ * class in memory cannot overwrite them.
  */
 export interface OperatorStore {
   /** Counts the classes that `listClasses` returns. */
   countClasses(): Promise<number>
   /** Returns the open, closed and binned classes, oldest first. */
   listClasses(): Promise<ClassListing[]>
-  /** Returns the epoch of each open class. */
-  listEpochs(): Promise<{ readonly classId: string; readonly ownerEpoch: number }[]>
   /**
    * Atomically replaces the hash of the instructor's secret and the field `keys` of the body, unless the body has been
    * erased. Rejects with 'unknown-class'.
@@ -277,37 +268,35 @@ export interface OperatorStore {
  * and rejects with 'sequence-gap' if that one failed. A write resolves only once it would survive a power failure.
  * After 'storage-failed' or 'storage-full' the outcome of the write is unknown: call `lastSeq` before continuing.
  *
- * `renewLease`, `endLease`, `findOwner` and `ping` are exempt from that order: they may overtake other calls. Text
- * outside JSON that contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
+ * `findOwner`, `listOwned` and `ping` are exempt from that order: they may overtake other calls. Text outside JSON that
+ * contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
 export interface Store extends RetentionStore, WorkStore, OperatorStore {
   /**
-   * Creates an open class with epoch 1, under the lease of `serverId` if given. Rejects with 'class-taken' if a class
-   * with this id exists, even a closed one.
+   * Creates an open class with epoch 1, owned by `processId` if given. Rejects with 'class-taken' if a class with this
+   * id exists, even a closed one.
    */
-  createClass(row: NewClass, serverId?: string): Promise<{ readonly ownerEpoch: number }>
+  createClass(row: NewClass, processId?: string): Promise<{ readonly ownerEpoch: number }>
   /**
-   * Makes the caller the owner by incrementing the epoch. From then on, writes with an older epoch reject with
-   * 'stale-owner'. With a `serverId`, rejects with 'leased' while another server's lease on the class is valid. Without
-   * one, leases are ignored: the caller is assumed to be the only server.
+   * Makes `processId` the owner of a class and increments the epoch, if that is still `expectedEpoch`. From then on,
+   * writes with an older epoch reject with 'stale-owner'. So do all but one of several concurrent claims.
    */
-  acquire(classId: string, serverId?: string): Promise<{ readonly ownerEpoch: number }>
+  claim(classId: string, expectedEpoch: number, processId: string): Promise<{ readonly ownerEpoch: number }>
+  /** Records that no process owns the class, so that the next one need not wait. Does nothing with an old epoch. */
+  release(classId: string, ownerEpoch: number): Promise<void>
   /**
-   * Acquires or renews a server's lease. For the next `forMs` on the store's clock, no other server can acquire its
-   * classes. Returns the open classes that it still owns, with their epochs. A missing class was acquired by another
-   * server while the lease had lapsed.
+   * Increments the epoch unconditionally, for a change to a class that is not served, such as a closed one. No process
+   * owns the class afterwards.
    */
-  renewLease(server: LeaseHolder, forMs: number): Promise<{ readonly classId: string; readonly ownerEpoch: number }[]>
-  /** Releases a server's lease, so that other servers can acquire its classes at once. */
-  endLease(serverId: string): Promise<void>
-  /** Returns the ids of the open classes that no valid lease covers, oldest first. */
-  freeClasses(): Promise<string[]>
-  /** Returns where a class is served, or null if no open class has this id. */
-  findOwner(classId: string): Promise<OwnerLocation | null>
+  acquire(classId: string): Promise<{ readonly ownerEpoch: number }>
+  /** Returns null if no open class has this id. */
+  findOwner(classId: string): Promise<ClassOwner | null>
+  /** Returns the open classes that a process owns, ordered by id. */
+  listOwned(processId: string): Promise<ClassOwner[]>
   /** Resolves if the storage responds. Readiness probes call it. */
   ping(): Promise<void>
-  /** Returns all open classes, oldest first. A restarted server restores these. */
-  openClasses(): Promise<ClassRow[]>
+  /** Returns the owners of all open classes, oldest class first. */
+  openClasses(): Promise<ClassOwner[]>
   /** Returns null if the class is unknown or in the bin. */
   readClass(classId: string): Promise<ClassRow | null>
   /**
@@ -357,6 +346,11 @@ export interface Store extends RetentionStore, WorkStore, OperatorStore {
    * `ownerEpoch` is given and outdated, because the last records may then be another owner's.
    */
   lastSeq(classId: string, ownerEpoch?: number): Promise<number>
+  /**
+   * Returns the time since the last append to the log, on the store's clock, so that the servers' clocks need not
+   * agree. Null if the log is empty or version 1.0 wrote its last record.
+   */
+  logAgeMs(classId: string): Promise<number | null>
   createRecording(recording: NewRecording, ownerEpoch: number): Promise<void>
   /** Returns null if the recording is unknown or its class is in the bin. */
   readRecording(recordingId: string): Promise<NewRecording | null>

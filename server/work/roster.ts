@@ -126,6 +126,7 @@ export class Roster {
 
   /**
    * Returns the session that writes for a class, waking it if it is dormant. Null for a closed class, which has none.
+   * Rejects with `ClassElsewhere` if another server has the session.
    */
   async owner({ code, open, network }: WorkContext): Promise<ClassSession | null> {
     if (!open) return null
@@ -315,7 +316,7 @@ export class Roster {
     return this.#classes.runExclusive(code, async () => {
       const dryRun = update((await this.#stateOf(context)).body)
       if (!dryRun.ok) return dryRun
-      const { ownerEpoch } = await this.#classes.acquire(code)
+      const { ownerEpoch } = await this.#store.acquire(code)
       const { body } = await this.#stateOf(context)
       const change = update(body)
       if (!change.ok) return change

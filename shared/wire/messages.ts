@@ -333,7 +333,6 @@ export interface ClassSummary {
   code: string
   title: string
   connectedCount: number
-  seats: number
   phase: Phase
   /** Present if the instructor asks for real names. */
   realNames?: true

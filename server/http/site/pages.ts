@@ -12,7 +12,7 @@ import { securityHeaders } from './security-headers.ts'
 /** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
-const API_PATHS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
+const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
 const PAGE_PATHS =
   /^\/(?:(play|instructor|projector|lab|puzzles|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 

@@ -18,6 +18,10 @@ export function proxyWarnings(trust: ProxyTrust | undefined): RequestHandler {
       ({ path }) => path.indexOf('/assets/boot-') > 0,
     ],
     [
+      'Received a request for another server. The proxy must route /servers/NAME/ only to the server with that SERVER_NAME.',
+      ({ path }) => path.startsWith('/servers/'),
+    ],
+    [
       'A proxy seems to turn WebSocket connections into plain requests. Forward the Upgrade and Connection headers.',
       ({ headers }) => 'sec-websocket-key' in headers,
     ],

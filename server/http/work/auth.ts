@@ -120,6 +120,8 @@ export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleG
     try {
       const authorized = await authorize(role, request, response)
       if (authorized === null) return
+      // Any server can read. The owner of the class checks each write and counts it against the limits.
+      if (request.method !== 'GET') await roster.owner(authorized.context)
       if (authorized.requester.role === 'student')
         await roster.recordSignIn(authorized.context, authorized.requester.id)
       const result = await handler({

@@ -4,7 +4,7 @@ import type { SQLOutputValue } from 'node:sqlite'
 import { migrationsFrom, SCHEMA_VERSION } from '../migrations.ts'
 import { connectPostgres } from '../postgres-client.ts'
 import type { PostgresClient } from '../postgres-client.ts'
-import { LEASE_MS_MAX } from '../sql/all-calls.ts'
+import { tryLock } from '../postgres-lock.ts'
 import type { SqlValue } from '../sql/sql-program.ts'
 import { columnList, createBackupFile, tablesOfVersion } from './backup-file.ts'
 import { DatabaseSync } from '../sqlite-driver.ts'
@@ -41,13 +41,13 @@ export async function readPostgresVersion(client: PostgresClient): Promise<numbe
   return (await client.query<{ version: number }>('SELECT version FROM netsplit_schema')).rows[0]?.version ?? 0
 }
 
-/** Returns whether any server holds a valid lease. That of a killed server lasts a few seconds longer. */
+/** Returns whether a server runs on the database. If none does, none can start until the transaction ends. */
 export async function hasLiveServer(client: PostgresClient): Promise<boolean> {
-  if (!(await hasTable(client, 'servers'))) return false
-  const { rows } = await client.query(
-    `SELECT 1 FROM servers WHERE until_ms - extract(epoch FROM clock_timestamp()) * 1000 BETWEEN 0 AND ${LEASE_MS_MAX}`,
-  )
-  return rows.length > 0
+  if (!(await hasTable(client, 'netsplit_schema'))) return false
+  if (!(await hasTable(client, 'servers'))) return !(await tryLock(client, 'exclusive'))
+  // Servers of version 1.0 renewed a lease in this table instead.
+  const sql = 'SELECT 1 FROM servers WHERE until_ms > extract(epoch FROM clock_timestamp()) * 1000'
+  return (await client.query(sql)).rows.length > 0
 }
 
 /** Writes all rows into a new SQLite file with the same schema version. The database is not migrated. */
@@ -105,6 +105,6 @@ export async function copyToPostgres(client: PostgresClient, file: string): Prom
   } finally {
     db.close()
   }
-  // A suspended server has no valid lease, but may wake up. None of its epochs may match a restored class.
+  // A suspended server has lost its lock, but may wake up. None of its epochs may match a restored class.
   await client.query('UPDATE classes SET owner_epoch = owner_epoch + $1', [rows[0]?.epoch ?? 0])
 }

@@ -1,7 +1,7 @@
 import type { StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
-import type { KeyGuard, OwnerLocation, RawRecord } from '../types.ts'
+import type { ClassOwner, KeyGuard, RawRecord } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { operatorCalls } from './operator.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
@@ -9,6 +9,8 @@ import { queryAll, executeWrite, queryOne, withStorableText } from './sql-progra
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
 import { deleteOneStudentsWork, workCalls } from './work.ts'
 
+const SELECT_OWNER =
+  'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch", server_id AS "processId" FROM classes WHERE closed_at_ms IS NULL'
 const SELECT_RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
 const SELECT_RECORDING =
   'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header, started_at_ms AS "startedAtMs" FROM recordings'
@@ -22,20 +24,22 @@ function* lastSeqOf(classId: string): SqlProgram<number> {
   )
 }
 
-/**
- * Upper bound on the length of a lease. A lease that ends later was granted before the store's clock was set back, and
- * is treated as expired so that it cannot block its classes.
- */
-export const LEASE_MS_MAX = 60_000
-/** SQL condition: the server's lease is valid. */
-const LEASE_IS_VALID = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
+function* incrementEpoch(classId: string, processId: string | null): SqlProgram<{ ownerEpoch: number }> {
+  const row = yield* queryOne<{ ownerEpoch: number }>(
+    'UPDATE classes SET owner_epoch = owner_epoch + 1, server_id = ? WHERE class_id = ? RETURNING owner_epoch AS "ownerEpoch"',
+    processId,
+    classId,
+  )
+  if (row === null) throw storeErrors.unknownClass(classId)
+  return { ownerEpoch: row.ownerEpoch }
+}
 
 /**
  * The SQL implementation of every store call. Each must run inside a transaction, because it may already have written
  * when it throws a `StoreError`.
  */
 export const sqlCalls: SqlCallsOf<StoreCallName> = {
-  *createClass(row, serverId) {
+  *createClass(row, processId) {
     const created = yield* executeWrite(
       `INSERT INTO classes (class_id, created_at_ms, host_secret_hash, body, owner_epoch, server_id)
       VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT DO NOTHING RETURNING 1`,
@@ -43,67 +47,25 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       row.createdAtMs,
       row.instructorSecretHash,
       row.body,
-      serverId,
+      processId,
     )
     if (!created) throw storeErrors.classTaken(row.classId)
     return { ownerEpoch: 1 }
   },
-  *acquire(classId, serverId) {
-    const owner = yield* queryOne<{ by: string | null }>(
-      'SELECT server_id AS by FROM classes WHERE class_id = ? AND closed_at_ms IS NULL',
-      classId,
-    )
-    if (serverId !== null && owner !== null && owner.by !== null && owner.by !== serverId) {
-      // This no-op update locks the lease row, which serialises this call with any renewal. An owner that renews
-      // afterwards sees that it has lost the class.
-      const isExpired = yield* executeWrite(
-        `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${LEASE_IS_VALID}) RETURNING 1`,
-        owner.by,
-      )
-      if (!isExpired) throw storeErrors.leased(classId)
-    }
-    const row = yield* queryOne<{ ownerEpoch: number }>(
-      'UPDATE classes SET owner_epoch = owner_epoch + 1, server_id = ? WHERE class_id = ? RETURNING owner_epoch AS "ownerEpoch"',
-      serverId,
-      classId,
-    )
-    if (row === null) throw storeErrors.unknownClass(classId)
-    return { ownerEpoch: row.ownerEpoch }
+  *claim(classId, expectedEpoch, processId) {
+    yield* requireOwner(classId, expectedEpoch)
+    return yield* incrementEpoch(classId, processId)
   },
-  *renewLease({ serverId, address }, forMs) {
-    yield* queryAll(
-      `INSERT INTO servers (server_id, address, until_ms) VALUES (?, ?, now_ms() + ?)
-      ON CONFLICT (server_id) DO UPDATE SET address = excluded.address, until_ms = excluded.until_ms`,
-      serverId,
-      address,
-      forMs,
-    )
-    return yield* queryAll<{ classId: string; ownerEpoch: number }>(
-      'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch" FROM classes WHERE server_id = ? AND closed_at_ms IS NULL ORDER BY class_id',
-      serverId,
-    )
+  *release(classId, ownerEpoch) {
+    yield* queryAll('UPDATE classes SET server_id = NULL WHERE class_id = ? AND owner_epoch = ?', classId, ownerEpoch)
   },
-  *endLease(serverId) {
-    yield* queryAll('UPDATE servers SET until_ms = 0 WHERE server_id = ?', serverId)
-  },
-  *freeClasses() {
-    const rows = yield* queryAll<{
-      classId: string
-    }>(`SELECT class_id AS "classId" FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${LEASE_IS_VALID}
-      WHERE closed_at_ms IS NULL AND servers.server_id IS NULL ORDER BY created_at_ms, class_id`)
-    return rows.map(({ classId }) => classId)
-  },
-  findOwner: classId =>
-    queryOne<OwnerLocation>(
-      `SELECT address FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${LEASE_IS_VALID}
-    WHERE class_id = ? AND closed_at_ms IS NULL`,
-      classId,
-    ),
+  acquire: classId => incrementEpoch(classId, null),
+  findOwner: classId => queryOne<ClassOwner>(`${SELECT_OWNER} AND class_id = ?`, classId),
+  listOwned: processId => queryAll<ClassOwner>(`${SELECT_OWNER} AND server_id = ? ORDER BY class_id`, processId),
   *ping() {
     yield* queryAll('SELECT 1 FROM classes LIMIT 1')
   },
-  openClasses: () =>
-    queryAll<ClassRowText>(`${SELECT_CLASS} WHERE closed_at_ms IS NULL ORDER BY created_at_ms, class_id`),
+  openClasses: () => queryAll<ClassOwner>(`${SELECT_OWNER} ORDER BY created_at_ms, class_id`),
   readClass: classId => queryOne<ClassRowText>(`${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NULL`, classId),
   *updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems) {
     yield* requireOwner(classId, ownerEpoch)
@@ -161,7 +123,8 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     const repeated = findDuplicateInput(records)
     if (repeated !== null) throw storeErrors.duplicateInput(classId, repeated.author ?? '', repeated.clientSeq ?? 0)
     const stored = yield {
-      text: `INSERT INTO records (class_id, seq, round, cluster, author, client_seq, body) VALUES (?, ?, ?, ?, ?, ?, ?)
+      text: `INSERT INTO records (class_id, seq, round, cluster, author, client_seq, body, stored_at_ms)
+        VALUES (?, ?, ?, ?, ?, ?, ?, now_ms())
         ON CONFLICT (class_id, author, client_seq) WHERE author IS NOT NULL AND client_seq IS NOT NULL DO NOTHING RETURNING 1`,
       runs: records.map(({ round, cluster, author, clientSeq, body }, index) => [
         classId,
@@ -201,6 +164,10 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
       throw storeErrors.unknownClass(classId)
     return yield* lastSeqOf(classId)
+  },
+  *logAgeMs(classId) {
+    const sql = 'SELECT now_ms() - stored_at_ms AS "ageMs" FROM records WHERE class_id = ? ORDER BY seq DESC LIMIT 1'
+    return (yield* queryOne<{ ageMs: number | null }>(sql, classId))?.ageMs ?? null
   },
   *createRecording({ recordingId, classId, round, cluster, header, startedAtMs }, ownerEpoch) {
     yield* requireOpenClass(classId, ownerEpoch)

@@ -34,10 +34,6 @@ export const operatorCalls: SqlCallsOf<keyof OperatorStore> = {
         (SELECT count(*) FROM work WHERE work.class_id = classes.class_id AND handed_in > 0) AS submissions
       FROM classes WHERE ${NOT_DELETED} ORDER BY created_at_ms, class_id`,
     ),
-  listEpochs: () =>
-    queryAll<{ classId: string; ownerEpoch: number }>(
-      'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch" FROM classes WHERE closed_at_ms IS NULL',
-    ),
   *replaceKeys(classId, instructorSecretHash, keys) {
     yield* takeAndUpdateBody(classId, record => ({ ...record, keys }))
     yield* queryAll('UPDATE classes SET host_secret_hash = ? WHERE class_id = ?', instructorSecretHash, classId)

@@ -1,7 +1,6 @@
 // Lets each store call be written once for both SQLite and PostgreSQL. A call is a generator that yields statements and
 // receives their rows: synchronously in the SQLite worker, asynchronously from PostgreSQL. Statements use the SQL that
-// both accept, with `?` placeholders. Each backend also provides `now_ms()`, the store's wall clock in Unix ms. Lease
-// expiry in the store depends only on that clock, not on the servers' clocks.
+// both accept, with `?` placeholders. Each backend also provides `now_ms()`, the store's wall clock in Unix ms.
 
 import type { StoreCallName, StoreCalls } from '../calls.ts'
 import { storeErrors } from '../errors.ts'
