@@ -23,6 +23,9 @@ const ignore = (): void => {}
 
 /** Messages between processes, and each process's statistics. */
 export class OutageTolerantPresence extends RedisPresence {
+  /** While true, this process sends no message, so it answers no health check. */
+  isMuted = false
+
   /** Connects both connections, of which one only subscribes. Rejects with `RedisError`. */
   async connect(): Promise<void> {
     let firstError: Error | undefined
@@ -32,13 +35,8 @@ export class OutageTolerantPresence extends RedisPresence {
     })
   }
 
-  /** Closes both connections. With `reconnects`, they are opened again, and all subscriptions are renewed. */
-  disconnect(reconnects = false): void {
-    for (const client of [this.pub, this.sub]) client.disconnect(reconnects)
-  }
-
   override shutdown(): void {
-    this.disconnect()
+    for (const client of [this.pub, this.sub]) client.disconnect()
   }
 
   override subscribe(...args: Parameters<RedisPresence['subscribe']>): Promise<this> {
@@ -49,8 +47,8 @@ export class OutageTolerantPresence extends RedisPresence {
     return super.unsubscribe(...args).catch(() => this)
   }
 
-  override publish(topic: string, data: unknown): Promise<void> {
-    return super.publish(topic, data).catch(ignore)
+  override async publish(topic: string, data: unknown): Promise<void> {
+    if (!this.isMuted) await super.publish(topic, data).catch(ignore)
   }
 
   override hset(key: string, field: string, value: string): Promise<boolean> {
@@ -108,6 +106,8 @@ export function createRedisBackend(url: string): { presence: OutageTolerantPrese
     retryStrategy: () => RECONNECT_MS,
     // The presence subscribes again by itself. ioredis would too, but would not handle a failure.
     autoResubscribe: false,
+    // If a connection closed during this handshake, ioredis would consider it ready and never reconnect.
+    disableClientInfo: true,
   })
   return { presence: new OutageTolerantPresence(client), driver: new OutageTolerantDriver(client) }
 }

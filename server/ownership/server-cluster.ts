@@ -15,6 +15,9 @@ const FAILED_CHECKS_MIN = 2
 /** How long a placement may be missing from the statistics, which each server publishes once a second. */
 const STATISTICS_LAG_MS = 1_500
 
+const REDIS_IS_DOWN = 'Redis is unreachable. Classes continue, but joins are slow and failover has to wait.'
+const REDIS_IS_BACK = 'Redis is reachable again.'
+
 /** `unknown` means that this server cannot reach Redis itself, so that a failed health check proves nothing. */
 export type Health = 'alive' | 'dead' | 'unknown'
 
@@ -24,7 +27,6 @@ export class ServerCluster {
   readonly #redis: ReturnType<typeof createRedisBackend>
   /** The processes on which this server has just placed a room, once per room. */
   readonly #recentPlacements: string[] = []
-  #hasLeft = false
   #isRedisReachable = true
   #timer: NodeJS.Timeout | undefined
 
@@ -56,16 +58,13 @@ export class ServerCluster {
 
   /** Stops answering health checks and taking rooms, so that other servers take over this one's classes. */
   leave(): void {
-    this.#hasLeft = true
+    this.#redis.presence.isMuted = true
     void matchMaker.stats.excludeProcess(matchMaker.processId)
-    this.#redis.presence.disconnect()
   }
 
   /** Reverses `leave`. */
   rejoin(): void {
-    this.#hasLeft = false
-    // After a failure, the connections retry by themselves.
-    this.#redis.presence.connect().catch(() => {})
+    this.#redis.presence.isMuted = false
   }
 
   /** Checks whether a process is alive. That takes a round trip if it is, and four seconds if it is dead. */
@@ -121,17 +120,11 @@ export class ServerCluster {
   }
 
   async #repair(): Promise<void> {
-    if (this.#hasLeft || matchMaker.state !== matchMaker.MatchMakerState.READY) return
-    const wasReachable = this.#isRedisReachable
-    this.#isRedisReachable = await this.#reachesItself()
-    if (this.#isRedisReachable) {
-      if (!wasReachable) logger.warn({}, 'Redis is reachable again.')
-      await Promise.allSettled([matchMaker.restoreMissingRoomCaches(), matchMaker.stats.persist(true)])
-    } else if (!this.#hasLeft && this.#timer !== undefined) {
-      if (wasReachable)
-        logger.warn({}, 'Redis is unreachable. Classes continue, but joins are slow and failover waits.')
-      // A connection may be open but have lost its subscriptions.
-      this.#redis.presence.disconnect(true)
-    }
+    if (this.#redis.presence.isMuted || matchMaker.state !== matchMaker.MatchMakerState.READY) return
+    const isReachable = await this.#reachesItself()
+    if (this.#redis.presence.isMuted || this.#timer === undefined) return
+    if (isReachable !== this.#isRedisReachable) logger.warn({}, isReachable ? REDIS_IS_BACK : REDIS_IS_DOWN)
+    this.#isRedisReachable = isReachable
+    if (isReachable) await Promise.allSettled([matchMaker.restoreMissingRoomCaches(), matchMaker.stats.persist(true)])
   }
 }

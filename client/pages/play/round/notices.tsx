@@ -1,11 +1,11 @@
 // The notices that appear over the board.
 
-import { decodeReason } from '#shared/wire/errors.ts'
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
 import { texts } from '#text/play'
 
 /**
