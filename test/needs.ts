@@ -13,6 +13,8 @@ export type Program =
   | 'Xvfb'
   | 'postgres'
   | 'pgbouncer'
+  | 'redis-server'
+  | 'caddy'
   | 'openssl'
   | 'soffice'
   | 'ruby'

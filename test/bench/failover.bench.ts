@@ -1,73 +1,41 @@
-// Measures the server's start-up, and failover between two servers on one PostgreSQL. The reference for start-up is a
-// Node.js process that only listens. The reference for failover is the lease, which has to expire first.
+// Runs the failover drill with three servers, twelve classes and 300 students. The reference is the time in which
+// Colyseus's health checks find a process dead, since timeouts and not computation decide how long a failover takes.
 
-import { spawn } from 'node:child_process'
-import { randomInt } from 'node:crypto'
-import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { LEASE_MS } from '#server/ownership/lease.ts'
-import { ServerProcesses } from '../server/harness/server-process.ts'
-import { runFailoverTest } from '../server/ownership/two-servers.ts'
-import { DatabaseServer } from '../server/store/database.ts'
-import { checkRatio, median, parseJsonFlag, printReport } from './measure.ts'
+import { Deployment } from '../server/harness/deployment.ts'
+import { findProblems, runDrill } from '../server/ownership/drill.ts'
+import { checkRatio, parseJsonFlag, printReport } from './measure.ts'
 
-const STARTS = 3
-/** Three kills, then one stall. */
-const FAILURES = 4
-const LEASES_MAX = 2
-const BARE_SERVER = "require('node:http').createServer().listen(0, '127.0.0.1', () => process.exit())"
-
-/** Returns the median time of `start`. */
-async function measureStartMs(start: () => Promise<unknown>): Promise<number> {
-  const timesMs: number[] = []
-  for (let n = 0; n < STARTS; n++) {
-    const startMs = performance.now()
-    await start()
-    timesMs.push(performance.now() - startMs)
-    programs.killAll()
-  }
-  return median(timesMs)
-}
+const SIZE = { classes: 12, studentsPerClass: 25, actionIntervalMs: 3_000, redisOutageMs: 30_000 }
+/** Two health checks of two seconds each. */
+const DETECTION_MS = 4_000
+/** 15 s. */
+const DETECTIONS_MAX = 3.75
 
 const json = parseJsonFlag(process.argv.slice(2))
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
-const programs = new ServerProcesses(folder)
-const database = new DatabaseServer()
+const deployment = new Deployment()
 try {
-  await database.start()
-  const startMs = {
-    'bare Node.js': await measureStartMs(() => once(spawn(process.execPath, ['-e', BARE_SERVER]), 'exit')),
-    SQLite: await measureStartMs(() => programs.serve({ NETSPLIT_DATA: mkdtempSync(join(folder, 'data-')) })),
-    PostgreSQL: await measureStartMs(async () => programs.serve({ DATABASE_URL: await database.emptyUrl() })),
-  }
-  const { failoverTimesMs, acknowledged, lost } = await runFailoverTest(
-    programs,
-    await database.emptyUrl(),
-    FAILURES,
-    max => randomInt(max),
-  )
-  const limit = checkRatio('Slowest failover', Math.max(...failoverTimesMs), LEASE_MS, LEASES_MAX)
-  const isOk = lost.length === 0 && limit.ok
-  const row = (name: string, ms: number, referenceMs: number): string[] => [
-    name,
-    ms.toFixed(0),
-    (ms / referenceMs).toFixed(1),
-  ]
+  await deployment.start()
+  const results = await runDrill(deployment, SIZE)
+  const problems = results.flatMap(findProblems)
+  const slowestMs = Math.max(...results.map(({ backMs }) => backMs))
+  const limit = checkRatio('Slowest failover', slowestMs, DETECTION_MS, DETECTIONS_MAX)
+  const ok = problems.length === 0 && limit.ok
   printReport(
     json,
-    { bench: 'failover', startMs, failoverTimesMs, acknowledged, lost: lost.length, ok: isOk },
-    ['', 'ms', 'times the reference'],
-    [
-      ...Object.entries(startMs).map(([name, ms]) => row(`start-up, ${name}`, ms, startMs['bare Node.js'])),
-      ...failoverTimesMs.map((ms, n) => row(`failover ${n + 1}, until everybody has rejoined`, ms, LEASE_MS)),
-    ],
-    ['', `${lost.length} of ${acknowledged} acknowledged actions were lost.`, limit.text],
+    { bench: 'failover', results, ok },
+    ['', 'all back, s', 'acknowledged', 'lost', 'twice', 'second writes', 'bystanders', 'crashes', 'classes'],
+    results.map(({ failure, backMs, acknowledged, lost, duplicated, secondWrites, bystanders, crashed, placement }) => [
+      failure,
+      backMs === 0 ? '-' : (backMs / 1_000).toFixed(1),
+      ...[acknowledged, lost, duplicated, secondWrites, bystanders, crashed.length].map(String),
+      placement.join('/'),
+    ]),
+    ['', 'Every round resumed by itself.', ...problems, limit.text],
   )
-  process.exitCode = isOk ? 0 : 1
+  process.exitCode = ok ? 0 : 1
+} catch (error) {
+  for (const { name, process: server } of deployment.servers) process.stderr.write(`Server ${name}:\n${server.err()}\n`)
+  throw error
 } finally {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
-  await database.remove()
+  await deployment.remove()
 }

@@ -1,0 +1,137 @@
+// The programs of deploy/compose.yaml as local processes: Caddy with deploy/Caddyfile, three servers, PostgreSQL and
+// Redis. Each server reaches PostgreSQL and Redis through relays of its own, so that a test can partition it from one.
+
+import { spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { isMissing } from '../../needs.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { DatabaseServer, freePort } from '../store/database.ts'
+import { PgBouncer } from '../store/pgbouncer.ts'
+import { retryUntilAdmitted, until } from './classroom.ts'
+import { Relay } from './relay.ts'
+import { ServerProcesses } from './server-process.ts'
+import type { ServerProcess } from './server-process.ts'
+
+export const SERVER_NAMES = ['one', 'two', 'three'] as const
+export type ServerName = (typeof SERVER_NAMES)[number]
+
+export const isDeploymentMissing = (): boolean =>
+  isMissing('postgres') || isMissing('redis-server') || isMissing('caddy')
+
+export interface DeployedServer {
+  readonly name: ServerName
+  /** The server's own address, which bypasses Caddy. */
+  readonly url: string
+  readonly toDatabase: Relay
+  readonly toRedis: Relay
+  /** The latest process. */
+  process: ServerProcess
+}
+
+export interface DeploymentOptions {
+  /** Such as `/netsplit`. */
+  basePath?: string
+  /** Whether the servers reach PostgreSQL through PgBouncer in transaction mode. */
+  hasPooler?: boolean
+}
+
+export class Deployment {
+  readonly database = new DatabaseServer()
+  readonly servers: DeployedServer[] = []
+  /** The site's address at Caddy, with the base path. */
+  url = ''
+  pooler: PgBouncer | null = null
+  readonly #folder = mkdtempSync(join(tmpdir(), 'netsplit-deployment-'))
+  readonly #programs = new ServerProcesses(this.#folder)
+  readonly #environments = new Map<ServerName, NodeJS.ProcessEnv>()
+  #caddy: ChildProcess | null = null
+  #redis: ChildProcess | null = null
+  #redisPort = 0
+
+  /** Starts all programs. The caller must call `remove`, also after a failure. */
+  async start({ basePath = '', hasPooler = false }: DeploymentOptions = {}): Promise<void> {
+    this.#redisPort = await freePort()
+    await Promise.all([this.database.start(), this.startRedis()])
+    if (hasPooler) await (this.pooler = new PgBouncer(this.database)).start()
+    this.servers.push(...(await Promise.all(SERVER_NAMES.map(name => this.#addServer(name, basePath)))))
+    const site = `http://127.0.0.1:${await freePort()}`
+    const upstreams = this.servers.map(({ name, url }) => [`SERVER_${name.toUpperCase()}`, new URL(url).host] as const)
+    // The copy differs only in that it listens on the loopback interface alone.
+    const caddyfile = join(this.#folder, 'Caddyfile')
+    const original = readFileSync(join(REPO_ROOT, 'deploy', 'Caddyfile'), 'utf8')
+    writeFileSync(caddyfile, original.replace('admin off', 'admin off\n\tdefault_bind 127.0.0.1'))
+    this.#caddy = spawn('caddy', ['run', '--config', caddyfile], {
+      env: {
+        PATH: process.env['PATH'],
+        HOME: this.#folder,
+        SITE: site,
+        BASE_PATH: basePath,
+        ...Object.fromEntries(upstreams),
+      },
+      stdio: 'ignore',
+    })
+    this.url = site + basePath
+    await retryUntilAdmitted('Caddy', () => fetch(`${this.url}/readyz`))
+  }
+
+  async #addServer(name: ServerName, basePath: string): Promise<DeployedServer> {
+    const toDatabase = new Relay({ path: join((this.pooler ?? this.database).folder, '.s.PGSQL.5432') })
+    const toRedis = new Relay({ host: '127.0.0.1', port: this.#redisPort })
+    const address = `host=127.0.0.1&port=${await toDatabase.open()}&sslmode=disable`
+    // PgBouncer refuses the option, by which a trigger can tell which server writes.
+    const option = this.pooler === null ? `&options=-cdeployment.server%3D${name}` : ''
+    const environment = {
+      DATABASE_URL: this.database.url().replace(`host=${this.database.folder}`, address + option),
+      REDIS_URL: `redis://127.0.0.1:${await toRedis.open()}`,
+      SERVER_NAME: name,
+      BASE_PATH: basePath,
+      TRUSTED_PROXIES: 'loopback',
+    }
+    const { url, ...process } = await this.#programs.serve(environment)
+    this.#environments.set(name, { ...environment, PORT: new URL(url).port })
+    return { name, url: url + basePath, toDatabase, toRedis, process }
+  }
+
+  /** Starts a server whose process has exited, on the same port. */
+  async restart(server: DeployedServer): Promise<void> {
+    server.process = await this.#programs.serve(this.#environments.get(server.name))
+  }
+
+  /** Starts Redis without any data. */
+  async startRedis(): Promise<void> {
+    const options = ['--bind', '127.0.0.1', '--port', String(this.#redisPort), '--save', '', '--dir', this.#folder]
+    const redis = (this.#redis = spawn('redis-server', options, { stdio: ['ignore', 'pipe', 'ignore'] }))
+    let output = ''
+    redis.stdout.on('data', (part: Buffer) => (output += String(part)))
+    await until('Redis', () => output.includes('Ready to accept connections'))
+  }
+
+  async killRedis(): Promise<void> {
+    if (this.#redis?.kill('SIGKILL') === true) await once(this.#redis, 'exit')
+  }
+
+  /** Returns the server that has the room of a class, by the redirect of another. This wakes a dormant class. */
+  async ownerOf(code: string, asked = this.servers[0]!): Promise<DeployedServer> {
+    const response = await fetch(`${asked.url}/api/classes/${code}`, { redirect: 'manual' })
+    await response.arrayBuffer()
+    return this.servers.find(({ name }) => response.headers.get('location')?.includes(`/servers/${name}/`)) ?? asked
+  }
+
+  /** Returns the fencing epoch of a class, which is 1 until another server or process has claimed it. */
+  async epochOf(code: string): Promise<number> {
+    const select = `SELECT owner_epoch::int AS epoch FROM classes WHERE class_id = '${code}'`
+    return (await this.database.query<{ epoch: number }>(select))[0]!.epoch
+  }
+
+  async remove(): Promise<void> {
+    this.#caddy?.kill('SIGKILL')
+    this.#programs.killAll()
+    for (const { toDatabase, toRedis } of this.servers) for (const relay of [toDatabase, toRedis]) relay.close()
+    await Promise.all([this.killRedis(), this.pooler?.remove(), this.database.remove()])
+    rmSync(this.#folder, { recursive: true, force: true })
+  }
+}
