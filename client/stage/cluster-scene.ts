@@ -40,8 +40,8 @@ export class ClusterScene extends PolledScene {
 
   override poll(): PollResult {
     this.state = this.readState()
-    const { nowMs, viewport, frozen } = this.state
-    const hasChanged = this.#drawStatic() || viewport === 'student'
+    const { nowMs, frozen } = this.state
+    const hasChanged = this.#drawStatic()
     this.#drawPackets()
     const previous = this.#lastPoll
     this.#lastPoll = { nowMs, packetsKey: JSON.stringify(this.packets) }

@@ -51,14 +51,6 @@ export function fogDensityAt(clearings: readonly Clearing[], x: number, y: numbe
 }
 
 /**
- * Rounds a peer's freshness (how recently it was heard from, 0 to 1) to one of `fogSteps` levels, so that the fog is
- * repainted only when it would look different.
- */
-export function quantizeFreshness(freshness: number): number {
-  return Math.round(Math.min(1, Math.max(0, freshness)) * fogSteps) / fogSteps
-}
-
-/**
  * Paints the fog, with one fill per dot size. Dots of the largest size leave no gaps, so a run of them is painted as
  * one bar. That covers about half of the image and saves much of the time.
  */

@@ -13,14 +13,10 @@ export interface StageNode {
   isLeader: boolean
   /** A short tag below the node, such as `T3` for term 3. */
   badge: string | null
-  /** `silent`: never heard from. `idle` (global view only): its student is not responding. */
+  /** `silent`: nobody is connected to its seat. `idle`: its student is not responding. */
   state: 'ok' | 'crashed' | 'paused' | 'suspected' | 'silent' | 'idle'
-  /** The main timer, as a fraction from 0 to 1. */
+  /** How much of the ring around the node is drawn, from 0 to 1. */
   ring: { fraction: number } | null
-  /** Other running timers, from 0 to 1, drawn as thin rings inside the node. */
-  timers?: readonly number[]
-  /** How far the fog is cleared around a peer, from 0 to 1. Always 1 in the global view. */
-  freshness: number
   /** Text at the node: its player, then its state. */
   labelLines: string[]
   /** Whether a slow-node fault is active. */
@@ -42,7 +38,7 @@ export interface StagePacket {
   departMs: number
   arriveMs: number
   /**
-   * `kept` means that the packet is held and continues later. A student's view has only `fades` (outgoing, whatever
+   * `kept` means that the packet is held and continues later. A student's board has only `fades` (outgoing, whatever
    * happens to it) and `arrives` (the last fifth of the path).
    */
   fate: 'delivered' | 'lost' | 'kept' | 'fades' | 'arrives'
@@ -100,7 +96,6 @@ export interface FaultPreview {
 export interface StageScene {
   /** Identifies the cluster on a stage that switches between several, so that a switch starts no effects. */
   key?: string
-  viewport: 'student' | 'above'
   nowMs: number
   nodes: StageNode[]
   packets: StagePacket[]
@@ -109,13 +104,7 @@ export interface StageScene {
   /** How many nodes a group needs to serve clients. Absent in a mission without quorums. */
   quorumSize?: number | undefined
   faultPreview?: FaultPreview | null
-  /** Whether the student's node has crashed, which turns the stage dark. */
-  dark?: boolean
   frozen?: boolean
-  /** Omits the node labels on a small stage, to leave room for the nodes. */
-  isUnlabeled?: boolean
-  /** Whether a mission's drawing is in the middle of the student's stage, with the nodes around it. */
-  hasDrawing?: boolean
 }
 
 export type RendererName = 'webgl' | 'canvas'
@@ -126,7 +115,6 @@ export interface StageOptions {
   /** Called when nodes have moved, or a fault has started or ended. */
   onLayout?(positions: Record<string, NodePosition>): void
   renderer?: RendererName | 'auto'
-  theme: 'dark' | 'light'
 }
 
 /** What an interactive stage lets the user do. */
@@ -152,7 +140,6 @@ export interface NodePosition {
 }
 
 export interface StageHandle {
-  redraw(): void
   destroy(): void
   rendererName(): RendererName
   /** On an interactive stage, abandons a press or a drag. Returns whether there was one. */

@@ -110,9 +110,9 @@ async function* frames({ browser, url }: Setup): AsyncGenerator<Result> {
   const limit = { reference: empty, min: FRAME_SHARE_MIN }
   yield { metric: 'empty page, frames a second', value: empty }
   // Pages choose Canvas where WebGL has no hardware, so only Canvas has a limit.
-  for (const { viewport, renderer, perSecond } of stages)
+  for (const { renderer, perSecond } of stages)
     yield {
-      metric: `stage ${viewport}, ${renderer}, frames a second`,
+      metric: `stage, ${renderer}, frames a second`,
       value: perSecond,
       ...(renderer === 'canvas' && limit),
     }

@@ -42,7 +42,7 @@ function layOut(ids = IDS, isolated = 0, size = SIZE, oneWay = false) {
     progress: 1,
   }
   const partitions = isolated > 0 ? [partition] : []
-  return layOutScene({ viewport: 'above', nowMs: 0, nodes: nodesOf(ids), packets: [], faults: [], partitions }, size)
+  return layOutScene({ nowMs: 0, nodes: nodesOf(ids), packets: [], faults: [], partitions }, size)
 }
 
 describe('toStageFault', () => {

@@ -3,7 +3,7 @@ import { layoutNodes, sidesOfLine } from '#client/stage/layout.ts'
 import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
 import type { Palette } from '#client/stage/palette.ts'
 import { previewPartition } from '#client/model/faults/preview.ts'
-import { quantizeFreshness, fogDensityAt } from '#client/stage/fog.ts'
+import { fogDensityAt } from '#client/stage/fog.ts'
 import {
   ARRIVE_ANIMATION_MS,
   DEPART_ANIMATION_MS,
@@ -14,9 +14,9 @@ import {
 import { isHardwareRenderer } from '#client/stage/detect-webgl.ts'
 import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
-const node = (id: string, own = false): StageNode => ({
+const node = (id: string): StageNode => ({
   id,
-  own,
+  own: false,
   shape: 'circle',
   selected: false,
   fill: 'empty',
@@ -24,7 +24,6 @@ const node = (id: string, own = false): StageNode => ({
   badge: null,
   state: 'ok',
   ring: null,
-  freshness: 1,
   labelLines: [],
 })
 const sizes = [
@@ -34,81 +33,26 @@ const sizes = [
 ] as const
 
 test.each([3, 5, 7, 9])('%i nodes stay on the stage and do not overlap', count => {
-  for (const [width, height] of sizes)
-    for (const viewport of ['student', 'above'] as const) {
-      const spots = Object.values(
-        layoutNodes(
-          {
-            viewport,
-            nodes: Array.from({ length: count }, (_, index) => node('ABCDEFGJK'.charAt(index), index === 1)),
-          },
-          width,
-          height,
-        ),
-      )
-      expect(spots).toHaveLength(count)
-      for (const [index, a] of spots.entries()) {
-        expect(a.x - a.r).toBeGreaterThanOrEqual(0)
-        expect(a.x + a.r).toBeLessThanOrEqual(width)
-        expect(a.y - a.r).toBeGreaterThanOrEqual(0)
-        expect(a.y + a.r).toBeLessThanOrEqual(height)
-        for (const b of spots.slice(index + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.r + b.r)
-      }
-    }
-})
-
-/** Stage sizes at L3, where sliders take up space, as measured in each mission at 1024x600, 1366x600 and 1366x768. */
-const smallSizes = [
-  [496, 195],
-  [496, 223],
-  [496, 275],
-  [496, 309],
-  [726, 279],
-  [726, 311],
-  [496, 370],
-  [726, 360],
-] as const
-
-test.each([3, 4, 5, 6, 7])(
-  'on a small stage, %i nodes, their rings and labels, and the clock do not overlap',
-  count => {
-    for (const [width, height] of smallSizes) {
-      const spots = layoutNodes(
+  for (const [width, height] of sizes) {
+    const spots = Object.values(
+      layoutNodes(
         {
-          viewport: 'student',
-          nodes: Array.from({ length: count }, (_, index) => node('ABCDEFG'.charAt(index), index === 1)),
+          nodes: Array.from({ length: count }, (_, index) => node('ABCDEFGJK'.charAt(index))),
         },
         width,
         height,
-      )
-      const lines = height < 400 ? 1 : 2
-      const boxes = Object.entries(spots).flatMap(([id, { x, y, r }]) => {
-        // Label geometry as in `client/components/stage/stage.tsx`: a half-width of 50 px, or 72 px for the student's
-        // node.
-        const ring = Math.max(7, r * 0.24)
-        const half = id === 'B' ? 72 : 50
-        const top = y + r + ring + 10
-        return [
-          { owner: id, left: x - r - ring, right: x + r + ring, top: y - r - ring, bottom: y + r + ring },
-          { owner: id, left: x - half, right: x + half, top, bottom: top + 16 * (id === 'B' ? 1 : lines) },
-        ]
-      })
-      if (height < 400)
-        boxes.push({ owner: 'the clock', left: width / 2 - 72, right: width / 2 + 72, top: 0, bottom: 32 })
-      for (const [at, a] of boxes.entries()) {
-        expect(
-          [a.left >= 0, a.right <= width, a.top >= 0, a.bottom <= height],
-          `${a.owner} at ${width}x${height}`,
-        ).toEqual([true, true, true, true])
-        for (const b of boxes.slice(at + 1).filter(({ owner }) => owner !== a.owner))
-          expect(
-            a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
-            `${a.owner} on ${b.owner} at ${width}x${height}`,
-          ).toBe(false)
-      }
+      ),
+    )
+    expect(spots).toHaveLength(count)
+    for (const [index, a] of spots.entries()) {
+      expect(a.x - a.r).toBeGreaterThanOrEqual(0)
+      expect(a.x + a.r).toBeLessThanOrEqual(width)
+      expect(a.y - a.r).toBeGreaterThanOrEqual(0)
+      expect(a.y + a.r).toBeLessThanOrEqual(height)
+      for (const b of spots.slice(index + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.r + b.r)
     }
-  },
-)
+  }
+})
 
 const square = {
   A: { x: 10, y: 10, r: 5 },
@@ -212,8 +156,6 @@ test('fog density is 0 in a clearing, 1 far away, and increases in between', () 
   expect(fogDensityAt(clearing, 151, 0)).toBe(1)
   expect(fogDensityAt(clearing, 120, 0)).toBeGreaterThan(fogDensityAt(clearing, 90, 0))
   expect(fogDensityAt([], 0, 0)).toBe(1)
-  expect(quantizeFreshness(0.501)).toBe(quantizeFreshness(0.51))
-  expect(quantizeFreshness(7)).toBe(1)
 })
 
 test("distinguishes software from hardware WebGL by the renderer's name", () => {

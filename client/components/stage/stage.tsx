@@ -61,7 +61,6 @@ export function Stage(props: StageProps) {
     const refresh = (): void => setScene(latest.current.scene())
     const options: StageOptions = {
       scene: () => latest.current.scene(),
-      theme,
       renderer: parseRenderer(location.search),
       onLayout(next) {
         setPositions(next)

@@ -193,7 +193,6 @@ export function createClusterObserver(
         badge: badge.label === '' ? null : badge.label,
         state: idle === null ? change.power : 'idle',
         ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTIVITY_RING_MS) },
-        freshness: 1,
         slow: faultTracker.workMs(id, nowMs) > 0,
         labelLines: nodeLabelLines(
           options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot),
@@ -235,7 +234,6 @@ export function createClusterObserver(
         cached = { slot, version, badges, options, nodes: nodesAt(nowMs, badges, options) }
       }
       return {
-        viewport: 'above',
         nowMs,
         nodes: cached.nodes,
         packets: inFlight.at(nowMs),

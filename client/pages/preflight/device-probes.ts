@@ -1,6 +1,6 @@
 import { measureClockOffset } from './connection-probe.ts'
 import type { ClockMeasurement, RenderingMeasurement } from './findings.ts'
-import { sampleGlobalScene } from '../../stage/sample.ts'
+import { sampleScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/preflight'
@@ -41,7 +41,7 @@ export function probeClock(): { measurement(): ClockMeasurement; stop(): void } 
 
 /** Returns a sample scene without faults, so that the user does not mistake them for test results. */
 function faultFreeScene(): StageScene {
-  const scene = sampleGlobalScene()
+  const scene = sampleScene()
   return {
     ...scene,
     nodes: scene.nodes.map(node => ({
@@ -59,10 +59,7 @@ function faultFreeScene(): StageScene {
 }
 
 /** Draws the game's stage into `container` and measures its frame rate while the page is visible. */
-export function probeRendering(
-  container: HTMLElement,
-  theme: 'dark' | 'light',
-): { measurement(): RenderingMeasurement; stop(): void } {
+export function probeRendering(container: HTMLElement): { measurement(): RenderingMeasurement; stop(): void } {
   let stage: StageHandle | null = null
   let failed = false
   let stopped = false
@@ -87,7 +84,7 @@ export function probeRendering(
   import('../../stage/mount.ts')
     .then(({ mountStage }) => {
       if (stopped) return
-      stage = mountStage(container, { scene: faultFreeScene, theme })
+      stage = mountStage(container, { scene: faultFreeScene })
       startMs = performance.now()
       frameRequest = requestAnimationFrame(frame)
     })

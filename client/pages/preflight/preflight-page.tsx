@@ -5,7 +5,6 @@ import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { probeConnection } from './connection-probe.ts'
-import { loadTheme } from '../../link/storage/seats.ts'
 import {
   assessMeasurements,
   formatPreflightReport,
@@ -124,7 +123,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
     const line = probeConnection()
     const join = probeJoin()
     const clock = probeClock()
-    const picture = probeRendering(stage.current, loadTheme())
+    const picture = probeRendering(stage.current)
     const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)

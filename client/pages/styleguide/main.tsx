@@ -22,7 +22,7 @@ import {
 } from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
 import { CardSamples } from './cards.tsx'
-import { sampleGlobalScene, sampleStudentScene } from '../../stage/sample.ts'
+import { sampleScene } from '../../stage/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
 
 const code = signal('K7M')
@@ -96,14 +96,13 @@ export function ControlSamples() {
 
 const lastPartition = signal('none drawn')
 
-/** Shows the same moment from a student's view and from the instructor's, where a partition can be drawn. */
-export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
+/** Shows the instructor's stage, on which a partition can be drawn. */
+export function StageSample({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <>
-      <div class="guide-stages">
-        <Stage scene={sampleStudentScene} theme={theme} label="What C knows" />
+      <div class="guide-stage">
         <Stage
-          scene={sampleGlobalScene}
+          scene={sampleScene}
           theme={theme}
           onDrawPartition={sides => {
             lastPartition.value = (sides ?? []).map(side => side.join(' ')).join(' from ')
@@ -242,7 +241,7 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
           ]}
         />
       </div>
-      <StageSamples theme={theme} />
+      <StageSample theme={theme} />
       <div class="guide-fog" data-part="fog">
         <FogPanel>
           <h2>Dots are unknown.</h2>

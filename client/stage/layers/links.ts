@@ -9,24 +9,19 @@ import type { SceneLayout } from './scene-layout.ts'
 const pitchPx = 9
 const nodeGapPx = 12
 
-/**
- * Draws a dotted line between each pair of nodes that no partition line separates. A student's view shows only the
- * links of the student's node, and none if the mission's drawing fills the middle of the stage.
- */
+/** Draws a dotted line between each pair of nodes that no partition line separates. */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,
   palette: Palette,
-  { nodes, viewport, hasDrawing }: StageScene,
+  { nodes }: StageScene,
   { positions, partitionLines }: SceneLayout,
 ): void {
   dots.clear().fillStyle(colourNumber(palette.edge), 0.55)
-  if (hasDrawing === true) return
   for (const [index, a] of nodes.entries())
     for (const b of nodes.slice(index + 1)) {
       const from = positions[a.id]
       const to = positions[b.id]
-      if (!from || !to || isLinkPartitioned(partitionLines, a.id, b.id) || (viewport === 'student' && !a.own && !b.own))
-        continue
+      if (!from || !to || isLinkPartitioned(partitionLines, a.id, b.id)) continue
       const dx = to.x - from.x
       const dy = to.y - from.y
       const length = Math.hypot(dx, dy)

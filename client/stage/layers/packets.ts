@@ -49,7 +49,7 @@ export function drawPackets(
   const wanted: PacketLabel[] = []
   const drawn: DrawnPacket[] = []
   tails.clear()
-  for (const packet of scene.dark === true ? [] : scene.packets) {
+  for (const packet of scene.packets) {
     const from = positions[packet.from]
     const to = positions[packet.to]
     if (!from || !to) continue

@@ -4,14 +4,14 @@ import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
 import type { SceneLayout } from './scene-layout.ts'
 
-/** Draws each node's timers: the main one as a ring around the node, the others as thin rings inside it. */
+/** Draws the ring around each node that has one. */
 export function drawRings(
   rings: Phaser.GameObjects.Graphics,
   palette: Palette,
   { nodes }: StageScene,
   { positions }: SceneLayout,
 ): void {
-  /** Draws a timer's remaining fraction, clockwise from the top. */
+  /** Draws a fraction of a circle, clockwise from the top. */
   const drawArc = (x: number, y: number, r: number, fraction: number, widthPx: number, colour: string): void => {
     rings
       .lineStyle(widthPx, colourNumber(colour), 1)
@@ -24,8 +24,6 @@ export function drawRings(
     const position = positions[node.id]
     if (!position || node.state === 'crashed') continue
     const { x, y } = position
-    for (const [index, fraction] of (node.timers ?? []).entries())
-      drawArc(x, y, position.r * (0.84 - index * 0.14), fraction, 2, palette['ink-3'])
     if (!node.ring) continue
     const r = position.r + Math.max(7, position.r * 0.24)
     const widthPx = node.own ? 5 : 4

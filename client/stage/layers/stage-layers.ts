@@ -3,7 +3,6 @@ import { paintFaultPreview } from '../paint-fault-preview.ts'
 import type { StageScene } from '../scene.ts'
 import { drawPartitionLines, partitionAnimationStep } from './partitions.ts'
 import { drawFaults } from './faults.ts'
-import { drawFog } from './fog.ts'
 import { drawLinks } from './links.ts'
 import { drawNodes } from './nodes.ts'
 import type { NodeImages } from './nodes.ts'
@@ -14,8 +13,8 @@ import { hideOverlay, showOverlay } from './surface.ts'
 import type { Surface } from './surface.ts'
 
 /**
- * The Phaser objects of a stage. Depths from the bottom: fog 0, links 1, their faults 2, partitions 3, fault preview
- * 4.5, nodes 5, rings 5.2, faults at nodes 5.3, tails 5.5, packets 6, their labels 7.
+ * The Phaser objects of a stage. Depths from the bottom: links 1, their faults 2, partitions 3, fault preview 4.5,
+ * nodes 5, rings 5.2, faults at nodes 5.3, tails 5.5, packets 6, their labels 7.
  */
 export interface StageLayers {
   surface: Surface
@@ -41,23 +40,18 @@ export function createLayers(surface: Surface): StageLayers {
   }
 }
 
-/** Serialises everything but the packets and the fog, rounded to the finest visible step. */
+/** Serialises everything but the packets, rounded to the finest visible step. */
 function staticCacheKey(
-  { viewport, dark, hasDrawing, nodes, faults, faultPreview, partitions }: StageScene,
+  { nodes, faults, faultPreview, partitions }: StageScene,
   { positions }: SceneLayout,
   size: Surface['size'],
 ): string {
   return JSON.stringify([
     size,
     positions,
-    viewport,
-    dark,
-    hasDrawing,
     nodes.map(node => ({
       ...node,
       labelLines: 0,
-      freshness: 0,
-      timers: node.timers?.map(fraction => Math.round(fraction * 60)),
       ring: node.ring && Math.round(node.ring.fraction * 120),
     })),
     faults,
@@ -80,7 +74,6 @@ export function drawStaticLayers(layers: StageLayers, scene: StageScene, layout:
     drawFaultPreview(surface, scene, layout)
     layers.cacheKey = cacheKey
   }
-  drawFog(surface, scene, layout)
   return hasChanged
 }
 

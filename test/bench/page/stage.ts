@@ -20,7 +20,6 @@ const WARM_MS = 3_000
 const MEASURE_MS = 6_000
 
 export interface StageFrames {
-  viewport: string
   renderer: string
   perSecond: number
   worstGapMs: number
@@ -55,15 +54,13 @@ export async function measureStages(browser: Browser): Promise<StageResults> {
     await blank.page.goto('about:blank')
     const empty = (await measureFrameRate(blank.page, MEASURE_MS)).perSecond
     await blank.context.close()
-    for (const viewport of ['student', 'above']) {
-      for (const renderer of ['canvas', 'webgl']) {
-        const { context, page } = await openPage(browser, null)
-        await page.goto(`${url}/?viewport=${viewport}&renderer=${renderer}`)
-        await page.locator('canvas').waitFor()
-        await page.waitForTimeout(WARM_MS)
-        results.push({ viewport, renderer, ...(await measureFrameRate(page, MEASURE_MS)) })
-        await context.close()
-      }
+    for (const renderer of ['canvas', 'webgl']) {
+      const { context, page } = await openPage(browser, null)
+      await page.goto(`${url}/?renderer=${renderer}`)
+      await page.locator('canvas').waitFor()
+      await page.waitForTimeout(WARM_MS)
+      results.push({ renderer, ...(await measureFrameRate(page, MEASURE_MS)) })
+      await context.close()
     }
     return { empty, stages: results }
   } finally {

@@ -4,11 +4,10 @@ import type { StageNode, StagePacket, StageScene } from '#client/stage/scene.ts'
 
 /**
  * Benchmark page with seven nodes and sixty packets constantly in flight. Configured by
- * `?viewport=student|above&renderer=webgl|canvas`.
+ * `?renderer=webgl|canvas`.
  */
 
 const params = new URLSearchParams(location.search)
-const viewport = params.get('viewport') === 'student' ? 'student' : 'above'
 const renderer = params.get('renderer') === 'webgl' ? 'webgl' : 'canvas'
 const ids = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
 const PACKET_COUNT = 60
@@ -18,21 +17,20 @@ const families = ['beat', 'ask', 'answer', 'order'] as const
 const nodes: StageNode[] = ids.map((id, index) => ({
   id,
   shape: index % 3 === 1 ? 'square' : 'circle',
-  own: viewport === 'student' && index === 0,
+  own: false,
   selected: false,
   fill: index === 2 ? 'full' : 'empty',
   isLeader: index === 2,
   badge: 'T3',
   state: 'ok',
   ring: { fraction: 0.6 },
-  freshness: 0.8,
   labelLines: [],
 }))
 
 /** Returns packet `n`, which flies repeatedly between the same two nodes. */
 function packetAt(n: number, nowMs: number): StagePacket {
-  const from = viewport === 'student' ? (n % 2 === 0 ? 0 : 1 + (n % 6)) : n % 7
-  const to = viewport === 'student' ? (n % 2 === 0 ? 1 + (n % 6) : 0) : (n + 1 + (n % 5)) % 7
+  const from = n % 7
+  const to = (n + 1 + (n % 5)) % 7
   const lap = Math.floor((nowMs + n * 211) / flightMs)
   const departMs = lap * flightMs - n * 211
   return {
@@ -50,14 +48,12 @@ function packetAt(n: number, nowMs: number): StagePacket {
 
 function scene(): StageScene {
   const nowMs = performance.now()
-  // Animate the timeout rings as in a real round, so that more than the packets changes between frames.
+  // Animate the rings as in a real round, so that more than the packets changes between frames.
   const animatedNodes = nodes.map((node, index) => ({
     ...node,
     ring: { fraction: 1 - ((nowMs / 4_000 + index / 7) % 1) },
-    freshness: 1 - ((nowMs / 8_000 + index / 7) % 1),
   }))
   return {
-    viewport,
     nowMs,
     nodes: animatedNodes,
     packets: Array.from({ length: PACKET_COUNT }, (_, n) => packetAt(n, nowMs)),
@@ -67,4 +63,4 @@ function scene(): StageScene {
 }
 
 const container = document.getElementById('stage')
-if (container !== null) mountStage(container, { scene, renderer, theme: 'dark' })
+if (container !== null) mountStage(container, { scene, renderer })

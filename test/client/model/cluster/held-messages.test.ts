@@ -403,7 +403,7 @@ describe('clock offsets', () => {
 })
 
 describe('partial partitions', () => {
-  const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => ({ id }) as never) }, 800, 500)
+  const spots = layoutNodes({ nodes: ids.map(id => ({ id }) as never) }, 800, 500)
   const linksOf = (type: string, params: object): [string, string][] =>
     ids.flatMap(from =>
       ids
