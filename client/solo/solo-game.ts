@@ -4,7 +4,6 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { createHeader } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
@@ -14,7 +13,6 @@ import type { RoundResult } from '#shared/sim/model/results.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { texts } from '#text/solo'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
@@ -45,8 +43,6 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly isOver: ReadonlySignal<boolean>
   readonly evaluation: RoundEvaluation
   result(): RoundResult
-  /** Returns the student's decision quality. */
-  quality(): QualitySummary | null
   /**
    * Returns the inputs so far as a recording. It omits the digests (checksums of the simulation), which would need a
    * replay to compute.
@@ -144,7 +140,6 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     isOver,
     evaluation,
     result: () => results.result(),
-    quality: () => qualitySummaryForSeat(results.quality, seat),
     partialRecording: () => ({
       header: createHeader(mission, seed, settings, 'Practice', 1),
       entries: local.link.inputs.map(input => ({ t: 'input', input })),

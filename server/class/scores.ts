@@ -1,6 +1,4 @@
 import { missions } from '#platform'
-import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
-import { CLUSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import type { MistakeCount } from '#shared/classroom/mistake-counts.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
@@ -9,7 +7,6 @@ import { setScoresLive } from '#shared/classroom/questions/questions.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { shortlistClusters } from '#shared/story/shortlist.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -46,11 +43,6 @@ class ClusterResults {
     return this.#cluster.summary().result
   }
 
-  /** Returns the decision quality of a seat, or null if no student ever played it. */
-  quality(seat: number): QualitySummary | null {
-    return qualitySummaryForSeat(this.#cluster.results.quality, seat)
-  }
-
   /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
   chartResult(): ClusterResult {
     this.foldTo()
@@ -69,18 +61,14 @@ class ClusterResults {
   }
 }
 
-type Results = Pick<ClusterResults, 'result' | 'quality' | 'chartResult'>
+type Results = Pick<ClusterResults, 'result' | 'chartResult'>
 
 /** Returns a snapshot of a cluster's final results that holds no reference to the cluster. */
 function snapshotResults(tally: Results): Results {
   const result = tally.result()
   const chartResult = tally.chartResult()
-  const qualities: (QualitySummary | null)[] = []
-  // A callback that captured `tally` would share its scope with the closures below and keep the cluster in memory.
-  for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
   return {
     result: () => result,
-    quality: seat => qualities[seat] ?? null,
     chartResult: () => chartResult,
   }
 }
@@ -182,7 +170,7 @@ export class Scores {
     this.#metrics.sendToAll()
   }
 
-  /** Like `sendToAll`, but yields after each student, because a lecture hall takes 900 writes to sockets. */
+  /** Like `sendToAll`, but yields after each student, because a lecture hall takes 600 writes to sockets. */
   *sendInSteps(): Generator<void, void, void> {
     for (const id of this.#context.connections.students.keys()) {
       this.sendTo(id)
@@ -196,13 +184,11 @@ export class Scores {
     const place = seatOf(record, id)
     const tally = this.#tallies[place?.cluster ?? -1]
     if (tally === undefined || !this.#arePublic) return
-    const quality = record.phase === 'debrief' && place !== null ? tally.quality(place.seat) : null
     const result = tally.result()
-    const text = JSON.stringify([result, quality])
+    const text = JSON.stringify(result)
     if (this.#lastSent.get(id) === text) return
     this.#lastSent.set(id, text)
     connections.students.get(id)?.send('result', result)
-    if (quality !== null) connections.students.get(id)?.send('quality', quality)
   }
 
   /** Resends all visible results to a student who has connected from a new page. */

@@ -4,7 +4,6 @@
 // safe.
 
 import type { RoundResult } from '../sim/model/results.ts'
-import type { QualitySummary } from '../analysis/public-results.ts'
 import type { CauseSummary } from '../analysis/root-cause.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
@@ -265,8 +264,6 @@ export interface MessagesToClient extends SeatMessages {
    * only tune parameters and watch the effect. At other levels it is sent once, after the round.
    */
   metrics: MetricsUpdate
-  /** To a student, after a round: their decision quality. */
-  quality: QualitySummary
   /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */
   notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info'; from: 'instructor' }
 }

@@ -63,7 +63,6 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   sittings: true,
   session: true,
   result: true,
-  quality: true,
   metrics: true,
   plan: true,
   self: true,

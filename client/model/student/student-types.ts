@@ -1,6 +1,5 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { BetResult } from '#shared/seat/bet.ts'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
@@ -80,8 +79,6 @@ export interface StudentModel {
   readonly standing: ReadonlySignal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>
   /** Data for the mission's chart at help level L3. */
   readonly chart: ReadonlySignal<MetricsUpdate['chart']>
-  /** The student's decision quality, after a round. */
-  readonly quality: ReadonlySignal<QualitySummary | null>
   readonly studentId: ReadonlySignal<string | null>
   /** Handlers for server messages. */
   readonly handlers: {
@@ -98,7 +95,6 @@ export interface StudentModel {
         | 'survey'
         | 'result'
         | 'metrics'
-        | 'quality'
     ]: (message: MessagesToClient[K]) => void
   }
   /** Shows another moment of a finished round. */

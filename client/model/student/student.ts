@@ -1,6 +1,5 @@
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -59,7 +58,6 @@ export function createStudentModel(
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
   const standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
-  const quality = signal<QualitySummary | null>(null)
   const clock = createNodeClock()
   /** Measures how long the node has been paused. */
   const stopwatch = createNodeClock()
@@ -150,7 +148,7 @@ export function createStudentModel(
     if (previous === null || previous.round !== snapshot.round || previous.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      result.value = metrics.value = recentMetrics.value = standing.value = quality.value = null
+      result.value = metrics.value = recentMetrics.value = standing.value = null
       chart.value = undefined
     }
     operations.clear()
@@ -238,9 +236,6 @@ export function createStudentModel(
     result: message => {
       result.value = message
     },
-    quality: message => {
-      quality.value = message
-    },
     metrics: message => {
       metrics.value = message.values
       // A paused node's screen shows nothing new.
@@ -270,7 +265,6 @@ export function createStudentModel(
     recentMetrics,
     standing,
     chart,
-    quality,
     studentId,
     handlers,
     notify,

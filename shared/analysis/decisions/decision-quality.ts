@@ -131,7 +131,7 @@ export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySum
   mistakes: decisions
     .filter(({ mistake }) => mistake !== null)
     .slice(0, MISTAKES_LISTED_MAX)
-    // A summary is sent and stored, so it holds no text.
+    // A summary is part of a report's JSON, so it holds no text.
     .map(({ atMs, fact, about, choice, mistake, applicableRules }) => ({
       atMs,
       fact,
@@ -141,12 +141,3 @@ export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySum
       applicableRules,
     })),
 })
-
-/** Returns the summary so far for one seat, or null if no student has played it. */
-export function qualitySummaryForSeat(
-  watch: Pick<DecisionQualityWatcher, 'result'>,
-  seat: number,
-): QualitySummary | null {
-  const own = watch.result().find(other => other.seat === seat)
-  return own === undefined ? null : summarizeQuality(own)
-}

@@ -88,7 +88,7 @@ test.each(Object.keys(sampledMissions))('%s: reloads do not change a round', asy
     }
     expect(solo.isOver.value).toBe(true)
     expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
-    return [solo.link.inputs, solo.link.sim.digest(), solo.result(), solo.quality()]
+    return [solo.link.inputs, solo.link.sim.digest(), solo.result()]
   }
   expect(await play(reload)).toEqual(await play(async solo => solo))
 })

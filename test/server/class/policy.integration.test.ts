@@ -98,7 +98,6 @@ describe('help level L3', () => {
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const lastValues = page.all('metrics').length
-      const qualities = page.all('quality').length
       await startRound(instructor, 3, false, { mission: 'heartbeat', level })
       const times = instructor.all('times').length
       await until('some time', () => instructor.all('times').length > times + 4)
@@ -112,8 +111,6 @@ describe('help level L3', () => {
       // The same search now finds the metrics, which shows that the check above can fail.
       expect(Object.keys((await until('the metrics', () => page.all('metrics')[lastValues])).values)).toEqual(ids)
       expect(framesToText(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
-      // The decision quality can follow the metrics. It has a field `mistakes`, which the next search must not find.
-      await until('the decision quality', () => page.all('quality').length > qualities)
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
     const before = page.all('metrics').length

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
 let server: TestServer
@@ -147,38 +147,5 @@ describe('roster commands', () => {
     expect(new Set(updates.map(item => JSON.stringify(item))).size).toBe(updates.length)
     expect(updates.filter(({ causes }) => causes !== undefined)).toEqual([update])
     expect(students[0]!.all('clusterResult')).toEqual([])
-  })
-
-  test('sends a student their decision quality only after the round, and again on a rejoin', async () => {
-    const {
-      instructor,
-      students: [ann, bob],
-      opened: { code },
-    } = await createTestClass(server.url, 2)
-    if (ann === undefined || bob === undefined) throw new Error('two students')
-    await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'scores', live: true }))
-    await ann.first('result')
-    // Nothing prompted the election, so it does not count. Leading without any votes is wrong.
-    await expectOk(ann.act({ kind: 'start-election' }))
-    await expectOk(ann.act({ kind: 'become-leader' }))
-    await until(
-      'the deed',
-      () =>
-        ann
-          .all('step')
-          .flatMap(({ visibleFacts }) => visibleFacts)
-          .filter(({ kind }) => kind === 'acted').length >= 2,
-    )
-    expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
-    await expectOk(instructor.command({ kind: 'end' }))
-    expect(await ann.first('quality')).toMatchObject({
-      moves: { right: 0, wrong: 1, late: 0 },
-      mistakes: [{ choice: 'become-leader', mistake: { code: expect.any(String) } }],
-    })
-    expect(await bob.first('quality')).toMatchObject({ moves: { right: 0, wrong: 0, late: 0 }, mistakes: [] })
-    const { token } = await ann.first('welcome')
-    const again = await joinAt(server.url, code, { role: 'student', name: 'Ann', token })
-    expect(await again.first('quality')).toEqual(await ann.first('quality'))
   })
 })

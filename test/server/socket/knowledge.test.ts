@@ -99,7 +99,6 @@ const FORBIDDEN = [
   'instructorView',
   'times',
   'metrics',
-  'quality',
   'clusterResult',
   'shortfall',
   'secret',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countMoves, qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
+import { countMoves, summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/decision.ts'
 import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/seat-decisions.ts'
@@ -178,10 +178,9 @@ describe('decision quality edge cases', () => {
 
   test('summarises the total counts and the first twelve mistakes', () => {
     const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, missions['quorum-store'])
-    const summary = qualitySummaryForSeat({ result: () => [all] }, all.seat)
+    const summary = summarizeQuality(all)
     expect(all.decisions.length).toBeGreaterThan(12)
-    expect(qualitySummaryForSeat({ result: () => [all] }, all.seat + 1)).toBeNull()
-    expect(summary?.moves).toEqual({ right: 0, wrong: 0, late: all.decisions.length })
-    expect(all.decisions.slice(0, 12)).toMatchObject([...summary!.mistakes])
+    expect(summary.moves).toEqual({ right: 0, wrong: 0, late: all.decisions.length })
+    expect(all.decisions.slice(0, 12)).toMatchObject([...summary.mistakes])
   })
 })
