@@ -17,10 +17,8 @@ const STEP_MS = 5_000
 
 /** What students see of their cluster's metrics. */
 export interface MetricsUpdate {
-  /** Values over the whole round so far. */
-  values: { readonly [metric: string]: number | null }
   /** Values over the last `RECENT_WINDOW_MS`. */
-  recent: MetricsUpdate['values']
+  recent: { readonly [metric: string]: number | null }
   /** The violations of safety so far. */
   violations: number
   /** Data for the mission's chart, if it has one. */
@@ -32,8 +30,8 @@ export interface MetricsUpdate {
 export interface MetricsWatcher {
   onFact(fact: Fact): void
   /**
-   * Returns the values over the whole round and over the last `RECENT_WINDOW_MS`, and any chart data. All facts before
-   * `nowMs` must have been passed to `onFact`.
+   * Returns the values over the last `RECENT_WINDOW_MS`, and any chart data. All facts before `nowMs` must
+   * have been passed to `onFact`.
    */
   valuesAt(nowMs: SimMs): MetricsUpdate
 }
@@ -83,15 +81,13 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
     valuesAt(nowMs) {
       const standing = { violations, ...(challenge && { challenge: challenge.outcome() }) }
       // A student who is answering cards learns no more about the other nodes than the goal requires.
-      if (challenge !== null && round.settings.level !== 'L3' && !hasEnded)
-        return { values: {}, recent: {}, ...standing }
+      if (challenge !== null && round.settings.level !== 'L3' && !hasEnded) return { recent: {}, ...standing }
       checkpointUntil(nowMs)
-      const values = metricValues(folds, nowMs)
-      const recent = { ...values }
+      const recent = { ...metricValues(folds, nowMs) }
       for (const [index, { id, metric, state }] of folds.entries())
         if (metric.totals !== undefined)
           recent[id] = metric.totals.value(subtractSums(metric.totals.at(state, nowMs), checkpoints[0]?.[index]))
-      return { values, recent, ...standing, ...(chart && { chart: chart.data(chartState) }) }
+      return { recent, ...standing, ...(chart && { chart: chart.data(chartState) }) }
     },
   }
 }

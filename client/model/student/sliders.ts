@@ -133,20 +133,20 @@ export interface SliderController {
   /** Returns control of the value to the protocol rule that sets it automatically. */
   restoreRule(slider: Slider): void
   /** The metrics when a value was last sent, for comparison with the current ones. */
-  readonly metricsBeforeChange: ReadonlySignal<MetricsUpdate['values'] | null>
+  readonly metricsBeforeChange: ReadonlySignal<MetricsUpdate['recent'] | null>
 }
 
 export interface SliderDependencies {
   actions: Pick<ActionQueue, 'perform' | 'sending' | 'queued' | 'queuedActions'>
   isLive(): boolean
   warn(text: string): void
-  metrics(): MetricsUpdate['values'] | null
+  metrics(): MetricsUpdate['recent'] | null
 }
 
 /** Creates the controller. Values are debounced, and those of one action are sent together. */
 export function createSliderController({ actions, isLive, warn, metrics }: SliderDependencies): SliderController {
   const localValues = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
-  const metricsBeforeChange = signal<MetricsUpdate['values'] | null>(null)
+  const metricsBeforeChange = signal<MetricsUpdate['recent'] | null>(null)
   const debounceTimers = new Map<string, { timer: ReturnType<typeof setTimeout>; action: PartialAction }>()
 
   const isPending = (group: string): boolean => actions.sending.value.has(group) || actions.queued.value.has(group)

@@ -71,9 +71,7 @@ export interface StudentModel {
   readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
   /** The cluster's result, if the student may see it. */
   readonly result: ReadonlySignal<RoundResult | null>
-  /** The cluster's mission metrics over the whole round, shown when it ends. */
-  readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
-  /** The same metrics over the last few minutes, shown at help level L3. */
+  /** The cluster's mission metrics over the last few minutes, shown at help level L3. */
   readonly recentMetrics: ReadonlySignal<MetricsUpdate['recent'] | null>
   /** The cluster's violations so far and, in a challenge, how it stands against the goal. */
   readonly standing: ReadonlySignal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>

@@ -54,7 +54,6 @@ export function createStudentModel(
   const question = signal<QuestionView | null>(null)
   const survey = signal<StudentSurveyView | null>(null)
   const result = signal<RoundResult | null>(null)
-  const metrics = signal<MetricsUpdate['values'] | null>(null)
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
   const standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
@@ -148,7 +147,7 @@ export function createStudentModel(
     if (previous === null || previous.round !== snapshot.round || previous.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      result.value = metrics.value = recentMetrics.value = standing.value = null
+      result.value = recentMetrics.value = standing.value = null
       chart.value = undefined
     }
     operations.clear()
@@ -237,7 +236,6 @@ export function createStudentModel(
       result.value = message
     },
     metrics: message => {
-      metrics.value = message.values
       // A paused node's screen shows nothing new.
       if (isPaused.value) return
       recentMetrics.value = message.recent
@@ -261,7 +259,6 @@ export function createStudentModel(
     question,
     survey,
     result,
-    metrics,
     recentMetrics,
     standing,
     chart,

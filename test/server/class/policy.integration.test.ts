@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
+import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import {
@@ -63,7 +63,7 @@ describe('help level L3', () => {
       [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
     await until(
       'answers in both clusters',
-      () => students.every(page => Number.isFinite(page.all('metrics').at(-1)?.values['read-time'] ?? Number.NaN)),
+      () => students.every(page => Number.isFinite(page.all('metrics').at(-1)?.recent['read-time'] ?? Number.NaN)),
       60_000,
     )
     const fromMs = performance.now()
@@ -75,17 +75,14 @@ describe('help level L3', () => {
     await new Promise(resolve => {
       setTimeout(resolve, 300)
     })
-    const lastValues = students.map(page => page.all('metrics').at(-1)?.values)
+    const lastValues = students.map(page => page.all('metrics').at(-1)?.recent)
     expect(new Set(lastValues.map(values => JSON.stringify(values))).size).toBe(2)
     for (const [index, values] of lastValues.entries()) {
       const cluster = clusterOf(`Student ${index + 1}`)
-      const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
-      for (const fact of factsOf(instructor, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
-      // Skip `recovery`, whose value depends on the current time.
-      const known = folds
-        .filter(({ id }) => id !== 'recovery')
-        .map(({ id, metric, state }) => [id, metric.value(state, 0)])
-      expect([cluster, Object.entries(values ?? {}).filter(([id]) => id !== 'recovery')]).toEqual([cluster, known])
+      const watch = watchMetrics(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
+      for (const fact of factsOf(instructor, cluster)) watch.onFact(fact)
+      const { recent } = watch.valuesAt(instructor.all('times').at(-1)!.nowMs[cluster]!)
+      expect([cluster, values]).toEqual([cluster, recent])
     }
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -109,7 +106,7 @@ describe('help level L3', () => {
       for (const name of ['metrics', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
       await expectOk(instructor.command({ kind: 'end' }))
       // The same search now finds the metrics, which shows that the check above can fail.
-      expect(Object.keys((await until('the metrics', () => page.all('metrics')[lastValues])).values)).toEqual(ids)
+      expect(Object.keys((await until('the metrics', () => page.all('metrics')[lastValues])).recent)).toEqual(ids)
       expect(framesToText(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
@@ -122,7 +119,7 @@ describe('help level L3', () => {
     await expectOk(instructor.command({ kind: 'pause' }))
     await page.leave()
     const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
-    expect(Object.keys((await again.first('metrics')).values)).toEqual(ids)
+    expect(Object.keys((await again.first('metrics')).recent)).toEqual(ids)
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })

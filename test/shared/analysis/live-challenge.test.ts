@@ -16,6 +16,6 @@ describe('the metrics during a round of cards', () => {
   test("hold only the challenge's goal and the violations", () => {
     const { challenge, ...rest } = watchMetrics(quorumStore, { seed: 1, settings }).valuesAt(0)
     expect(challenge?.objectives.map(({ metric }) => metric)).toEqual(Object.keys(quorumStore.stages.challenge.goal))
-    expect(rest).toEqual({ values: {}, recent: {}, violations: 0 })
+    expect(rest).toEqual({ recent: {}, violations: 0 })
   })
 })

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
+import { createMetricFolds, foldMissionMetrics, metricValues } from '#shared/analysis/mission-metrics.ts'
 import { RECENT_WINDOW_MS, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 const WARM_UP_MS = 20 * 60_000
@@ -12,10 +14,15 @@ function startLongRound(id: string) {
   const mission = missions[id]!
   const settings = createSettings(mission, 7, 3, 2 * WARM_UP_MS, 'L3', ['student', 'student', 'student'])
   const watch = watchMetrics(mission, { seed: 7, settings })
-  const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 7, settings)
+  const folds = createMetricFolds(mission, { seed: 7, settings })
+  const sink = (fact: Fact): void => {
+    watch.onFact(fact)
+    foldMissionMetrics(folds, fact)
+  }
+  const sim = startSimulation({ mission, faults, sink }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(WARM_UP_MS + ms)
-    return watch.valuesAt(WARM_UP_MS + ms)
+    return { recent: watch.valuesAt(WARM_UP_MS + ms).recent, overall: metricValues(folds, WARM_UP_MS + ms) }
   }
   return { sim, after }
 }
@@ -37,9 +44,9 @@ test.each([
   for (const seat of [0, 1, 2])
     for (const action of actions) sim.submit({ kind: 'act', atMs: WARM_UP_MS, seat, action })
   const now = after(RECENT_WINDOW_MS)
-  const moved = (scope: 'values' | 'recent'): number =>
+  const moved = (scope: 'overall' | 'recent'): number =>
     Math.abs((now[scope][metricId] ?? NaN) - (before[scope][metricId] ?? NaN))
-  expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
+  expect(moved('recent')).toBeGreaterThan(4 * moved('overall'))
 })
 
 test('a leaderless period enters and leaves the recent window', () => {
@@ -53,6 +60,6 @@ test('a leaderless period enters and leaves the recent window', () => {
     durationMs: RECENT_WINDOW_MS,
   })
   expect(after(RECENT_WINDOW_MS).recent['leaderless']).toBeGreaterThan(85)
-  expect(after(RECENT_WINDOW_MS).values['leaderless']).toBeLessThan(20)
+  expect(after(RECENT_WINDOW_MS).overall['leaderless']).toBeLessThan(20)
   expect(after(3 * RECENT_WINDOW_MS).recent['leaderless']).toBeLessThan(5)
 })

@@ -155,8 +155,8 @@ export function PastSettings({ game, mission }: { game: StudentSession; mission:
 
 interface MissionMetricsProps {
   mission: Mission
-  values: MetricsUpdate['values'] | null
-  before?: MetricsUpdate['values'] | null
+  values: MetricsUpdate['recent'] | null
+  before?: MetricsUpdate['recent'] | null
   isFinal?: boolean
   /** The violations of safety so far, for the first row. */
   violations?: number | undefined

@@ -101,16 +101,15 @@ describe('StudentModel', () => {
     expect(student.seat.value).toBe(before)
   })
 
-  test('freezes recent metrics during a pause but still updates the totals', () => {
-    const currentMetrics = () => [student.metrics.value, student.recentMetrics.value]
+  test('freezes recent metrics during a pause, and forgets them in the next round', () => {
     student.handlers.self(snapshot())
-    student.handlers.metrics({ values: { leaderless: 40 }, recent: { leaderless: 10 }, violations: 0 })
+    student.handlers.metrics({ recent: { leaderless: 10 }, violations: 0 })
     student.handlers.frozen({ frozen: true })
-    student.handlers.metrics({ values: { leaderless: 45 }, recent: { leaderless: 90 }, violations: 0 })
+    student.handlers.metrics({ recent: { leaderless: 90 }, violations: 0 })
     student.handlers.self(snapshot())
-    expect(currentMetrics()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
+    expect(student.recentMetrics.value).toEqual({ leaderless: 10 })
     student.handlers.self(snapshot({ round: 2 }))
-    expect(currentMetrics()).toEqual([null, null])
+    expect(student.recentMetrics.value).toBeNull()
   })
 
   test("reports the outcomes of the student's live actions, but not of rules or history", () => {

@@ -1,3 +1,4 @@
+import { createMetricFolds, foldMissionMetrics, metricValues } from '#shared/analysis/mission-metrics.ts'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -19,11 +20,13 @@ const mission = missions['latency-budget']!
 export function startCluster(level: Level = 'L3', nodes = 5) {
   const round = { seed: 1, settings: createSettings(mission, 1, nodes, 7_200_000, level, Array(nodes).fill('student')) }
   const metrics = watchMetrics(mission, round)
+  const folds = createMetricFolds(mission, round)
   const watcher = watchResult(mission, round, () => sim)
   const facts: Fact[] = []
   const sink = (fact: Fact): void => {
     facts.push(fact)
     metrics.onFact(fact)
+    foldMissionMetrics(folds, fact)
     if (level !== 'L3') watcher.onFact(fact)
   }
   const sim: Simulation = startSimulation({ mission, faults, sink }, round.seed, round.settings)
@@ -31,7 +34,7 @@ export function startCluster(level: Level = 'L3', nodes = 5) {
     sim,
     facts,
     watcher,
-    p99Ms: () => metrics.valuesAt(sim.world.nowMs).values['p99'],
+    p99Ms: () => metricValues(folds, sim.world.nowMs)['p99'],
     act: (seat: number, action: RecordedAction) => sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
     after(ms: number): LatencySummary {
       sim.runUntil(sim.world.nowMs + ms)

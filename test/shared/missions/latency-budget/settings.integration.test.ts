@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import { watchService } from '#shared/analysis/stars.ts'
-import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import {
+  createMetricFolds,
+  foldMissionMetrics,
+  meetsObjective,
+  metricValues,
+} from '#shared/analysis/mission-metrics.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -45,12 +49,12 @@ describe('the policy', () => {
         ...mission,
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
-      const [metrics, service] = [watchMetrics(tuned, roundStartOf(plan)), watchService(tuned, roundStartOf(plan))]
+      const [folds, service] = [createMetricFolds(tuned, roundStartOf(plan)), watchService(tuned, roundStartOf(plan))]
       playHeadlessRound(tuned, plan, fact => {
-        metrics.onFact(fact)
+        foldMissionMetrics(folds, fact)
         service.onFact(fact)
       })
-      const { p99, asks } = metrics.valuesAt(plan.durationMs).values
+      const { p99, asks } = metricValues(folds, plan.durationMs)
       const { served } = service.result().availability
       expect(Number(p99) <= LATENCY_BUDGET_MS).toBe(
         policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
@@ -86,9 +90,9 @@ describe('the evaluation', () => {
   test('finds no missed objective in correct play below L3, and retains the last recovery time during a fault', () => {
     for (const seed of seedsUpTo(3)) {
       const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
-      const watch = watchMetrics(mission, roundStartOf(plan))
-      playHeadlessRound(mission, plan, fact => watch.onFact(fact))
-      const { values } = watch.valuesAt(plan.durationMs)
+      const folds = createMetricFolds(mission, roundStartOf(plan))
+      playHeadlessRound(mission, plan, fact => foldMissionMetrics(folds, fact))
+      const values = metricValues(folds, plan.durationMs)
       expect(
         Object.keys(values).filter(id => meetsObjective(mission.scoring.metrics[id]!, values[id]!) === false),
       ).toEqual([])
