@@ -265,7 +265,7 @@ export interface MessagesToClient extends SeatMessages {
    */
   metrics: MetricsUpdate
   /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */
-  notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info'; from: 'instructor' }
+  notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info' }
 }
 
 /**

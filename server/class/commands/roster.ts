@@ -131,7 +131,7 @@ export function sendInstructorMessage(
   student: string | null,
   text: string,
 ): ServerError | null {
-  const notice = { text, kind: 'info', from: 'instructor' } as const
+  const notice = { text, kind: 'info' } as const
   if (student === null) {
     if (context.connectedIds.size === 0) return { code: 'no-students-connected' }
     context.connections.notifyStudents(notice)

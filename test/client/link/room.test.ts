@@ -378,7 +378,7 @@ describe('room connection', () => {
       room.events?.message('pong', { n: 1 })
       await sleep(600_000)
       // Sent before the sleep and read only now.
-      room.events?.message('notice', { text: 'old', kind: 'info', from: 'instructor' })
+      room.events?.message('notice', { text: 'old', kind: 'info' })
       expect(link.state.value).toBe('live')
       await advance(2_000)
       expect([link.state.value, room.closedByPage, room.joins.length]).toEqual(['live', 1, 2])
@@ -446,8 +446,8 @@ describe('room connection', () => {
     const old = room.events
     old?.closed(1006, '')
     await advance(5_000)
-    old?.message('notice', { text: 'from the past', kind: 'info', from: 'instructor' })
-    room.events?.message('notice', { text: 'now', kind: 'info', from: 'instructor' })
+    old?.message('notice', { text: 'from the past', kind: 'info' })
+    room.events?.message('notice', { text: 'now', kind: 'info' })
     expect(received).toEqual(['now'])
   })
 })

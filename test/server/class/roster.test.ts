@@ -82,7 +82,7 @@ describe('roster commands', () => {
     await expectOk(
       instructor.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }),
     )
-    expect(await ann.first('notice')).toEqual({ text: 'Look at  your disk.', kind: 'info', from: 'instructor' })
+    expect(await ann.first('notice')).toEqual({ text: 'Look at  your disk.', kind: 'info' })
     await expectOk(instructor.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
     expect(textOf(await bob.first('notice'))).toBe('Two minutes left.')
     expect(bob.all('notice')).toHaveLength(1)
