@@ -15,7 +15,7 @@ export function BasicShape({ mark }: { mark: PlainMark }) {
     case 'text':
       return (
         <text
-          class={stateClasses('mark-text', mark.color, mark.mono && 'mono')}
+          class={stateClasses('mark-text', mark.color)}
           x={x}
           y={y}
           font-size={mark.sizePx ?? 13}

@@ -53,7 +53,7 @@ export function CardSamples() {
         />
         <p class="quiet">
           <Icon name="cut" /> <Icon name="skew" /> <Icon name="disk" /> <Icon name="memory" /> <Icon name="loss" />{' '}
-          <Icon name="oneway" /> <Icon name="book" /> <Icon name="people" /> <Icon name="eye" /> <Icon name="fork" />
+          <Icon name="oneway" /> <Icon name="book" /> <Icon name="people" /> <Icon name="eye" />
         </p>
       </section>
     </>

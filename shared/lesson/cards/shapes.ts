@@ -12,8 +12,6 @@ export interface TextStyle {
   anchor?: 'start' | 'end'
   /** Default: muted. `on-told` is for text on a solid box. */
   color?: 'strong' | 'on-told'
-  /** Monospace, for values, commands and keys. */
-  mono?: true
 }
 
 export interface LineStyle {
