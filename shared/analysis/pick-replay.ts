@@ -13,11 +13,11 @@ export interface ClusterOutcome {
   leaderless: LeaderlessInterval | null
 }
 
-/** The cluster whose replay is most instructive, the time to start from, and the reason. */
-export type ReplayPick = { cluster: number; atMs: SimMs } & (
-  | { why: 'violation'; cause: RootCause }
-  | { why: 'leaderless'; forMs: SimMs }
-)
+/** The cluster whose replay is most instructive, and the time to start from. */
+export interface ReplayPick {
+  cluster: number
+  atMs: SimMs
+}
 
 /**
  * Picks the replay to show the class: the first root cause of any cluster in the order of `compareCauses`, else the
@@ -27,11 +27,11 @@ export function pickReplay(outcomes: readonly ClusterOutcome[]): ReplayPick | nu
   const [first] = outcomes
     .flatMap(({ cluster, causes }) => causes.map(cause => ({ cluster, cause })))
     .toSorted((a, b) => compareCauses(a.cause, b.cause))
-  if (first !== undefined) return { ...first, atMs: first.cause.atMs, why: 'violation' }
+  if (first !== undefined) return { cluster: first.cluster, atMs: first.cause.atMs }
   const [longest] = outcomes
     .flatMap(({ cluster, leaderless }) =>
       leaderless === null ? [] : [{ cluster, atMs: leaderless.fromMs, forMs: leaderless.toMs - leaderless.fromMs }],
     )
     .toSorted((a, b) => b.forMs - a.forMs)
-  return longest === undefined ? null : { ...longest, why: 'leaderless' }
+  return longest === undefined ? null : { cluster: longest.cluster, atMs: longest.atMs }
 }

@@ -79,7 +79,6 @@ export interface Model<S extends Json = Json> {
  * against it.
  */
 export interface ModelKind {
-  title: string
   /** The default `init` for a file that gives none. */
   defaultInit: Json
   /** Creates the model with an initial state. Does not throw: `init` must already have been validated. */

@@ -63,7 +63,6 @@ export interface ObservedCluster {
   readonly cluster: number
   readonly name: string
   readonly nodes: readonly NodeId[]
-  readonly clockOffsetsMs: readonly number[]
   readonly observer: ClusterObserver
   /** Indexed by seat. The array is replaced whenever a badge changes. */
   readonly badges: readonly NodeBadge[]
@@ -109,10 +108,9 @@ export interface InstructorModel {
   readonly version: ReadonlySignal<number>
   /** The round's mission. During the debrief, the lobby may already name the next one. */
   readonly mission: Mission
-  readonly round: number
   readonly clusters: readonly ObservedCluster[]
   /** Replaces all state. */
-  applySnapshot(message: Pick<MessagesToClient['instructorView'], 'round' | 'clusters'>, wallMs: number): void
+  applySnapshot(message: Pick<MessagesToClient['instructorView'], 'clusters'>, wallMs: number): void
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
   applyFacts(message: MessagesToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: MessagesToClient['plans']): void
@@ -141,7 +139,6 @@ interface MutableCluster extends ObservedCluster {
 
 export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
   const version = signal(0)
-  let round = 0
   let speed = 0
   let clusters: MutableCluster[] = []
   let timer: ReturnType<typeof setTimeout> | null = null
@@ -154,14 +151,10 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
   return {
     version,
     mission,
-    get round() {
-      return round
-    },
     get clusters() {
       return clusters
     },
     applySnapshot(message, wallMs) {
-      round = message.round
       clusters = message.clusters.map(item => {
         const cluster = observeCluster(item, mission, level, wallMs)
         cluster.clock.setSpeed(speed, wallMs)
@@ -237,7 +230,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     cluster: start.cluster,
     name: start.name,
     nodes,
-    clockOffsetsMs: start.clockOffsetsMs,
     badges: start.badges,
     plans: start.plans,
     awaitedMilestone: ({ milestones }, nowMs) =>

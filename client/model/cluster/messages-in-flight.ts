@@ -34,8 +34,6 @@ export interface PacketTracker {
   lost(fact: FactOf<'lost'>): void
   /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]
-  /** Returns each packet that is in flight during the interval, once. */
-  between(fromMs: SimMs, toMs: SimMs): StagePacket[]
   /** Counts the arrivals at `node` in (`sinceMs`, `nowMs`], which is the backlog of a paused node. */
   countArrived(node: string, sinceMs: SimMs, nowMs: SimMs): number
   /** Discards packets that arrived before this time. */
@@ -246,12 +244,6 @@ export function createPacketTracker(mission: Mission): PacketTracker {
       if (cachedResult?.bucket !== bucket || cachedResult.waiting !== waitingVersion)
         cachedResult = { bucket, waiting: waitingVersion, packets: [...waiting, ...bucket] }
       return cachedResult.packets
-    },
-    between(fromMs, toMs) {
-      const packets = new Set(waiting)
-      for (let at = bucketOf(fromMs); at <= bucketOf(toMs); at++)
-        for (const packet of buckets.get(at) ?? NO_PACKETS) packets.add(packet)
-      return [...packets].filter(packet => packet.departMs <= toMs && packet.arriveMs >= fromMs)
     },
     countArrived(node, sinceMs, nowMs) {
       let count = 0

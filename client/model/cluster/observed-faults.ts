@@ -29,12 +29,10 @@ export interface FaultTracker {
   endOf(node: NodeId, effect: 'crash' | 'pause', nowMs: SimMs): SimMs | null
 }
 
-/** A period in which a fault partitioned links. Each part separates two groups of nodes. */
+/** A period in which a fault partitioned links. */
 export interface PartitionSpan {
-  key: string
   fromMs: SimMs
   toMs: SimMs | null
-  parts: readonly { sides: readonly [readonly NodeId[], readonly NodeId[]]; oneWay: boolean }[]
 }
 
 /** One partition between two groups. An intermittent fault creates a new one in each active phase. */
@@ -56,7 +54,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
     fault.startedMs <= nowMs && (fault.endedMs === null || fault.endedMs > nowMs)
   const open = (fault: ObservedFault, phase: number, atMs: SimMs): void => {
     const parts = findPartitions(fault, nodes, phase)
-    const span = { key: `${fault.id}.${fault.fact}.${phase}`, fromMs: atMs, toMs: null, parts }
+    const span = { fromMs: atMs, toMs: null }
     const created = parts.map((item): Partition => ({ ...item, fault, span }))
     partitions.push(...created)
     if (created.length > 0) partitionSpans.push(span)

@@ -1,8 +1,8 @@
-import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { StageNode, StageScene } from '../../stage/scene.ts'
 import { texts } from '#text/instructor-view'
 import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { createFaultTracker } from './observed-faults.ts'
@@ -10,17 +10,7 @@ import type { PartitionSpan } from './observed-faults.ts'
 import type { ObservedFault, FaultStats } from './fault-effects.ts'
 import { createPacketTracker } from './messages-in-flight.ts'
 
-/** A violation as the checker reported it. The invariant builds its description from `values`. */
-interface ObservedViolation {
-  n: FactNo
-  atMs: SimMs
-  invariant: string
-  key: string
-  severity: Severity
-  values: { readonly [name: string]: Json }
-  /** The facts, in causal order, that suffice to demonstrate the violation. */
-  witness: readonly FactNo[]
-}
+type ObservedViolation = Pick<FactOf<'violated'>, 'n' | 'atMs' | 'invariant'>
 
 /** Display options for a scene: what the page knows beyond the facts. */
 export interface SceneOptions {
@@ -61,8 +51,6 @@ export interface ClusterObserver {
   /** Returns only the nodes, for a cluster tile. */
   nodesAt(nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[]
   faultsAt(nowMs: SimMs): ObservedFault[]
-  /** Returns every packet or leg that was in flight or held back during the interval. */
-  packetsBetween(fromMs: SimMs, toMs: SimMs): StagePacket[]
   /** Returns how far a node's clock is ahead of true time. */
   offsetMs(node: NodeId, nowMs: SimMs): number
   /** Returns the part of `offsetMs` that faults caused. */
@@ -150,7 +138,8 @@ export function createClusterObserver(
         })
         return
       case 'violated':
-        if (violations.length < VIOLATIONS_MAX) violations.push(toObservedViolation(fact))
+        if (violations.length < VIOLATIONS_MAX)
+          violations.push({ n: fact.n, atMs: fact.atMs, invariant: fact.invariant })
         return
       default:
     }
@@ -243,7 +232,6 @@ export function createClusterObserver(
       }
     },
     nodesAt,
-    packetsBetween: (fromMs, toMs) => inFlight.between(fromMs, toMs),
     faultsAt: nowMs => faultTracker.at(nowMs),
     statsOf: fault => faultTracker.statsOf(fault),
   }
@@ -273,16 +261,4 @@ function powerAt(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
     else high = middle
   }
   return changes[low - 1] ?? { atMs: 0, power: 'ok', lostWrite: false }
-}
-
-function toObservedViolation(fact: FactOf<'violated'>): ObservedViolation {
-  return {
-    n: fact.n,
-    atMs: fact.atMs,
-    invariant: fact.invariant,
-    key: fact.key,
-    severity: fact.severity,
-    values: fact.values,
-    witness: fact.because,
-  }
 }

@@ -17,7 +17,6 @@ export const TIMELINE_DURATION_S = 20
 const TIMEOUT_STEPS = 40
 
 export interface LabResults {
-  settings: LabSettings
   curve: TimeoutMeasurement[]
   current: TimeoutMeasurement
   expectedSuspectedShare: number
@@ -48,7 +47,6 @@ export function runExperiment(settings: LabSettings, seed: Seed): LabResults {
   )
   const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_DURATION_S, seed)
   return {
-    settings,
     curve: points.slice(0, -1),
     current: points.at(-1) as TimeoutMeasurement,
     expectedSuspectedShare: expectedSuspicionRate(settings),

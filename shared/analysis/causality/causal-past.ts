@@ -50,40 +50,6 @@ export class CausalHistory {
     return nodeFacts[partitionPoint(nodeFacts, n => n <= until) - 1] ?? null
   }
 
-  /** Returns the node's first fact that has `fact` in its causal past, or null if there is none. */
-  firstAwareAt(node: NodeId, fact: FactNo): FactNo | null {
-    const nodeFacts = this.#factsBySeat[this.#seats.get(node) ?? -1] ?? []
-    return nodeFacts[partitionPoint(nodeFacts, n => !this.isInPast(fact, n))] ?? null
-  }
-
-  /**
-   * Returns the node's first fact that has all of `facts` in its causal past, and which of them it learned of last.
-   * Returns null if there is no such fact.
-   */
-  firstAwareOfAll(node: NodeId, facts: readonly FactNo[]): { awareAt: FactNo; lastLearned: FactNo } | null {
-    let latest: { awareAt: FactNo; lastLearned: FactNo } | null = null
-    for (const fact of facts) {
-      const current = this.firstAwareAt(node, fact)
-      if (current === null) return null
-      if (latest === null || current > latest.awareAt) latest = { awareAt: current, lastLearned: fact }
-    }
-    return latest
-  }
-
-  /** Returns a causal chain from `fact` to the node's first fact that depends on it, or null if none does. */
-  causalPathTo(node: NodeId, fact: FactNo): FactNo[] | null {
-    const first = this.firstAwareAt(node, fact)
-    if (first === null) return null
-    const path = [first]
-    for (let current = first; current !== fact;) {
-      // Follow the earliest cause that depends on the fact, so that the path has no needless waits.
-      const causes = (this.#facts[current]?.before ?? []).filter(cause => this.isInPast(fact, cause))
-      current = Math.min(...causes)
-      path.push(current)
-    }
-    return path.toReversed()
-  }
-
   /**
    * Returns the node's knowledge horizon as of fact `until`: for each node, its latest fact in this node's causal past,
    * or null.

@@ -17,7 +17,6 @@ export interface DiagramCaptions {
   title: string
   /** Where the history came from, shown at the top right. */
   source: string
-  client?(client: number): string
 }
 
 const WIDTH = 1200
@@ -48,7 +47,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   const model = models[history.model.type]?.create(history.model.init)
   assert(model !== undefined, `a parsed history has an unknown model: ${history.model.type}`)
   const layout = computeLayout(witness, history, model, PLOT_FROM, PLOT_TO)
-  const clientName = captions.client ?? ((client: number): string => `client ${client}`)
+  const clientName = (client: number): string => `client ${client}`
   const parts: string[] = []
   const text = (x: number, y: number, size: number, fill: string, value: string, more = ''): void => {
     parts.push(

@@ -68,7 +68,6 @@ const validate: ModelKind['validate'] = ({ f, arg, result }) => {
  * null, which is the default initial state. A read or cas without a result may have found any value.
  */
 export const casRegister: ModelKind = {
-  title: 'Compare-and-set register',
   defaultInit: null,
   create,
   validateInit: () => null,

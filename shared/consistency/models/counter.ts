@@ -46,4 +46,4 @@ const validateInit: ModelKind['validateInit'] = init =>
  * An integer with `increment`, `decrement` and `read`. The amount defaults to 1. An update may return the new value, as
  * Redis's INCR does.
  */
-export const counter: ModelKind = { title: 'Counter', defaultInit: 0, create, validateInit, validate }
+export const counter: ModelKind = { defaultInit: 0, create, validateInit, validate }

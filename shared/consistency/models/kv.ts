@@ -50,4 +50,4 @@ const validateInit: ModelKind['validateInit'] = init =>
  * A store of strings with `get`, `put` and `append`, as in the MIT 6.824 lab whose histories Porcupine publishes. The
  * result of a put or append, if present, is the previous value.
  */
-export const kv: ModelKind = { title: 'Key-value store', defaultInit: '', create, validateInit, validate }
+export const kv: ModelKind = { defaultInit: '', create, validateInit, validate }

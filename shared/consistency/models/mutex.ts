@@ -26,4 +26,4 @@ const validateInit: ModelKind['validateInit'] = init =>
  * A lock without an owner, like the mutex of Knossos. `acquire` requires it to be free, and `release` requires it to be
  * held by any client. A rejected acquire has the status `fail`.
  */
-export const mutex: ModelKind = { title: 'Mutex', defaultInit: false, create, validateInit, validate }
+export const mutex: ModelKind = { defaultInit: false, create, validateInit, validate }

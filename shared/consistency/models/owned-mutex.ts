@@ -36,7 +36,6 @@ const validateInit: ModelKind['validateInit'] = init =>
  * owner on whose behalf the client acts, and defaults to the client itself.
  */
 export const ownedMutex: ModelKind = {
-  title: 'Mutex with an owner',
   defaultInit: null,
   defaultArg: ({ client }) => client,
   create,

@@ -76,4 +76,4 @@ const validateInit: ModelKind['validateInit'] = init =>
  * A FIFO queue, as in Herlihy and Wing, "Linearizability" (1990). A dequeue from an empty queue returns null and
  * changes nothing.
  */
-export const queue: ModelKind = { title: 'Queue', defaultInit: [], create, validateInit, validate }
+export const queue: ModelKind = { defaultInit: [], create, validateInit, validate }

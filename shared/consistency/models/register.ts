@@ -37,4 +37,4 @@ const validate: ModelKind['validate'] = ({ f, arg }) => {
  * A read/write register (Lamport, "On interprocess communication", 1986). A read without a result may have read any
  * value. A write of null is a delete. The result of a write, if present, is the previous value.
  */
-export const register: ModelKind = { title: 'Register', defaultInit: null, create, validateInit: () => null, validate }
+export const register: ModelKind = { defaultInit: null, create, validateInit: () => null, validate }

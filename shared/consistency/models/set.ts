@@ -67,4 +67,4 @@ const validateInit: ModelKind['validateInit'] = init =>
  * A grow-only set, like the `set` of Knossos. `add` inserts an element and `read` returns all elements. Order and
  * duplicates in a result are ignored.
  */
-export const set: ModelKind = { title: 'Set', defaultInit: [], create, validateInit, validate }
+export const set: ModelKind = { defaultInit: [], create, validateInit, validate }

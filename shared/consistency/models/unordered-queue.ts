@@ -48,4 +48,4 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
  * A queue whose items may leave in any order (a multiset), like the `unordered-queue` of Knossos. A dequeue returns
  * null only if the queue is empty. A dequeue without a result removed an arbitrary item, if there was one.
  */
-export const unorderedQueue: ModelKind = { ...queue, title: 'Unordered queue', create }
+export const unorderedQueue: ModelKind = { ...queue, create }

@@ -34,7 +34,6 @@ const validate: ModelKind['validate'] = ({ f, arg }) => {
  * `propose` sets the value if there is none yet, and returns the value that the register then holds.
  */
 export const writeOnce: ModelKind = {
-  title: 'Write-once register',
   defaultInit: null,
   create,
   validateInit: () => null,

@@ -14,8 +14,6 @@ const NODES = 5
 const TRIPLES = sampleSize({ test: 250, soak: 1_000 })
 /** Number of distinct query times. Few enough that the brute-force results can be cached. */
 const SAMPLE_TIMES = sampleSize({ test: 12, soak: 50 })
-const PATH_SAMPLES = sampleSize({ test: 40, soak: 200 })
-const MULTI_FACT_SAMPLES = sampleSize({ test: 30, soak: 120 })
 const ids = nodeIds(NODES)
 
 function factsOf(id: string, seed: number): Fact[] {
@@ -26,13 +24,6 @@ function factsOf(id: string, seed: number): Fact[] {
     fact => facts.push(fact),
   )
   return facts
-}
-
-/** Returns a fact and all facts that depend on it, by brute force. */
-function futureOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
-  const future = new Set([from])
-  for (const { n, before } of facts) if (before.some(cause => future.has(cause))) future.add(n)
-  return future
 }
 
 /** Returns the causal past of a node's facts up to a time, by brute force. */
@@ -73,55 +64,6 @@ describe.each(Object.keys(sampledMissions))('CausalHistory in a round of %s', id
     expect(nodelessCount).toBeGreaterThan(0)
   })
 
-  test('causalPathTo returns a causal chain that ends where the node first learns of the fact', () => {
-    let pathCount = 0
-    let none = 0
-    for (let n = 0; n < PATH_SAMPLES; n++) {
-      const node = ids[draw('to', n, NODES - 1)]!
-      // In a full mesh, only the very last fact is sure not to have spread.
-      const event =
-        n === 0
-          ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
-          : draw('news', n, facts.length - 1)
-      const path = knowledge.causalPathTo(node, event)
-      const future = futureOf(facts, event)
-      const first = facts.find(fact => fact.node === node && future.has(fact.n))?.n ?? null
-      expect(knowledge.firstAwareAt(node, event)).toBe(first)
-      expect(path === null).toBe(first === null)
-      if (path === null) none++
-      else pathCount++
-      expect(path?.[0] ?? event).toBe(event)
-      expect(path?.at(-1) ?? null).toBe(first)
-      path?.slice(1).forEach((item, index) => expect(facts[item]!.before).toContain(path![index]))
-    }
-    expect(pathCount).toBeGreaterThan(PATH_SAMPLES / 4)
-    expect(none).toBeGreaterThan(0)
-  })
-
-  test('firstAwareOfAll returns the first fact that depends on all given facts, and the last one learned', () => {
-    let all = 0
-    let never = 0
-    for (let n = 0; n < MULTI_FACT_SAMPLES; n++) {
-      const node = ids[draw('knower', n, NODES - 1)]!
-      const sample = Array.from({ length: 1 + draw('some', n, 3) }, (_, index) =>
-        draw('one', n * 10 + index, facts.length - 1),
-      )
-      const futures = sample.map(item => futureOf(facts, item))
-      const first = facts.find(fact => fact.node === node && futures.every(future => future.has(fact.n)))?.n ?? null
-      const result = knowledge.firstAwareOfAll(node, sample)
-      expect(result?.awareAt ?? null).toBe(first)
-      if (result === null) {
-        never++
-        continue
-      }
-      all++
-      expect(sample).toContain(result.lastLearned)
-      expect(knowledge.firstAwareAt(node, result.lastLearned)).toBe(first)
-    }
-    expect(all).toBeGreaterThan(MULTI_FACT_SAMPLES / 6)
-    expect(never).toBeGreaterThan(0)
-  })
-
   test('horizon returns the latest known fact of each node', () => {
     for (let n = 0; n < 40; n++) {
       const node = ids[n % NODES]!
@@ -141,5 +83,8 @@ test('no node can know of a fault, a lost message or a held message', () => {
   const knowledge = new CausalHistory(facts, ids)
   const unknowable = facts.filter(({ kind }) => kind === 'lost' || kind === 'fault-started' || kind === 'held')
   expect(unknowable.length).toBeGreaterThan(10)
-  for (const { n } of unknowable) for (const node of ids) expect(knowledge.firstAwareAt(node, n)).toBeNull()
+  for (const node of ids) {
+    const last = knowledge.lastFactOf(node, facts.length)!
+    expect(unknowable.filter(({ n }) => knowledge.isInPast(n, last))).toEqual([])
+  }
 })

@@ -24,7 +24,7 @@ describe('pickReplay', () => {
         outcome(1, { causes: [earliest] }),
         outcome(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
       ]),
-    ).toEqual({ cluster: 1, atMs: 151_000, why: 'violation', cause: earliest })
+    ).toEqual({ cluster: 1, atMs: 151_000 })
   })
 
   test('otherwise picks the start of the longest leaderless period', () => {
@@ -33,7 +33,7 @@ describe('pickReplay', () => {
         outcome(0, { leaderless: { fromMs: 0, toMs: 30_000 } }),
         outcome(3, { leaderless: { fromMs: 70_000, toMs: 134_000 } }),
       ]),
-    ).toEqual({ cluster: 3, atMs: 70_000, why: 'leaderless', forMs: 64_000 })
+    ).toEqual({ cluster: 3, atMs: 70_000 })
   })
 
   test('otherwise picks nothing', () => {

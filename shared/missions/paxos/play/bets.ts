@@ -12,12 +12,9 @@ type Cluster = GlobalState<PaxosTypes>
 
 // Queries on the true state
 
-/** Returns the nodes whose accepted proposal has `value`, or any value if none is given. */
-const acceptorsOf = (global: Cluster, flight: number, value?: Gate): NodeId[] =>
-  nodesWhere(global, ({ self }) => {
-    const { accepted } = acceptorState(self.disk, flight)
-    return accepted !== null && (value === undefined || accepted.value === value)
-  })
+/** Returns the nodes that have accepted a proposal. */
+const acceptorsOf = (global: Cluster, flight: number): NodeId[] =>
+  nodesWhere(global, ({ self }) => acceptorState(self.disk, flight).accepted !== null)
 
 /**
  * Returns a value that a majority holds with the same ballot, or that some node has learned to be chosen. Null does not

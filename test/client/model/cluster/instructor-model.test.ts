@@ -39,7 +39,6 @@ function simulate(seed: number, rules = 'good'): Fact[] {
   return facts
 }
 const snapshot = (facts: Fact[], clusters = 1) => ({
-  round: 2,
   clusters: Array.from({ length: clusters }, (_, cluster) => ({
     cluster,
     name: `Cluster ${cluster}`,

@@ -51,7 +51,6 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
   openModels.push(model)
   model.applySnapshot(
     {
-      round: 1,
       clusters: [
         {
           cluster: 4,

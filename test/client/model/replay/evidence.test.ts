@@ -20,7 +20,6 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
   openModels.push(model)
   model.applySnapshot(
     {
-      round: 1,
       clusters: rules.map((rule, cluster) => {
         const facts: Fact[] = []
         playHeadlessRound(
