@@ -9,7 +9,7 @@ describe.skipIf(isMissing('chromium'))('the lab', () => {
   test("starts with the lesson's settings, updates metrics and charts from a slider, and passes axe-core", async () => {
     const page = await app.visit('/lab')
     const metric = (n: number): Promise<string> => page.locator('.lab-metrics dd').nth(n).innerText()
-    await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
+    await page.getByRole('heading', { name: 'Timeout lab' }).waitFor()
     expect([await metric(0), await page.locator('.lab-metrics small').innerText()]).toEqual([
       '2.2%',
       'Theory predicts 2.2%.',

@@ -74,7 +74,7 @@ describe.skipIf(isMissing('chromium'))('the start page', () => {
   test('leads to the lab through "Learn on your own"', async () => {
     const page = await app.visit('/')
     await page.getByRole('link', { name: 'Learn on your own' }).click()
-    await page.getByRole('link', { name: 'The lab' }).click()
+    await page.getByRole('link', { name: 'Timeout lab' }).click()
     await page.waitForURL(/\/lab$/)
   })
 })
