@@ -13,7 +13,6 @@ export interface OnlineCost {
   p99Us: number
   p999Us: number
   maxUs: number
-  meanUs: number
   /** Peak state size in the first ten minutes of the round, and in the first hour. */
   stateKb10Min: number
   stateKb60Min: number
@@ -71,7 +70,6 @@ export function measureOnline(title: string, workload: TrafficSpec): OnlineCost 
     p99Us: quantile(0.99),
     p999Us: quantile(0.999),
     maxUs: quantile(1),
-    meanUs: sorted.reduce((sum, value) => sum + value, 0) / sorted.length,
     stateKb10Min,
     stateKb60Min,
   }

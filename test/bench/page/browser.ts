@@ -68,24 +68,18 @@ export async function heapMb(cdp: CDPSession): Promise<number> {
   return usedSize / 1_048_576
 }
 
-/** Measures a page's frame rate and its longest gap between frames, using `requestAnimationFrame`. */
-export function measureFrameRate(page: Page, durationMs: number): Promise<{ perSecond: number; worstGapMs: number }> {
+/** Measures a page's frame rate using `requestAnimationFrame`. */
+export function measureFrameRate(page: Page, durationMs: number): Promise<{ perSecond: number }> {
   return page.evaluate(
     ms =>
-      new Promise<{ perSecond: number; worstGapMs: number }>(resolve => {
+      new Promise<{ perSecond: number }>(resolve => {
         let frames = 0
         let startMs = 0
-        let lastMs = 0
-        let worstGapMs = 0
         const frame = (nowMs: number): void => {
           if (startMs === 0) startMs = nowMs
-          else {
-            frames++
-            worstGapMs = Math.max(worstGapMs, nowMs - lastMs)
-          }
-          lastMs = nowMs
+          else frames++
           if (nowMs - startMs < ms) requestAnimationFrame(frame)
-          else resolve({ perSecond: frames / ((nowMs - startMs) / 1_000), worstGapMs })
+          else resolve({ perSecond: frames / ((nowMs - startMs) / 1_000) })
         }
         requestAnimationFrame(frame)
       }),

@@ -11,8 +11,8 @@ const CLUSTER_SIZE = 7
 const MEASURE_MS = 8_000
 
 export interface RoundFrameRates {
-  student: { perSecond: number; worstGapMs: number }
-  instructorView: { perSecond: number; worstGapMs: number }
+  student: { perSecond: number }
+  instructorView: { perSecond: number }
   clusters: number
 }
 

@@ -22,7 +22,6 @@ const MEASURE_MS = 6_000
 export interface StageFrames {
   renderer: string
   perSecond: number
-  worstGapMs: number
 }
 export interface StageResults {
   empty: number

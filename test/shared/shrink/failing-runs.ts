@@ -33,19 +33,13 @@ export function randomFaultRun(
   return { seed, settings, inputs }
 }
 
-/** Returns the first run, from seed `from` on, that shows the failure. */
-export function firstFailing(
-  mission: Mission,
-  rules: string,
-  failure: Failure,
-  from: Seed = 1,
-  nodes?: number,
-): RunSpec {
-  for (let seed = from; seed < from + 1_000; seed++) {
-    const round = randomFaultRun(mission, rules, seed, nodes)
+/** Returns the first run that shows the failure. */
+export function firstFailing(mission: Mission, rules: string, failure: Failure): RunSpec {
+  for (let seed = 1; seed <= 1_000; seed++) {
+    const round = randomFaultRun(mission, rules, seed)
     if (findFailure(mission, round, failure) !== null) return round
   }
-  throw new Error(`no seed from ${from} on shows ${failure.id} with ${rules}`)
+  throw new Error(`no seed up to 1,000 shows ${failure.id} with ${rules}`)
 }
 
 /** Measures a run's fact count and end time, independently of the shrinker. */
