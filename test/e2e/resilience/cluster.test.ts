@@ -3,8 +3,8 @@ import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, retryUntilAdmitted, startRound, until } from '../../server/harness/classroom.ts'
 import { Deployment, isDeploymentMissing } from '../../server/harness/deployment.ts'
 import { launch } from '../browser.ts'
-import { beginAndSuspect, createClassWithHomework, endAndWrite, press } from '../homework/steps.ts'
-import { startElection, waitForDebrief, waitForRound } from '../student/steps.ts'
+import { createClassWithHomework, endAndWrite, press } from '../homework/steps.ts'
+import { leaveBriefing, startElection, suspectSilentPeer, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind Caddy, under a base path', () => {
   test('play through the kill of their server without Resume, and then hand in work', async () => {
@@ -45,7 +45,9 @@ describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind
     await waitForDebrief(ana)
 
     await ana.goto(url + path)
-    await beginAndSuspect(ana, 'Ana')
+    await press(ana, 'Start the round')
+    await leaveBriefing(ana)
+    await suspectSilentPeer(ana)
     await endAndWrite(ana, 'Silence is not death.')
     await press(ana, 'Hand in')
     await ana.getByText('Handed in:').waitFor()
