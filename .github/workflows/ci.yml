@@ -39,7 +39,7 @@ jobs:
 
   all-tiers:
     runs-on: ubuntu-latest
-    # As root on Debian, .ci/run installs the browsers and PostgreSQL.
+    # As root on Debian, .ci/run installs the browsers, PostgreSQL, Redis and Caddy.
     container:
       image: node:24-bookworm
       # Reaps the processes that the crash tests kill.
