@@ -43,16 +43,15 @@ export class ClusterMetrics {
   }
 }
 
-type MetricsSource = Pick<ClusterMetrics, 'areVisibleLive' | 'current'>
 type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
- * Sends students the mission's metrics for their own cluster. They see them live at help level L3 and in a challenge,
- * and otherwise only after the round, because a metric reveals information that a node could not have.
+ * Sends students the mission's metrics for their own cluster. They see them only at help level L3 and in a challenge,
+ * because a metric reveals information that a node could not have.
  */
 export class LiveMetrics {
   readonly #context: Dependencies
-  #clusters: readonly MetricsSource[] = []
+  #clusters: readonly ClusterMetrics[] = []
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #lastSent = new Map<string, string>()
@@ -61,16 +60,8 @@ export class LiveMetrics {
     this.#context = context
   }
 
-  /** Retains the final metrics and releases the references to the clusters. */
-  retainResults(): void {
-    this.#clusters = this.#clusters.map(cluster => {
-      const last = cluster.current()
-      return { areVisibleLive: cluster.areVisibleLive, current: () => last }
-    })
-  }
-
   /** Switches to the clusters of another round. */
-  follow(clusters: readonly MetricsSource[]): void {
+  follow(clusters: readonly ClusterMetrics[]): void {
     this.#clusters = clusters
     this.#lastSentMs = -Infinity
     this.#lastSent.clear()
@@ -90,11 +81,11 @@ export class LiveMetrics {
     const cache = new Map<number, MetricsUpdate>()
     const { round, connections } = this.#context
     for (const id of connections.students.keys()) {
-      if (round?.running !== true) this.sendTo(id, cache)
+      if (round?.running !== true) this.#sendTo(id, cache)
       else
         round.share.run(() => {
           // A round that has stopped in the meantime sends newer values.
-          if (round.running) this.sendTo(id, cache)
+          if (round.running) this.#sendTo(id, cache)
         })
     }
   }
@@ -102,17 +93,16 @@ export class LiveMetrics {
   /** Resends the visible metrics to a student who has connected from a new page. */
   resendTo(id: string): void {
     this.#lastSent.delete(id)
-    this.sendTo(id)
+    this.#sendTo(id)
   }
 
   /** Returns whether a cluster's students may see its metrics now. */
-  #isVisible({ areVisibleLive }: MetricsSource): boolean {
-    const { phase } = this.#context.record
-    return phase === 'debrief' || (phase === 'round' && areVisibleLive)
+  #isVisible({ areVisibleLive }: ClusterMetrics): boolean {
+    return this.#context.record.phase === 'round' && areVisibleLive
   }
 
   /** Sends one student their metrics, if visible and changed. `cache` holds the computed metrics by cluster. */
-  sendTo(id: string, cache = new Map<number, MetricsUpdate>()): void {
+  #sendTo(id: string, cache = new Map<number, MetricsUpdate>()): void {
     const { record, connections } = this.#context
     const place = seatOf(record, id)
     const cluster = place === null ? undefined : this.#clusters[place.cluster]

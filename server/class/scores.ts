@@ -130,7 +130,7 @@ export class Scores {
   /** Retains the results of a finished round and releases the references to its clusters. */
   retainResults(): void {
     this.#tallies = this.#tallies.map(snapshotResults)
-    this.#metrics.retainResults()
+    this.#metrics.follow([])
   }
 
   async setLive(commandId: CommandOrigin, live: boolean): Promise<ServerError | null> {
@@ -170,11 +170,10 @@ export class Scores {
     this.#metrics.sendToAll()
   }
 
-  /** Like `sendToAll`, but yields after each student, because a lecture hall takes 600 writes to sockets. */
+  /** Sends the final scores, and yields after each student, because a lecture hall takes 300 writes to sockets. */
   *sendInSteps(): Generator<void, void, void> {
     for (const id of this.#context.connections.students.keys()) {
       this.sendTo(id)
-      this.#metrics.sendTo(id)
       yield
     }
   }

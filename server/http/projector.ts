@@ -44,7 +44,7 @@ function faultsOf({ record, round }: ClassSession, index: number): Pick<Projecto
  */
 export function buildProjectorView(session: ClassSession, submitted: number | null = null): ProjectorView {
   session.roundLoader.request('projector')
-  const { record, round, connectedIds, scores } = session
+  const { record, connectedIds, scores } = session
   const { title, code, phase, roundNumber, isPractice, paused, loadState, speed, elapsedMs, durationMs } =
     lobbyFields(session)
   const { simVersions } = session.roundLoader
@@ -79,10 +79,6 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
       seats: seats.map((occupant, seat) => ({
         node: NODE_IDS[seat] ?? '',
         connected: occupant !== null && connectedIds.has(occupant),
-        bot:
-          phase === 'round' && round !== null
-            ? round.playedBy(cluster, seat) === 'bot'
-            : occupant === null || !connectedIds.has(occupant),
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...scores.projectorView(cluster),

@@ -372,7 +372,7 @@ export interface ProjectorView {
 }
 export interface ProjectorCluster {
   name: string
-  seats: readonly { node: NodeId; connected: boolean; bot: boolean }[]
+  seats: readonly { node: NodeId; connected: boolean }[]
   /** The availability so far. Null if there is no round. */
   availability: RoundResult['availability'] | null
   /** The recording's id, once the round is over. The projector key gives no access to names. */

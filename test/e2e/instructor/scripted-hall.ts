@@ -63,7 +63,7 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
   const resultsOf = (round: number) => Array.from({ length: count }, (_, index) => drawResult(round, index))
   const clusters = resultsOf(2).map((result, index) => ({
     name: result.name,
-    seats: ids.map((node, seat) => ({ node, connected: index + seat > 0, bot: false })),
+    seats: ids.map((node, seat) => ({ node, connected: index + seat > 0 })),
     availability: result.availability,
     recording: null,
     result,

@@ -126,13 +126,7 @@ describe('the projector view', () => {
       status: 200,
       body: { phase: 'lobby', connectedCount: 2, clusters: [{ availability: null, result: null }], question: null },
     })
-    expect(lobby.body.clusters[0]?.seats.map(({ connected, bot }) => [connected, bot])).toEqual([
-      [true, false],
-      [true, false],
-      [false, true],
-      [false, true],
-      [false, true],
-    ])
+    expect(lobby.body.clusters[0]?.seats.map(({ connected }) => connected)).toEqual([true, true, false, false, false])
     await startRound(instructor, 5, false, { level: 'L2' })
     // A partition can leave two leaders of different terms serving, a violation that must stay hidden.
     await expectOk(

@@ -87,14 +87,13 @@ describe('help level L3', () => {
     await expectOk(instructor.command({ kind: 'end' }))
   })
 
-  test('resends metrics on a rejoin, and at other levels sends them only after the round', async () => {
+  test('resends metrics on a rejoin, and sends none at other levels', async () => {
     const { opened, instructor, students } = await createTestClass(server.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
     const ids = Object.keys(missions['heartbeat']?.scoring.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
-      const lastValues = page.all('metrics').length
       await startRound(instructor, 3, false, { mission: 'heartbeat', level })
       const times = instructor.all('times').length
       await until('some time', () => instructor.all('times').length > times + 4)
@@ -105,9 +104,6 @@ describe('help level L3', () => {
       expect(sent).toContain('heartbeat')
       for (const name of ['metrics', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
       await expectOk(instructor.command({ kind: 'end' }))
-      // The same search now finds the metrics, which shows that the check above can fail.
-      expect(Object.keys((await until('the metrics', () => page.all('metrics')[lastValues])).recent)).toEqual(ids)
-      expect(framesToText(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
     const before = page.all('metrics').length
@@ -116,6 +112,8 @@ describe('help level L3', () => {
       'metrics while it runs',
       () => page.all('metrics').length > before && instructor.lobby.phase === 'round',
     )
+    // The same search now finds the metrics, which shows that the check above can fail.
+    expect(framesToText(framesOf(page.room.sessionId))).toContain('accuracy')
     await expectOk(instructor.command({ kind: 'pause' }))
     await page.leave()
     const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
