@@ -6,7 +6,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { createApp } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
-import { ClassRegistry, CLASS_ROOM_NAME } from './ownership/class-registry.ts'
+import { ClassRegistry, CLASS_ROOM_NAME, isRoomRefusal } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
 import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
@@ -104,7 +104,9 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     greet: false,
     gracefullyShutdown: false,
     logger: createColyseusLogger(
-      sentence => logger.warn({}, sentence),
+      sentence => {
+        if (!isRoomRefusal(sentence)) logger.warn({}, sentence)
+      },
       () => performance.now(),
     ),
     transport: new HeartbeatTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),

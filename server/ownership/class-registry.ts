@@ -51,6 +51,9 @@ const NOT_RESTORABLE: ServerError = { code: 'class-not-found' }
 const refusal = (reason: ServerError): Error => new Error(encodeReason(reason))
 const REFUSALS = [CLASS_RESTORING, SERVER_FULL, STORAGE_UNAVAILABLE, STORAGE_REFUSED, CODE_TAKEN, NOT_RESTORABLE]
 
+/** Returns whether a line of Colyseus's log only reports that `load` refused a room, which is a normal outcome. */
+export const isRoomRefusal = (line: string): boolean => REFUSALS.some(reason => line.endsWith(encodeReason(reason)))
+
 /** A request needs a class whose room is on another server. The app answers it with a redirect. */
 export class ClassElsewhere extends Error {
   override name = 'ClassElsewhere'
@@ -346,7 +349,7 @@ async function createRoom(
   try {
     return { ok: true, ...(await matchMaker.createRoom(CLASS_ROOM_NAME, options)) }
   } catch (error) {
-    // Colyseus has logged the error. One without a reason comes from a server that has begun to shut down.
+    // An error without a reason comes from a server that has begun to shut down. Colyseus has logged it.
     const reason: ServerReason | null = error instanceof Error ? decodeReason(error.message) : null
     return { ok: false, reason: REFUSALS.find(({ code }) => code === reason?.code) ?? CLASS_RESTORING }
   }
