@@ -119,7 +119,7 @@ export function prepareForRestore(file: string, nowMs: number): BackupSummary {
       db.exec('PRAGMA journal_mode = DELETE; PRAGMA secure_delete = ON')
       migrate(db)
       // A `used_at_ms` of 0 marks a deletion that has begun, which the server must still finish.
-      db.exec(`BEGIN; DROP TABLE IF EXISTS ${MANIFEST_TABLE}; DELETE FROM servers; DELETE FROM seen_dates;
+      db.exec(`BEGIN; DROP TABLE IF EXISTS ${MANIFEST_TABLE}; DELETE FROM seen_dates;
         UPDATE classes SET server_id = NULL;
         UPDATE classes SET used_at_ms = max(COALESCE(used_at_ms, 1), ${nowMs}), binned_at_ms = max(binned_at_ms, ${nowMs})
           WHERE used_at_ms IS NOT 0;
