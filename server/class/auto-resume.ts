@@ -68,16 +68,12 @@ export class AutoResume {
   /** Resumes the round if enough students are back. Call it when one has connected. */
   check(): void {
     if (this.#wait === null) return
-    const { round, players } = this.#wait
-    const { connections } = this.#class
+    const { round, players, reason } = this.#wait
+    const { connections, record } = this.#class
+    // A question that was asked while the round was loading or the store was failing has not paused it.
+    if (record.question !== undefined) return this.#giveUp()
     if (players.filter(id => connections.students.has(id)).length < STUDENTS_BACK_MIN * players.length) return
-    if (!this.#endWait()) return
-    this.#inBackground(
-      round.run(null).then(() => {
-        if (round.running)
-          connections.notifyInstructors({ reason: { code: 'resumed-after-interruption' }, kind: 'info' })
-      }),
-    )
+    if (this.#endWait()) this.#inBackground(this.#resume(round, reason))
   }
 
   dispose(): void {
@@ -90,6 +86,13 @@ export class AutoResume {
     const round = this.#wait?.round
     this.dispose()
     return round === this.#class.round && round.isWaitingForStudents
+  }
+
+  async #resume(round: Round, reason: ServerReason): Promise<void> {
+    await round.run(null).catch(ignoreNotStored)
+    if (round.running)
+      this.#class.connections.notifyInstructors({ reason: { code: 'resumed-after-interruption' }, kind: 'info' })
+    else if (round.isWaitingForStudents) this.#stayPaused(round, reason)
   }
 
   #giveUp(): void {
