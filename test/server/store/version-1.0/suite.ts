@@ -1,17 +1,15 @@
-// `version-1.0/database.sql` is the dump of a database that Netsplit 1.0 wrote: one finished round, one in progress,
+// `database.sql` is the dump of a database that Netsplit 1.0 wrote: one finished round, one in progress,
 // three homework rounds and a graded worksheet. `class.json` has the class's keys, what the instructor's browser had
 // cached, and the rows that 1.0 exported. Neither file may be regenerated with a later version.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { fetchSeatings } from '#client/link/api/rounds.ts'
 import { createPieceWriter, fetchClassWork } from '#client/link/api/work.ts'
 import { loadStoredTerm } from '#client/pages/grades/term/term-storage.ts'
 import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
-import { DatabaseSync } from '#server/store/sqlite-driver.ts'
+import type { StartOptions } from '#server/start.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import { DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
@@ -26,33 +24,21 @@ import { buildReport } from '#shared/report/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { texts as replayTexts } from '#text/replay'
-import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
-import { httpRequest } from '../harness/played-class.ts'
-import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
-import stored from './version-1.0/class.json' with { type: 'json' }
+import { check, solve, taskOf } from '../../../shared/lesson/homework/solved.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../../harness/classroom.ts'
+import type { TestServer } from '../../harness/classroom.ts'
+import { httpRequest } from '../../harness/played-class.ts'
+import { routeFetchTo, unwrap } from '../../work/work-fixtures.ts'
+import stored from './class.json' with { type: 'json' }
+
+/** The SQLite statements that create the database. */
+export const DUMP = readFileSync(new URL('database.sql', import.meta.url), 'utf8')
 
 const { instructor } = stored
 const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
 let server: TestServer
-beforeAll(async () => {
-  // Otherwise the class would expire one day.
-  vi.useFakeTimers({ now: stored.stoppedAtMs, toFake: ['Date'], shouldAdvanceTime: true })
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-upgrade-'))
-  const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
-  db.exec(readFileSync(new URL('version-1.0/database.sql', import.meta.url), 'utf8'))
-  db.close()
-  server = await startTestServer({ folder })
-})
-afterAll(async () => {
-  await server.stop()
-  vi.useRealTimers()
-  rmSync(server.folder, { recursive: true, force: true })
-})
-beforeEach(() => routeFetchTo(() => server.url))
 
 const fetchRecording = async (): Promise<string> =>
   (await httpRequest(server.url, `/api/recordings/${recordingId}`)).text
@@ -64,7 +50,20 @@ async function buildTerm(metrics: ComputedRounds) {
   return { ...work, term: buildTermTable(withAutomaticGrades(work, DEFAULT_THRESHOLDS), rounds.slice(0, 1), metrics) }
 }
 
-describe('a class of version 1.0', () => {
+/** Declares the tests of the class. `prepare` loads `DUMP` into a database, and returns where that is. */
+export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>>): void {
+  beforeAll(async () => {
+    const location = await prepare()
+    // Otherwise the class would expire one day.
+    vi.useFakeTimers({ now: stored.stoppedAtMs, toFake: ['Date'], shouldAdvanceTime: true })
+    server = await startTestServer(location)
+  })
+  afterAll(async () => {
+    await server.stop()
+    vi.useRealTimers()
+  })
+  beforeEach(() => routeFetchTo(() => server.url))
+
   test.each(TERM_TABLES)('exports the same rows of the table of %s', async table => {
     vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
     const { term, exercises } = await buildTerm(new Map(Object.entries(loadStoredTerm(instructor.code).metrics)))
@@ -111,4 +110,4 @@ describe('a class of version 1.0', () => {
     await expectOk(page.command({ kind: 'start', chaos: true }))
     await until('the next round', () => page.lobby.phase === 'round' && page.lobby.round === 3)
   })
-})
+}
