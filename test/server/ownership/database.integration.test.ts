@@ -1,19 +1,20 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { IDLE_TRANSACTION_TIMEOUT_MS } from '#server/store/limits.ts'
 import { isMissing } from '../../needs.ts'
+import { netsplit } from '../cli/run.ts'
 import { DatabaseServer, PASSWORD } from '../store/database.ts'
-import {
-  createTestClass,
-  expectOk,
-  factsOf,
-  joinAt,
-  retryUntilAdmitted,
-  startRound,
-  until,
-} from '../harness/classroom.ts'
+import { temporaryFolder } from '../store/folder.ts'
+import { PgBouncer } from '../store/pgbouncer.ts'
+import { createTestClass, expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
+
+/** No Redis listens there. */
+const REDIS_URL = 'redis://:hunter2@127.0.0.1:1'
+const ANOTHER_SERVER = /^Another Netsplit server is using this database\. [^\n]*set REDIS_URL[^\n]*\n$/
 
 describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
   let database: DatabaseServer
@@ -25,13 +26,23 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     database = new DatabaseServer()
     await database.start()
   })
+  afterEach(() => programs.killAll())
   afterAll(async () => {
-    programs.killAll()
     rmSync(folder, { recursive: true, force: true })
     await database.remove()
   })
 
-  test('pauses a round during a database outage, and a new server restores the class', async () => {
+  /** Starts a server that must exit 2 with `line` alone, which holds no password. */
+  async function expectRefusedStart(env: NodeJS.ProcessEnv, line: RegExp): Promise<void> {
+    const program = programs.run(env)
+    await until('the server to exit or start', () => program.child.exitCode !== null || program.out() !== '')
+    expect(program.out()).toBe('')
+    expect(await program.exited).toBe(2)
+    expect(program.err()).toMatch(line)
+    expect(program.err()).not.toMatch(/p@ss|p%40ss|w\?rd|hunter2/)
+  }
+
+  test('pauses a round only during a database outage, and a new server restores the class', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const first = await programs.serve(env)
     const { opened, instructor, students } = await createTestClass(first.url, 1)
@@ -43,8 +54,10 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     })
     await until('the pause', () => instructor.lobby.paused)
     await database.start()
-    await instructor.first('notice', notice => 'reason' in notice && notice.reason.code === 'disk-recovered')
-    await expectOk(instructor.command({ kind: 'resume' }))
+    await instructor.first(
+      'notice',
+      notice => 'reason' in notice && notice.reason.code === 'resumed-after-interruption',
+    )
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     const timeouts = (): number[] =>
       factsOf(instructor, 0).flatMap(fact =>
@@ -62,10 +75,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     expect(readdirSync(folder)).toEqual([]) // nothing is stored outside the database
 
     const second = await programs.serve(env)
-    // Retry until the first server's lease has expired.
-    const again = await retryUntilAdmitted('the host', () =>
-      joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret }),
-    )
+    const again = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     const after = await until('the facts', () =>
       factsOf(again, 0).length >= factsBefore.length ? factsOf(again, 0) : undefined,
     )
@@ -83,12 +93,113 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       ],
       [`postgres://netsplit:${PASSWORD}@localhost:1/netsplit`, /^DATABASE_URL must read postgres:[^\n]*\n$/],
     ]
-    for (const [url, line] of cases) {
-      const program = programs.run({ DATABASE_URL: url })
-      expect(await program.exited).toBe(2)
-      expect(program.err()).toMatch(line)
-      expect(program.err()).not.toMatch(/p@ss|p%40ss|w\?rd/)
-      expect(program.out()).toBe('')
-    }
+    for (const [url, line] of cases) await expectRefusedStart({ DATABASE_URL: url }, line)
+  })
+
+  test.for<[string, NodeJS.ProcessEnv, RegExp]>([
+    ['REDIS_URL has another scheme', { REDIS_URL: 'http://:hunter2@host' }, /^REDIS_URL must read redis:.*\n$/],
+    ['REDIS_URL is no URL', { REDIS_URL: 'redis://:hunter2@host:port' }, /^REDIS_URL must read redis:.*\n$/],
+    ['REDIS_URL lacks DATABASE_URL', { DATABASE_URL: '' }, /^REDIS_URL needs DATABASE_URL.*\n$/],
+    ['SERVER_NAME is missing', { SERVER_NAME: '' }, /^With REDIS_URL, SERVER_NAME must be .*\n$/],
+    ['SERVER_NAME is invalid', { SERVER_NAME: 'a/b' }, /^With REDIS_URL, SERVER_NAME must be .*not "a\/b".*\n$/],
+    ['Redis is unreachable', {}, /^The Redis server of REDIS_URL cannot be used: .*ECONNREFUSED.*\n$/],
+  ])('exits 2 with one line, without the password, if %s', async ([, env, line]) => {
+    await expectRefusedStart({ DATABASE_URL: await database.emptyUrl(), REDIS_URL, SERVER_NAME: 'one', ...env }, line)
+  })
+
+  describe('and without REDIS_URL', () => {
+    /** Returns the database sessions that hold a lock on the schema of `url`. */
+    const lockHolders = (url: string): Promise<object[]> =>
+      database.query(
+        `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = 'netsplit_schema'::regclass`,
+        url,
+      )
+
+    test('keeps a second server out, and its class plays on with the same owner', async () => {
+      const url = await database.emptyUrl()
+      const first = await programs.serve({ DATABASE_URL: url })
+      const { instructor, students } = await createTestClass(first.url, 1)
+      await startRound(instructor, 3)
+      const owners = () => database.query('SELECT owner_epoch, server_id FROM classes', url)
+      const before = await owners()
+      await expectRefusedStart({ DATABASE_URL: url }, ANOTHER_SERVER)
+      await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
+      expect([instructor.closed, instructor.lobby.paused, first.err()]).toEqual([null, false, ''])
+      expect(await owners()).toEqual(before)
+    })
+
+    test('keeps out a server with REDIS_URL too', async () => {
+      const env = { DATABASE_URL: await database.emptyUrl() }
+      await programs.serve(env)
+      await expectRefusedStart({ ...env, REDIS_URL, SERVER_NAME: 'two' }, /^A Netsplit server without REDIS_URL .*\n$/)
+    })
+
+    test('holds its lock in one session for longer than a transaction may be idle', async () => {
+      const url = await database.emptyUrl()
+      await programs.serve({ DATABASE_URL: url })
+      const holders = await lockHolders(url)
+      expect(holders).toHaveLength(1)
+      await sleep(IDLE_TRANSACTION_TIMEOUT_MS + 1_000)
+      expect(await lockHolders(url)).toEqual(holders)
+    })
+
+    test('leaves no lock when it is killed, so that the next server starts at once', async () => {
+      const url = await database.emptyUrl()
+      const first = await programs.serve({ DATABASE_URL: url })
+      await openClassAt(first.url)
+      first.child.kill('SIGKILL')
+      await first.exited
+      await expect.poll(() => lockHolders(url), { timeout: IDLE_TRANSACTION_TIMEOUT_MS / 2 }).toEqual([])
+      expect((await programs.serve({ DATABASE_URL: url })).out()).toContain('One class was restored.')
+    })
+
+    test('regains its lock after PostgreSQL has restarted', async () => {
+      const url = await database.emptyUrl()
+      const first = await programs.serve({ DATABASE_URL: url })
+      await database.stop()
+      await database.start()
+      await expect.poll(() => lockHolders(url), { timeout: 15_000 }).toHaveLength(1)
+      await expectRefusedStart({ DATABASE_URL: url }, ANOTHER_SERVER)
+      await openClassAt(first.url)
+    })
+
+    test('does not keep out a server on another schema of the same database', async () => {
+      const urls = [await database.emptyUrl(), await database.emptyUrl()]
+      for (const url of urls) await openClassAt((await programs.serve({ DATABASE_URL: url })).url)
+      for (const url of urls) expect(await lockHolders(url)).toHaveLength(1)
+    })
+
+    test.skipIf(isMissing('pgbouncer'))('keeps a second server out through PgBouncer, until it is killed', async () => {
+      const pooler = new PgBouncer(database)
+      onTestFinished(() => pooler.remove())
+      await pooler.start()
+      const env = { DATABASE_URL: pooler.url(await database.emptyUrl()) }
+      const first = await programs.serve(env)
+      await expectRefusedStart(env, ANOTHER_SERVER)
+      await openClassAt(first.url)
+      first.child.kill('SIGKILL')
+      await first.exited
+      expect((await programs.serve(env)).out()).toContain('One class was restored.')
+    })
+
+    test('makes netsplit restore refuse until it has stopped', async () => {
+      const url = await database.emptyUrl()
+      const home = temporaryFolder()
+      vi.stubEnv('DATABASE_URL', url)
+      onTestFinished(() => {
+        vi.unstubAllEnvs()
+        rmSync(home, { recursive: true })
+      })
+      const server = await programs.serve({ DATABASE_URL: url })
+      await netsplit(['backup', 'empty'], home)
+      await openClassAt(server.url)
+      const restore = () => netsplit(['restore', 'empty', '--replace'], home)
+      expect(await restore()).toMatchObject({ status: 2, err: expect.stringContaining('a server is using it') })
+      expect(await database.query('SELECT 1 FROM classes', url)).toHaveLength(1)
+      server.child.kill('SIGTERM')
+      await server.exited
+      expect(await restore()).toMatchObject({ status: 0, err: '' })
+      expect(await database.query('SELECT 1 FROM classes', url)).toEqual([])
+    })
   })
 })
