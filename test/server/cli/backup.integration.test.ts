@@ -116,10 +116,9 @@ describe('netsplit restore', () => {
     expect(await codesIn('b')).toEqual(['CCCCCC'])
   })
 
-  test('protects the classes of an old backup from retention, and drops leases and the clock history', async () => {
+  test('protects the classes of an old backup from retention, and drops their owners and the clock history', async () => {
     const thenMs = Date.now() - 400 * DAY_MS
     await inFolder('a', async store => {
-      await store.renewLease({ serverId: 'one', address: 'http://one' }, 50_000)
       await store.createClass(aClass('OPENED'), 'one')
       await store.updateBody('AAAAAA', 1, {}, thenMs)
       await store.closeClass('AAAAAA', 1, thenMs)
@@ -131,7 +130,7 @@ describe('netsplit restore', () => {
       const clock = new WallClock(store)
       await clock.check()
       await deleteExpiredClasses(store, 30, clock)
-      expect([clock.doubt, await store.freeClasses()]).toEqual([null, ['OPENED']])
+      expect([clock.doubt, await store.openClasses()]).toMatchObject([null, [{ classId: 'OPENED', processId: null }]])
       expect(await store.readClass('AAAAAA')).not.toBeNull()
     })
   })

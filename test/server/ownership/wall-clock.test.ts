@@ -116,7 +116,7 @@ describe("the closing time of a class comes from the server's wall clock", () =>
     const store = memoryStore()
     await store.createClass({ ...aClass('C'), body: null })
     const options = { wallMs, now: () => 0, gracePeriodMs: 1, memory: new MemoryBudget(), disk: createDiskLimits() }
-    expect(await restoreClass(store, 'C', options)).toBeNull()
+    expect(await restoreClass(store, 'C', 1, options)).toBeNull()
     expect((await store.readClass('C'))?.closedAtMs).toBe(wallMs())
   })
 })

@@ -50,7 +50,8 @@ async function startRunningClass(disk = createDiskLimits()) {
     },
     restart: async (): Promise<ClassSession> => {
       await session.dispose()
-      const again = (await restoreClass(store, session.id, parts))!.session
+      const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
+      const again = (await restoreClass(store, session.id, ownerEpoch, parts))!.session
       onTestFinished(() => again.dispose())
       return again
     },

@@ -6,13 +6,14 @@ export function storeWithoutEpochs(): Store {
   const store = memoryStore()
   const epochs = new Map<string, number>()
   const epochOf = (classId: string) => epochs.get(classId) ?? 1
+  function remember(classId: string, acquired: { ownerEpoch: number }): { ownerEpoch: number } {
+    epochs.set(classId, acquired.ownerEpoch)
+    return acquired
+  }
   return {
     ...store,
-    async acquire(classId, serverId) {
-      const acquired = await store.acquire(classId, serverId)
-      epochs.set(classId, acquired.ownerEpoch)
-      return acquired
-    },
+    acquire: async classId => remember(classId, await store.acquire(classId)),
+    claim: async (classId, ...rest) => remember(classId, await store.claim(classId, ...rest)),
     updateBody: (classId, _stale, ...rest) => store.updateBody(classId, epochOf(classId), ...rest),
     rewrite: (classId, _stale, body, records) => store.rewrite(classId, epochOf(classId), body, records),
     closeClass: (classId, _stale, atMs) => store.closeClass(classId, epochOf(classId), atMs),
@@ -23,10 +24,20 @@ export function storeWithoutEpochs(): Store {
   }
 }
 
-/** Returns a store that lets any server acquire a class, regardless of leases. */
-export function storeWithoutLeases(): Store {
+/** Returns a store whose claims and releases succeed whatever epoch they expect. */
+export function storeWithoutCompareAndSet(): Store {
   const store = memoryStore()
-  return { ...store, acquire: classId => store.acquire(classId) }
+  const epochOf = async (classId: string) => (await store.findOwner(classId))?.ownerEpoch ?? 1
+  let claims: Promise<unknown> = Promise.resolve()
+  return {
+    ...store,
+    claim(classId, _stale, processId) {
+      const claimed = claims.then(async () => store.claim(classId, await epochOf(classId), processId))
+      claims = claimed.catch(() => {})
+      return claimed
+    },
+    release: async classId => store.release(classId, await epochOf(classId)),
+  }
 }
 
 /** Returns a store that does not detect duplicate inputs. */

@@ -199,6 +199,7 @@ export function storeContract(
     contractTest('rejects an unknown class with unknown-class', async () => {
       for (const call of [
         store.acquire('X'),
+        store.claim('X', 1, 'first'),
         store.updateBody('X', 1, {}),
         store.closeClass('X', 1, 1),
         store.deleteClass('X', 1),
@@ -342,54 +343,70 @@ export function storeContract(
       await expectRefusal(store.append('C', 1, 1, [{ ...anInput(1), round: 1.5 }]), 'storage-refused')
     })
 
-    contractTest(
-      'a lease blocks other servers from acquiring a class until it expires or is released, and the old owner learns of the takeover',
-      async () => {
-        const first = { serverId: 'first', address: 'http://10.0.0.1:2567' }
-        const leaseMs = 300
-        expect(await store.renewLease(first, leaseMs)).toEqual([])
-        await store.createClass(aClass('C'), 'first')
-        await store.createClass(aClass('D'), 'first')
-        await expectRefusal(store.acquire('C', 'second'), 'leased')
-        expect(await store.acquire('C', 'first')).toEqual({ ownerEpoch: 2 })
-        expect(await store.renewLease(first, leaseMs)).toEqual([
-          { classId: 'C', ownerEpoch: 2 },
-          { classId: 'D', ownerEpoch: 1 },
-        ])
-        await new Promise(resolve => {
-          setTimeout(resolve, leaseMs + 50)
-        })
-        await store.renewLease({ serverId: 'second', address: 'http://10.0.0.2:2567' }, 60_000)
-        expect(await store.acquire('C', 'second')).toEqual({ ownerEpoch: 3 })
-        await expectRefusal(store.append('C', 2, 1, [anInput(1)]), 'stale-owner')
-        // A class that no other server acquired still belongs to the first, and the new lease protects it.
-        expect(await store.renewLease(first, 60_000)).toEqual([{ classId: 'D', ownerEpoch: 1 }])
-        await expectRefusal(store.acquire('D', 'second'), 'leased')
-        await store.endLease('first')
-        expect(await store.acquire('D', 'second')).toEqual({ ownerEpoch: 2 })
-      },
-    )
+    contractTest("a claim succeeds only with the current epoch, and ends the former owner's writes", async () => {
+      await store.createClass(aClass('C'), 'first')
+      expect(await store.claim('C', 1, 'second')).toEqual({ ownerEpoch: 2 })
+      for (const epoch of [1, 3]) await expectRefusal(store.claim('C', epoch, 'third'), 'stale-owner')
+      expect(await store.findOwner('C')).toEqual({ classId: 'C', ownerEpoch: 2, processId: 'second' })
+      await expectRefusal(store.append('C', 1, 1, [anInput(1)]), 'stale-owner')
+      expect(await store.append('C', 2, 1, [anInput(1)])).toEqual({ lastSeq: 1 })
+    })
 
-    contractTest(
-      'reports the lease holder as the owner of a class, and the class as free without an active lease',
-      async () => {
-        await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
-        await store.createClass(aClass('YOUNG2', 3_000), 'first')
-        await store.createClass(aClass('OLDER2', 2_000), 'first')
-        await store.createClass(aClass('NOBODY', 1_000))
-        expect([
-          await store.findOwner('YOUNG2'),
-          await store.findOwner('NOBODY'),
-          await store.findOwner('NONE22'),
-        ]).toEqual([{ address: 'http://10.0.0.1:2567' }, { address: null }, null])
-        expect(await store.freeClasses()).toEqual(['NOBODY'])
-        await store.endLease('first')
-        expect(await store.findOwner('YOUNG2')).toEqual({ address: null })
-        expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
-        await store.closeClass('OLDER2', 1, 5)
-        expect([await store.findOwner('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
-      },
-    )
+    contractTest('only the first of several concurrent claims succeeds', async () => {
+      await store.createClass(aClass('C'))
+      const results = await Promise.all(['first', 'second', 'third'].map(id => settled(store.claim('C', 1, id))))
+      expect(results).toEqual([{ ownerEpoch: 2 }, 'stale-owner', 'stale-owner'])
+      expect((await store.findOwner('C'))?.processId).toBe('first')
+    })
+
+    contractTest('a release clears the process and keeps the epoch, unless it comes from a former owner', async () => {
+      await store.createClass(aClass('C'), 'first')
+      await store.claim('C', 1, 'second')
+      await store.release('C', 1)
+      expect((await store.findOwner('C'))?.processId).toBe('second')
+      await store.release('C', 2)
+      expect(await store.findOwner('C')).toEqual({ classId: 'C', ownerEpoch: 2, processId: null })
+      await store.release('DELETED', 1)
+    })
+
+    contractTest('finds the owner of an open class only', async () => {
+      for (const id of ['OWNED', 'ACQUIRED', 'CLOSED']) await store.createClass(aClass(id), 'first')
+      await store.acquire('ACQUIRED')
+      await store.closeClass('CLOSED', 1, 5)
+      const owners = [
+        { classId: 'ACQUIRED', ownerEpoch: 2, processId: null },
+        { classId: 'OWNED', ownerEpoch: 1, processId: 'first' },
+      ]
+      const found = await Promise.all(['ACQUIRED', 'OWNED', 'CLOSED', 'NONE'].map(id => store.findOwner(id)))
+      expect(found).toEqual([...owners, null, null])
+      expect(await store.openClasses()).toEqual(owners)
+    })
+
+    contractTest('lists the open classes of one process by id, with their epochs', async () => {
+      for (const [n, id] of ['D', 'C', 'CLOSED', 'LOST'].entries()) await store.createClass(aClass(id, n), 'first')
+      await store.claim('D', 1, 'first')
+      await store.closeClass('CLOSED', 1, 5)
+      await store.claim('LOST', 1, 'second')
+      expect(await store.listOwned('first')).toEqual([
+        { classId: 'C', ownerEpoch: 1, processId: 'first' },
+        { classId: 'D', ownerEpoch: 2, processId: 'first' },
+      ])
+      expect(await store.listOwned('third')).toEqual([])
+    })
+
+    contractTest("measures the age of a log from its own last append, on the store's clock", async () => {
+      const gapMs = 200
+      for (const id of ['C', 'D']) await store.createClass(aClass(id))
+      expect([await store.logAgeMs('C'), await store.logAgeMs('NONE')]).toEqual([null, null])
+      for (const id of ['C', 'D']) await store.append(id, 1, 1, [anInput(1)])
+      await expect.poll(() => store.logAgeMs('D'), { timeout: 10_000 }).toBeGreaterThanOrEqual(gapMs)
+      const beganMs = Date.now()
+      await store.append('C', 1, 2, [anInput(2)])
+      await store.claim('D', 1, 'second')
+      // The clocks round to whole ms.
+      expect(await store.logAgeMs('C')).toBeLessThanOrEqual(Date.now() - beganMs + 2)
+      expect(await store.logAgeMs('D')).toBeGreaterThanOrEqual(gapMs)
+    })
 
     contractTest(
       'rewrites a class and selected records atomically, open or closed, and only for its owner',

@@ -44,12 +44,22 @@ const create = id.map((classId): Operation => ({
 }))
 
 const acquire = id.map((classId): Operation => ({
-  text: `claim ${classId}`,
+  text: `acquire ${classId}`,
   classId,
   run: (store, prefix) => store.acquire(prefix + classId),
   expected(model) {
     const modelClass = model.get(classId)
     return modelClass === undefined ? 'unknown-class' : { ownerEpoch: ++modelClass.epoch }
+  },
+}))
+
+const claim = fc.tuple(id, epoch).map(([classId, expectedEpoch]): Operation => ({
+  text: `claim ${classId} from ${expectedEpoch}`,
+  classId,
+  run: (store, prefix) => store.claim(prefix + classId, expectedEpoch, 'process'),
+  expected(model) {
+    const modelClass = owned(model, classId, expectedEpoch)
+    return typeof modelClass === 'string' ? modelClass : { ownerEpoch: ++modelClass.epoch }
   },
 }))
 
@@ -126,13 +136,14 @@ const readAll = id.map((classId): Operation => ({
 }))
 
 /**
- * Generates mostly appends, and occasionally calls that acquire, close or delete a class. A failing run prints each
- * `text`.
+ * Generates mostly appends, and occasionally calls that acquire, claim, close or delete a class. A failing run prints
+ * each `text`.
  */
 export const operation: fc.Arbitrary<Operation> = fc.oneof(
   { arbitrary: create, weight: 4 },
   { arbitrary: append, weight: 20 },
   { arbitrary: acquire, weight: 1 },
+  { arbitrary: claim, weight: 1 },
   { arbitrary: close, weight: 1 },
   { arbitrary: remove, weight: 1 },
   { arbitrary: lastSeq, weight: 2 },

@@ -15,6 +15,7 @@ import { raceOwners } from './owners.ts'
 import type { OwnerStep } from './owners.ts'
 
 const KILLS = 6
+const CLAIM_RACES = 100
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
 /** Time limit for taking over the class of a failed server. */
 const TAKE_OVER_MS_MAX = 10_000
@@ -124,41 +125,19 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     )
   })
 
-  test("two competing servers never believe that they hold a class's lease at the same time", async () => {
-    const leaseMs = 40
-    const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })]
+  test('exactly one of several servers that claim a class at once becomes its owner', async () => {
+    const stores = await Promise.all([1, 2, 3, 4].map(() => openPostgresStore({ url })))
     await stores[0]!.createClass(aClass('C'))
-    const endMs = performance.now() + 6_000
-    const held: { server: number; fromMs: number; untilMs: number }[] = []
-    await Promise.all(
-      stores.map(async (store, server) => {
-        const holder = { serverId: `${server}`, address: '' }
-        while (performance.now() < endMs) {
-          const sentMs = performance.now()
-          const owned = await store.renewLease(holder, leaseMs)
-          const isOwner =
-            owned.length > 0 ||
-            (await store.acquire('C', holder.serverId).then(
-              () => true,
-              () => false,
-            ))
-          if (isOwner) held.push({ server, fromMs: performance.now(), untilMs: sentMs + leaseMs })
-          // Sometimes wait longer than the lease, so that the owner changes.
-          await new Promise(resolve => {
-            setTimeout(resolve, Math.random() < 0.2 ? leaseMs * 1.5 : Math.random() * 10)
-          })
-        }
-      }),
-    )
-    const overlaps = held.flatMap(first =>
-      held
-        .filter(
-          second => second.server > first.server && second.fromMs < first.untilMs && first.fromMs < second.untilMs,
-        )
-        .map(second => [first, second]),
-    )
-    expect(overlaps).toEqual([])
-    expect(new Set(held.map(({ server }) => server)).size).toBe(2)
+    for (let epoch = 1; epoch <= CLAIM_RACES; epoch++) {
+      const results = await Promise.allSettled(stores.map((store, n) => store.claim('C', epoch, `process ${n}`)))
+      const outcomes = results.map(result => (result.status === 'fulfilled' ? 'claimed' : String(result.reason.code)))
+      expect(outcomes.toSorted()).toEqual(['claimed', 'stale-owner', 'stale-owner', 'stale-owner'])
+      expect(await stores[0]!.findOwner('C')).toEqual({
+        classId: 'C',
+        ownerEpoch: epoch + 1,
+        processId: `process ${outcomes.indexOf('claimed')}`,
+      })
+    }
     await Promise.all(stores.map(store => store.close()))
   })
 
@@ -186,8 +165,9 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
             )
           ).length > 0
       }
+      const epoch = (await store.findOwner('C'))!.ownerEpoch
       const beganMs = performance.now()
-      const [{ ownerEpoch }, last] = await Promise.all([store.acquire('C'), store.lastSeq('C')])
+      const [{ ownerEpoch }, last] = await Promise.all([store.claim('C', epoch, 'next'), store.lastSeq('C')])
       expect(performance.now() - beganMs).toBeLessThan(TAKE_OVER_MS_MAX)
       child.kill('SIGCONT')
       expect(await ended).not.toEqual([0, null]) // its next call was refused

@@ -106,15 +106,15 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test('renews the lease and answers lookups while the queue of other calls is full', async () => {
+  test('answers lookups while the queue of other calls is full', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'), 'first')
     const blocker = await server.connect(url)
     await blocker.query('BEGIN; SELECT 1 FROM classes FOR UPDATE')
     const pending = [store.lastSeq('C'), ...Array.from({ length: PENDING_CALLS_MAX - 1 }, () => store.readDates())]
     await expectRefusal(store.readDates(), 'overloaded')
-    expect(await store.renewLease({ serverId: 'first', address: 'here' }, 60_000)).toHaveLength(1)
-    expect(await store.findOwner('C')).toEqual({ address: 'here' })
+    const owner = { classId: 'C', ownerEpoch: 1, processId: 'first' }
+    expect([await store.listOwned('first'), await store.findOwner('C')]).toEqual([[owner], owner])
     await store.ping()
     await blocker.end()
     await Promise.all(pending)
@@ -176,7 +176,7 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }, 1)
     await store.close()
     await server.query(
-      'DROP TABLE submissions, work, shares, servers, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; UPDATE netsplit_schema SET version = 1',
+      'DROP TABLE submissions, work, shares, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; ALTER TABLE records DROP COLUMN stored_at_ms; UPDATE netsplit_schema SET version = 1',
       url,
     )
     const again = await openPostgresStore({ url })

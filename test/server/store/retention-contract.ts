@@ -46,7 +46,7 @@ export function retentionContract(
   contractTest('hides a binned class with its recordings and links, and restores its data unchanged', async () => {
     const store = getStore()
     for (const id of ['C', 'D']) {
-      await store.createClass(aClass(id))
+      await store.createClass(aClass(id), 'first')
       await store.createRecording({ recordingId: `R-${id}`, classId: id, round: 1, cluster: 0, header: {} }, 1)
       await store.updateBody(id, 1, { names: ['Ada'] }, 1_000)
     }
@@ -59,7 +59,7 @@ export function retentionContract(
       await store.readRecording('R-C'),
       await store.findOwner('C'),
       (await store.openClasses()).map(({ classId }) => classId),
-      await store.freeClasses(),
+      (await store.listOwned('first')).map(({ classId }) => classId),
       await store.readBinned('D'),
     ]).toEqual([null, null, null, ['D'], ['D'], null])
     await expectRefusal(store.createClass(aClass('C')), 'class-taken')

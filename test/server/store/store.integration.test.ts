@@ -7,7 +7,7 @@ import {
   storeWithoutBin,
   storeWithoutEpochs,
   storeWithoutDeduplication,
-  storeWithoutLeases,
+  storeWithoutCompareAndSet,
 } from './broken.ts'
 import { storeContract } from './contract.ts'
 import { temporaryFolder } from './folder.ts'
@@ -29,7 +29,7 @@ storeContract('without the epoch check', async () => storeWithoutEpochs(), [
   'concurrent appends stay in order',
   'matches the reference model',
   'rewrites a class and selected records',
-  'a lease blocks other servers',
+  'a claim succeeds only',
 ])
 storeContract('without input deduplication', async () => storeWithoutDeduplication(), [
   'deduplicates inputs',
@@ -53,4 +53,9 @@ storeContract('without a bin', async () => storeWithoutBin(), [
   'returns the most recently written dates',
   'repairs last-use and bin timestamps',
 ])
-storeContract('without leases', async () => storeWithoutLeases(), ['a lease blocks other servers'])
+storeContract('without compare-and-set', async () => storeWithoutCompareAndSet(), [
+  'a claim succeeds only',
+  'only the first of several concurrent claims',
+  'a release clears the process',
+  'matches the reference model',
+])

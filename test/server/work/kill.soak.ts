@@ -31,9 +31,9 @@ afterEach(() => {
  * Has forty students submit within ten seconds, and checks that each submission is stored once. `killServer` is called
  * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far.
  */
-async function submitAll(url: () => string, killServer: (acknowledged: string[]) => Promise<void>, ownerUrl = url()) {
+async function submitAll(url: () => string, killServer: (acknowledged: string[]) => Promise<void>) {
   routeFetchTo(url)
-  const { instructor, students } = await createClassWithStudents(ownerUrl, STUDENTS)
+  const { instructor, students } = await createClassWithStudents(url(), STUDENTS)
   const acknowledged: string[] = []
   const beganMs = performance.now()
   let killing = Promise.resolve()
@@ -79,22 +79,20 @@ test('a kill during forty submissions loses no acknowledged one, and the rest ar
   )
 })
 
-test.skipIf(isMissing('postgres'))(
-  'submissions forwarded by another server survive a kill of the owner on PostgreSQL',
-  async () => {
-    const database = new DatabaseServer()
-    await database.start()
-    try {
-      const env = { DATABASE_URL: await database.emptyUrl() }
-      const [owner, other] = [await programs.serve(env), await programs.serve(env)]
-      const killServer = async (): Promise<void> => {
-        owner.child.kill('SIGKILL')
-        await owner.exited
-      }
-      await submitAll(() => other.url, killServer, owner.url)
-    } finally {
-      programs.killAll()
-      await database.remove()
+test.skipIf(isMissing('postgres'))('submissions survive a kill of the server on PostgreSQL', async () => {
+  const database = new DatabaseServer()
+  await database.start()
+  try {
+    const env = { DATABASE_URL: await database.emptyUrl() }
+    let server = await programs.serve(env)
+    const killServer = async (): Promise<void> => {
+      server.child.kill('SIGKILL')
+      await server.exited
+      server = await programs.serve(env)
     }
-  },
-)
+    await submitAll(() => server.url, killServer)
+  } finally {
+    programs.killAll()
+    await database.remove()
+  }
+})
