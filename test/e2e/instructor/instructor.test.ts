@@ -191,7 +191,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await replay.locator('.story-step-sentence', { hasText: 'led term 1 with 1 of 5 votes' }).waitFor()
   })
 
-  test('reports a server outage, reconnects automatically and finds the round paused', async () => {
+  test('reports a server outage, reconnects automatically and can resume without the students', async () => {
     const { page } = await startRoundInBrowser(1)
     await openFault(page, 'loss')
     await page.getByLabel('Lasts').selectOption('until healed')
@@ -202,8 +202,8 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await page.getByRole('alert').getByText('The server does not answer.').waitFor()
     await page.getByText('into the round').waitFor()
     app.served = await startTestServer({ folder: app.folder, port })
-    // The restart appears briefly in a banner, and above the stage for as long as the round is paused.
-    await page.locator('.stage-head').getByText('The server restarted.').waitFor()
+    // The student does not reconnect, so the round keeps waiting.
+    await page.locator('.stage-head').getByText('The round resumes when most students are back.').waitFor()
     await page.getByRole('alert').waitFor({ state: 'detached' })
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await timeControl(page, 'Resume').click()

@@ -76,9 +76,9 @@ describe.skipIf(isMissing('headless'))('a student', () => {
 
   test('returns to the same seat and state after a server restart', async () => {
     const opened = await openClass(app)
-    const { code, secret } = opened
+    const { code } = opened
     const page = await joinByLink(app, code)
-    await startIdleRound(app, opened, page)
+    const classmates = await startIdleRound(app, opened, page)
     await startElection(page)
     const { port } = app.served.running
     await app.served.stop()
@@ -87,13 +87,13 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await page.locator('.toast', { hasText: 'Your network is gone.' }).waitFor()
     app.served = await startTestServer({ folder: app.folder, port, gracePeriodMs: DROP_MS })
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
-    await page.getByText('The round is paused until your instructor resumes it.').waitFor()
+    await page.getByText('The round resumes when most students are back.').waitFor()
     await waitForBoard(page, 'You are a candidate')
     expect(await boardSummary(page).textContent()).toContain('in term 1.')
-    const reconnectedHost = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const timePlayed = async () => (await page.locator('.round-timer').innerText()).split(' ')[0]
     const before = await timePlayed()
-    await expectOk(reconnectedHost.command({ kind: 'resume' }))
+    for (const classmate of classmates)
+      await joinAt(app.served.url, code, { role: 'student', name: '', token: (await classmate.first('welcome')).token })
     await expect.poll(timePlayed).not.toBe(before)
   })
 

@@ -105,13 +105,15 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
     const before = session.scores.mistakeCounts()
     await settle(session.dispose())
     const resources = { memory: new MemoryBudget(), disk: createDiskLimits() }
-    session = (await restoreClass(store, session.id, { ...options, ...resources }))!.session
+    const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
+    session = (await restoreClass(store, session.id, ownerEpoch, { ...options, ...resources }))!.session
     instructor = await settle(FakePage.instructor(session, 'after'))
     await settle(Promise.resolve(session.roundLoader.loading))
     for (const page of pages) await settle(page.rejoin(session))
     expect(before).not.toEqual([])
     expect(session.scores.mistakeCounts()).toEqual(before)
-    await command({ kind: 'resume' })
+    await settle(session.log.settled())
+    expect(session.round?.running).toBe(true)
   }
 
   try {

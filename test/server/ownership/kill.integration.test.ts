@@ -25,7 +25,7 @@ afterEach(() => {
 })
 
 describe('a server killed in the middle of a round', () => {
-  test('restarts paused, with all acknowledged inputs, all displayed facts and the same seats', async () => {
+  test('resumes with all acknowledged inputs, all displayed facts and the same seats', async () => {
     const first = await programs.serve()
     const opened = await openClassAt(first.url)
     const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
@@ -74,8 +74,7 @@ describe('a server killed in the middle of a round', () => {
     expect(second.out()).toContain('One class was restored.')
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
-    expect(await host2.first('notice')).toMatchObject({ reason: { code: 'paused-by-restart' } })
-    expect(decodeReason(host2.lobby.pauseReason)).toEqual({ code: 'paused-by-restart' })
+    await until('the reason', () => decodeReason(host2.lobby.pauseReason)?.code === 'waiting-for-students')
     for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,
@@ -110,7 +109,7 @@ describe('a server killed in the middle of a round', () => {
       expect(nextSeq).toBe(values.length + 1)
       expect(await page.act({ kind: 'set-timeout', timeoutMs: 70_000 }, 1)).toEqual({ ok: true })
     }
-    await expectOk(host2.command({ kind: 'resume' }))
+    expect(await host2.first('notice')).toMatchObject({ reason: { code: 'resumed-after-interruption' } })
     const before = factsOf(host2, 0).length
     await until('the world to go on', () => factsOf(host2, 0).length > before)
     expect(
@@ -177,7 +176,6 @@ describe('starting and stopping', () => {
         [{ PORT: '70000' }, /^PORT must be a whole number from 0 to 65535, not "70000"\.\n$/],
         [{ PORT: 'http' }, /^PORT must be a whole number .*\n$/],
         [{ TRUSTED_PROXIES: 'my proxy' }, /^TRUSTED_PROXIES must be addresses, .*, not "my proxy"\.\n$/],
-        [{ PEER_ADDRESS: '10.0.0.5:2567' }, /^PEER_ADDRESS must read http:\/\/HOST:PORT, not "10\.0\.0\.5:2567"\.\n$/],
         ...['0', '1e2'].map((days): [NodeJS.ProcessEnv, RegExp] => [
           { KEEP_DAYS: days },
           new RegExp(`^KEEP_DAYS must be a whole number of days from 1 to 3650, not "${days}"\\.\n$`),

@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { inputsOf } from '#shared/recording/format.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
 import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
@@ -161,7 +162,12 @@ export async function runKillTest(
       if (phase !== 'briefing') await expectOk(instructor.command({ kind: 'brief' }))
       await expectOk(instructor.command({ kind: 'start', chaos: true }))
       rounds++
-    } else if (instructor.lobby.paused) await expectOk(instructor.command({ kind: 'resume' }))
+    } else {
+      // The round resumes by itself, unless the kill came before its start was logged.
+      const needsResume = (): boolean => decodeReason(instructor.lobby.pauseReason)?.code === 'paused-by-restart'
+      await until('the round to resume', () => !instructor.lobby.paused || needsResume() || instructor.closed !== null)
+      if (needsResume()) await expectOk(instructor.command({ kind: 'resume' }))
+    }
   }
   /** Returns the seating by name, which a restart must not change. */
   const seatsIn = (instructor: TestPage): string =>

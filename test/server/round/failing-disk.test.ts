@@ -73,7 +73,7 @@ afterAll(async () => {
 })
 
 describe('when the disk fails', () => {
-  test('pauses the round with a reason, refuses the unstored action, and can resume', async () => {
+  test('pauses the round with a reason, refuses the unstored action, and resumes afterwards', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
@@ -88,13 +88,11 @@ describe('when the disk fails', () => {
       () => instructor.lobby.paused && decodeReason(instructor.lobby.pauseReason)?.code === 'disk-failed',
     )
     failures = {}
-    await instructor.first('notice', item => 'reason' in item && item.reason.code === 'disk-recovered')
-    await until('the new reason', () => decodeReason(students[0]!.lobby.pauseReason)?.code === 'disk-recovered')
+    await instructor.first('notice', item => 'reason' in item && item.reason.code === 'resumed-after-interruption')
     expect(await reply).toEqual({
       ok: false,
       reason: textOf({ code: 'write-failed' }),
     })
-    await expectOk(instructor.command({ kind: 'resume' }))
     await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === '')
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     await expectOk(instructor.command({ kind: 'pause' }))
