@@ -29,7 +29,9 @@ export class OutageTolerantPresence extends RedisPresence {
   /** Connects both connections, of which one only subscribes. Rejects with `RedisError`. */
   async connect(): Promise<void> {
     let firstError: Error | undefined
-    for (const client of [this.pub, this.sub]) client.once('error', (error: Error) => (firstError ??= error))
+    // This replaces the presence's warning for every attempt. `ServerCluster` logs each later outage once.
+    for (const client of [this.pub, this.sub])
+      client.removeAllListeners('error').on('error', (error: Error) => (firstError ??= error))
     await Promise.all([this.pub.connect(), this.sub.connect()]).catch((error: unknown) => {
       throw new RedisError(`The Redis server of REDIS_URL cannot be used: ${firstError?.message || String(error)}`)
     })
