@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { logger } from '#server/infra/logger.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
+import { DatabaseLock } from '#server/store/postgres-lock.ts'
 import { requireSuitable } from '#server/store/postgres-schema.ts'
 import { isMissing } from '../../needs.ts'
 import { account, DatabaseServer, freePort, PASSWORD, USER } from './database.ts'
@@ -104,7 +105,10 @@ describe.skipIf(isMissing('postgres'))('the checks of a PostgreSQL database at s
 
   test('says how many connections it needs', async () => {
     await server.query(`CREATE ROLE few LOGIN PASSWORD 'x' CONNECTION LIMIT 2 IN ROLE ${USER}`)
-    await expect(open(withLogin(await server.emptyUrl(), 'few:x'))).rejects.toThrow(/needs three connections/)
+    const url = withLogin(await server.emptyUrl(), 'few:x')
+    const store = await openPostgresStore({ url })
+    await expect(DatabaseLock.acquire(url, 'exclusive')).rejects.toThrow(/needs three connections/)
+    await store.close()
   })
 
   test('accepts passwords with special characters, and explains an ambiguous percent sign', async () => {
