@@ -17,7 +17,7 @@ interface Dependencies extends Pick<ClassContext, 'record' | 'round' | 'connecti
 
 interface Wait {
   readonly round: Round
-  /** The ids of the students who were playing their own nodes. */
+  /** The ids of the students who were playing their own nodes, or of all who have a seat if none was. */
   readonly players: readonly string[]
   /** The reason to display if the round stays paused. */
   readonly reason: ServerReason
@@ -56,9 +56,12 @@ export class AutoResume {
     if (round === null || round.over) return
     const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#now()
     if (leftMs <= 0) return this.#stayPaused(round, reason)
-    const players = record.clusters.flatMap(({ seats }, cluster) =>
-      seats.filter((id, seat): id is string => id !== null && round.playedBy(cluster, seat) === 'student'),
+    const seated = record.clusters.flatMap(({ seats }, cluster) =>
+      seats.flatMap((id, seat) => (id === null ? [] : { id, isPlaying: round.playedBy(cluster, seat) === 'student' })),
     )
+    // Bots may have taken every seat during an earlier wait. The round must not resume for them alone.
+    const playing = seated.filter(({ isPlaying }) => isPlaying)
+    const players = (playing.length > 0 ? playing : seated).map(({ id }) => id)
     this.#wait = { round, players, reason, timer: setTimeout(() => this.#giveUp(), leftMs) }
     round.explain({ code: 'waiting-for-students' })
     this.#class.changed()

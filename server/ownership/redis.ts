@@ -15,7 +15,7 @@ const REPLY_TIMEOUT_MS = 1_500
 const RECONNECT_MS = 250
 
 /** Redis cannot be used at startup. The message is one line for the operator, and never contains the password. */
-export class RedisError extends Error {
+class RedisError extends Error {
   override name = 'RedisError'
 }
 

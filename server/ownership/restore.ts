@@ -71,7 +71,7 @@ export async function restoreClass(
       ownerEpoch,
       instructorSecretHash: row.instructorSecretHash,
       record,
-      ...(logAgeMs !== null && { interruptedAtMs: options.now() - logAgeMs }),
+      ...(logAgeMs !== null && { interruptedAtMs: options.now() - Math.max(0, logAgeMs) }),
       ...options,
     })
     outcome = 'restored'

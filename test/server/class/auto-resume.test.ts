@@ -102,6 +102,16 @@ describe('a round that a restart interrupted', () => {
     expect(state()).toBe('running')
   })
 
+  test('still waits for its students after a second restart, although bots have taken their seats', async () => {
+    const { students, pass, restart, rejoin, state } = await startClass()
+    await restart()
+    await pass(GRACE_PERIOD_MS + 1_000)
+    await restart()
+    expect(state()).toBe('waiting-for-students')
+    await rejoin(students)
+    expect(state()).toBe('running')
+  })
+
   test('stays paused if the instructor had paused it', async () => {
     const { students, command, restart, rejoin, state } = await startClass()
     await command({ kind: 'pause' })
