@@ -13,6 +13,8 @@ import type { SqlProgram } from './sql/sql-program.ts'
 const VERSION_MIN = 10
 /** An arbitrary advisory lock key that other programs on the same database are unlikely to use. */
 const MIGRATION_LOCK = 0x6e657473
+/** The versions of the schema that have the table `servers`. */
+const LEASE_VERSIONS = { first: 3, last: 9 }
 const NO_PRIVILEGE = '42501'
 /** The SQLSTATEs for a table, index or type that exists already. */
 const NAME_TAKEN: ReadonlySet<string> = new Set(['42P07', '42710'])
@@ -91,12 +93,20 @@ async function readVersion(client: PostgresClient, schema: string): Promise<numb
   return version
 }
 
+/** Returns whether a server of version 1.0 runs on the database. Those renew a lease in the table `servers`. */
+export async function hasServerOfVersion1(client: PostgresClient, version: number): Promise<boolean> {
+  if (version < LEASE_VERSIONS.first || version > LEASE_VERSIONS.last) return false
+  return (await client.query(`SELECT 1 FROM servers WHERE until_ms > ${NOW_MS}`)).rows.length > 0
+}
+
 /** Migrates the tables under an advisory lock, because several servers may start at the same time. */
 async function migrate(client: PostgresClient, schema: string): Promise<void> {
   await client.begin()
   await client.query(`SELECT pg_advisory_xact_lock(${MIGRATION_LOCK})`)
   const version = await readVersion(client, schema)
   try {
+    if (await hasServerOfVersion1(client, version))
+      throw unusableDatabase('Netsplit 1.0 is running on it. Stop all of its servers, and wait five seconds.')
     if (version === 0) await client.query('CREATE TABLE IF NOT EXISTS netsplit_schema (version BIGINT NOT NULL)')
     for (const migration of migrationsFrom(version)) {
       if (typeof migration === 'string') await client.query(forPostgres(migration))

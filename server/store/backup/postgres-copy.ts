@@ -5,6 +5,7 @@ import { migrationsFrom, SCHEMA_VERSION } from '../migrations.ts'
 import { connectPostgres } from '../postgres-client.ts'
 import type { PostgresClient } from '../postgres-client.ts'
 import { tryLock } from '../postgres-lock.ts'
+import { hasServerOfVersion1 } from '../postgres-schema.ts'
 import type { SqlValue } from '../sql/sql-program.ts'
 import { columnList, createBackupFile, tablesOfVersion } from './backup-file.ts'
 import { DatabaseSync } from '../sqlite-driver.ts'
@@ -43,11 +44,8 @@ export async function readPostgresVersion(client: PostgresClient): Promise<numbe
 
 /** Returns whether a server runs on the database. If none does, none can start until the transaction ends. */
 export async function hasLiveServer(client: PostgresClient): Promise<boolean> {
-  if (!(await hasTable(client, 'netsplit_schema'))) return false
-  if (!(await hasTable(client, 'servers'))) return !(await tryLock(client, 'exclusive'))
-  // Servers of version 1.0 renewed a lease in this table instead.
-  const sql = 'SELECT 1 FROM servers WHERE until_ms > extract(epoch FROM clock_timestamp()) * 1000'
-  return (await client.query(sql)).rows.length > 0
+  const version = await readPostgresVersion(client)
+  return version > 0 && ((await hasServerOfVersion1(client, version)) || !(await tryLock(client, 'exclusive')))
 }
 
 /** Writes all rows into a new SQLite file with the same schema version. The database is not migrated. */

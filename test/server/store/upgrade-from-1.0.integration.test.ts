@@ -52,6 +52,12 @@ describe.skipIf(isMissing('postgres'))('a PostgreSQL database of version 1.0', (
     await store.close()
   })
 
+  test('is not migrated under a running server', async () => {
+    const url = await loadDump(Date.now() + 50_000)
+    await expect(openPostgresStore({ url })).rejects.toThrow('Netsplit 1.0 is running on it')
+    expect(await inspectData({ folder: '', databaseUrl: url })).toMatchObject({ version: 9 })
+  })
+
   test('counts as in use while the lease of a server lasts', async () => {
     const inspect = async (untilMs: number) => inspectData({ folder: '', databaseUrl: await loadDump(untilMs) })
     expect(await inspect(Date.now() + 50_000)).toEqual({ version: 9, isInUse: true })
