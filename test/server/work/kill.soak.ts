@@ -2,13 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { isMissing } from '../../needs.ts'
+import { Deployment, isDeploymentMissing } from '../harness/deployment.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
-import { DatabaseServer } from '../store/database.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const STUDENTS = 40
@@ -29,9 +28,9 @@ afterEach(() => {
 
 /**
  * Has forty students submit within ten seconds, and checks that each submission is stored once. `killServer` is called
- * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far.
+ * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far and the class's code.
  */
-async function submitAll(url: () => string, killServer: (acknowledged: string[]) => Promise<void>) {
+async function submitAll(url: () => string, killServer: (acknowledged: string[], code: string) => Promise<void>) {
   routeFetchTo(url)
   const { instructor, students } = await createClassWithStudents(url(), STUDENTS)
   const acknowledged: string[] = []
@@ -46,7 +45,7 @@ async function submitAll(url: () => string, killServer: (acknowledged: string[])
         'kept',
       )
       longestMs = Math.max(longestMs, performance.now() - fromMs)
-      if (acknowledged.push(student.id) === 2 * BATCH_SIZE + 1) killing = killServer(acknowledged)
+      if (acknowledged.push(student.id) === 2 * BATCH_SIZE + 1) killing = killServer(acknowledged, instructor.code)
     }),
   )
   const allMs = performance.now() - beganMs
@@ -79,20 +78,12 @@ test('a kill during forty submissions loses no acknowledged one, and the rest ar
   )
 })
 
-test.skipIf(isMissing('postgres'))('submissions survive a kill of the server on PostgreSQL', async () => {
-  const database = new DatabaseServer()
-  await database.start()
-  try {
-    const env = { DATABASE_URL: await database.emptyUrl() }
-    let server = await programs.serve(env)
-    const killServer = async (): Promise<void> => {
-      server.child.kill('SIGKILL')
-      await server.exited
-      server = await programs.serve(env)
-    }
-    await submitAll(() => server.url, killServer)
-  } finally {
-    programs.killAll()
-    await database.remove()
-  }
+test.skipIf(isDeploymentMissing())('submissions to a cluster survive a kill of the owner', async () => {
+  const deployment = new Deployment()
+  onTestFinished(() => deployment.remove())
+  await deployment.start()
+  await submitAll(
+    () => deployment.url,
+    async (_acknowledged, code) => void (await deployment.ownerOf(code)).process.child.kill('SIGKILL'),
+  )
 })
