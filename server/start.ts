@@ -3,7 +3,6 @@ import type { IncomingMessage, Server } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { createApp } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { ClassRegistry, CLASS_ROOM_NAME, isRoomRefusal } from './ownership/class-registry.ts'
@@ -18,7 +17,7 @@ import type { ServerCluster } from './ownership/server-cluster.ts'
 import { watchStore } from './ownership/store-watch.ts'
 import { startSweeping } from './ownership/sweep.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
-import { HeartbeatTransport } from './socket/transport.ts'
+import { ClassTransport } from './socket/transport.ts'
 import { ReplayPool } from './work/replay/pool.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
@@ -109,7 +108,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       },
       () => performance.now(),
     ),
-    transport: new HeartbeatTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
+    transport: new ClassTransport(http, trust),
   })
   const endPreflight = guardUpgrades(http, trust)
   const { basePath } = options

@@ -1,7 +1,6 @@
 // The routes through which a browser enters a class by its code: the lookup of the join page, the projector view and
 // joins. Each checks the limit on wrong guesses before it loads a dormant class or redirects to its server.
 
-import { initializeRoomCache, matchMaker } from '@colyseus/core'
 import type { Express, Request } from 'express'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
@@ -12,7 +11,8 @@ import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { findInstructorRank, findStudentByToken, explainRefusedToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
-import { CLASS_ROOM_NAME, ClassElsewhere } from '../ownership/class-registry.ts'
+import { ClassElsewhere } from '../ownership/class-registry.ts'
+import { reserveConnection } from '../socket/reservations.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { NO_CLASS } from './class-access.ts'
 import { sendError } from './errors.ts'
@@ -32,19 +32,6 @@ function checkCredentials({ record, instructorSecretHash }: ClassKeys, options: 
   if (options.role === 'instructor') return findInstructorRank(record, instructorSecretHash, options.secret) !== null
   if (options.token === undefined) return null
   return record !== null && findStudentByToken(record, options.token) !== null
-}
-
-/**
- * Reserves a connection in a room of this server. `matchMaker.joinById` would read the room's listing, and so fail
- * without Redis. In a cluster, the reservation names the address at which the browser reaches this server alone.
- */
-function reserveSeat({ headers }: Request, code: string, options: JoinOptions, basePath: string) {
-  const { processId, publicAddress } = matchMaker
-  // The origin has been checked against the host, and a proxy does not change it.
-  const host = URL.parse(headers.origin ?? '')?.host ?? headers.host
-  const address = publicAddress && { publicAddress: `${host}${basePath}${publicAddress}` }
-  const room = { ...initializeRoomCache({ name: CLASS_ROOM_NAME, processId }), roomId: code, ...address }
-  return matchMaker.reserveSeatFor(room, options)
 }
 
 /** Registers the routes that look up a class, show its projector view and reserve a connection to it. */
@@ -146,10 +133,10 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     if (admission === undefined) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     if (!admission.ok) return sendError(response, admission.code, admission.reason)
     knownNetworks.add(code, network)
+    // The origin has been checked against the host, and a proxy does not change it.
+    const host = URL.parse(request.headers.origin ?? '')?.host ?? request.headers.host
+    const reservation = await reserveConnection(code, options.value, `${host}${basePath}`)
     // A browser would reuse a keep-alive connection to rejoin after a network change, and would get no response.
-    response
-      .setHeader('Connection', 'close')
-      .setHeader('Cache-Control', 'no-store')
-      .json(await reserveSeat(request, code, options.value, basePath))
+    response.setHeader('Connection', 'close').setHeader('Cache-Control', 'no-store').json(reservation)
   })
 }

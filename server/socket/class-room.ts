@@ -1,10 +1,12 @@
 import { ClientState, getMessageBytes, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
 import { Encoder } from '@colyseus/schema'
+import { unpack } from 'msgpackr/unpack-no-eval'
 import { WebSocket } from 'ws'
+import { z } from 'zod'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
-import type { MessagesToClient } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { parseJoinOptions, createMessageParser, extractSeq } from '#shared/wire/parse.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -16,15 +18,13 @@ import type { DisconnectReason } from './disconnect-log.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
-import { isValidClientFrame, decodeMessage } from './upgrade-guard.ts'
+import type { CheckedSocket } from './checked-socket.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { ClassRoomOptions } from '../ownership/restore.ts'
 import type { Page } from '../round/page.ts'
-import { allowLessonMessages, isLessonCommand, TOO_BIG_CODE } from './lesson-messages.ts'
-import { networkOfSocket } from './transport.ts'
 
 const parseMessage = createMessageParser(missions)
 
@@ -33,9 +33,10 @@ Encoder.BUFFER_SIZE = 64 * 1024
 
 /**
  * Each patch of the lobby state compares every seat and goes to every page, so a patch per join or leave is quadratic
- * work. In a room with more than `sizeMin` pages or seats, such changes share one patch per interval.
+ * work. In a room with more than this many pages or seats, such changes wait for the periodic patch.
  */
-const SHARED_PATCHES = { sizeMin: 50, intervalMs: 500 }
+const SMALL_ROOM_SIZE_MAX = 50
+const PATCH_INTERVAL_MS = 500
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
 /**
@@ -47,7 +48,16 @@ const UNREAD_BYTES_MAX = { instructor: 16 * 1024 * 1024, student: 1024 * 1024 } 
 const JOIN_ACK_TIMEOUT_MS = 10_000
 /** WebSocket close code that tells the browser to reconnect. */
 const RECONNECT_CODE = 4010
+/** WebSocket close code for a message that is too big (RFC 6455, section 7.4.1). */
+const TOO_BIG_CODE = 1009
 const TOO_SLOW: ServerError = { code: 'connection-too-slow' }
+
+/** The only commands that may exceed `MESSAGE_BYTES_MAX`, because they carry a lesson. */
+const lessonCommand = z.object({ command: z.object({ kind: z.enum(['session', 'session-edit']) }) })
+
+type MessageHandlers = { [Type in keyof MessagesToServer]: (client: Client, body: unknown) => void } & {
+  _: (client: Client, type: unknown, body: unknown) => void
+}
 
 interface Member {
   page: Page
@@ -62,43 +72,32 @@ interface Member {
 export class ClassRoom extends Room<{ state: Lobby }> {
   override state = new Lobby()
   override autoDispose = false
-  /**
-   * Effectively disables periodic patches. The lobby state is broadcast explicitly on each change, before the reply to
-   * the message that caused it. Null is no alternative: Colyseus would then tick 60 times a second for each class.
-   */
-  override patchRate = 86_400_000
+  /** Most changes do not wait for this: they are broadcast at once, before the reply to the message that caused them. */
+  override patchRate = PATCH_INTERVAL_MS
+  /** No entry has a Colyseus validator, which would close the connection: an invalid body is answered with a `nack`. */
+  override messages: MessageHandlers = {
+    act: (client, body) => this.#enqueue(client, 'act', body),
+    answer: (client, body) => this.#enqueue(client, 'answer', body),
+    survey: (client, body) => this.#enqueue(client, 'survey', body),
+    bet: (client, body) => this.#enqueue(client, 'bet', body),
+    attack: (client, body) => this.#enqueue(client, 'attack', body),
+    play: (client, body) => this.#enqueue(client, 'play', body),
+    table: (client, body) => this.#enqueue(client, 'table', body),
+    command: (client, body) => this.#enqueue(client, 'command', body),
+    watch: (client, body) => this.#enqueue(client, 'watch', body),
+    look: (client, body) => this.#enqueue(client, 'look', body),
+    alike: (client, body) => this.#enqueue(client, 'alike', body),
+    ping: (client, body) => this.#enqueue(client, 'ping', body),
+    resync: (client, body) => this.#enqueue(client, 'resync', body),
+    // Receives unknown types, and the bodies that `CheckedSocket` has left undecoded.
+    _: (client, type, body) => this.#enqueue(client, type, body),
+  }
   #classes: ClassRegistry | null = null
   #session: ClassSession | null = null
   readonly #joined = new Map<string, Member>()
   readonly #share = new LoopShare(() => performance.now())
-  /** Set while a change of the lobby state waits for its patch. */
-  #patchTimer: NodeJS.Timeout | undefined
-
-  constructor() {
-    super()
-    // Colyseus binds `_onMessage` on each join. Wrap it, so that an invalid frame closes the connection before Colyseus
-    // decodes it.
-    const read: (client: Client, bytes: unknown) => void = this['_onMessage'].bind(this)
-    this['_onMessage'] = (client: Client, bytes: unknown) => {
-      // Ignore frames that arrive while the connection is closing.
-      if (socketOf(client).readyState !== WebSocket.OPEN) return
-      // The join acknowledgement must be the first frame, and must not be repeated.
-      const isValid =
-        isValidClientFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
-      if (isValid && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
-      this.#share.run(() =>
-        this.#guard('A message', () => {
-          if (dismissed.has(client)) return
-          const message = isValid ? decodeMessage(bytes) : null
-          if (!isValid || message === null)
-            this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
-          else if (bytes.length > MESSAGE_BYTES_MAX && !isLessonCommand(message))
-            this.#closeConnection(client, 'malformed', TOO_BIG_CODE, { code: 'malformed-frame' })
-          else this.#receive(client, message.type, message.body, bytes.length)
-        }),
-      )
-    }
-  }
+  /** Set while a change of the class waits for the next patch. */
+  #pendingChange: { renewsTime: boolean } | null = null
 
   /** `classes` comes from the room's definition on this server. The other options may come from another server. */
   override async onCreate(options: { classes: ClassRegistry }): Promise<void> {
@@ -110,7 +109,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.roomId = session.id
     this.autoDispose = false
     session.events = {
-      changed: when => (when === 'soon' ? this.#patchSoon(session) : this.#patch(session)),
+      changed: when => (when === 'soon' ? this.#patchSoon(session) : this.#patchNow()),
       // If the class has ended, its connections are already closed. Any others reconnect, possibly to another server.
       gone: () => {
         classes.forget(session)
@@ -121,39 +120,56 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 
   /**
-   * Updates the lobby state and sends its changes to all pages. The two must happen together: a page that got the whole
-   * state in between would apply the changes to its arrays a second time. Browsers extrapolate the timer from when they
-   * receive it, so `renewsTime` is needed after a join.
+   * Updates the lobby state. That must happen just before a patch: a page that got the whole state in between would
+   * apply the changes to its arrays a second time.
    */
-  #patch(session: ClassSession, renewsTime = this.#patchTimer !== undefined): void {
-    clearTimeout(this.#patchTimer)
-    this.#patchTimer = undefined
-    this.#guard('The lobby', () => {
-      writeLobby(this.state, session, renewsTime)
-      this.broadcastPatch()
-    })
+  override onBeforePatch(): void {
+    const change = this.#pendingChange
+    this.#pendingChange = null
+    if (change !== null && this.#session !== null) writeLobby(this.state, this.#session, change.renewsTime)
   }
 
-  #patchSoon(session: ClassSession, renewsTime?: true): void {
+  /** Colyseus does not pass an exception during a patch to `onUncaughtException`. */
+  override broadcastPatch(): boolean {
+    return this.#guard('The lobby', () => super.broadcastPatch()) ?? false
+  }
+
+  /** Browsers extrapolate the timer from when they receive it, so `renewsTime` is needed after a join. */
+  #patchNow(renewsTime = false): void {
+    this.#pendingChange ??= { renewsTime }
+    this.broadcastPatch()
+  }
+
+  #patchSoon(session: ClassSession, renewsTime = false): void {
     const seatCount = session.record.clusters.reduce((sum, { seats }) => sum + seats.length, 0)
-    if (Math.max(this.clients.length, seatCount) <= SHARED_PATCHES.sizeMin) this.#patch(session, renewsTime)
-    else this.#patchTimer ??= setTimeout(() => this.#patch(session), SHARED_PATCHES.intervalMs)
+    if (Math.max(this.clients.length, seatCount) <= SMALL_ROOM_SIZE_MAX) this.#patchNow(renewsTime)
+    else this.#pendingChange = { renewsTime: true }
   }
 
-  override async onJoin(client: Client, options: unknown): Promise<void> {
-    const session = this.#session
+  /**
+   * Parses the join options and checks the key or token in them, which may have been revoked since the reservation.
+   * Whether a newcomer gets a seat depends on the joins before theirs, so `onJoin` decides that.
+   */
+  override onAuth(_client: Client, options: unknown): JoinOptions {
     const join = parseJoinOptions(options)
     if (!join.ok) throw new JoinError(JOIN_ERROR_CODES.malformed, encodeReason(join.reason))
-    if (session === null) throw new JoinError(JOIN_ERROR_CODES.noClass, encodeReason({ code: 'class-not-found' }))
+    if (join.value.role === 'student' && join.value.token === undefined) return join.value
+    const admission = this.#requireSession().checkAdmission(join.value)
+    if (!admission.ok) throw new JoinError(admission.code, encodeReason(admission.reason))
+    return join.value
+  }
+
+  override async onJoin(client: Client, _options: unknown, join: JoinOptions): Promise<void> {
+    const session = this.#requireSession()
     const page = createPage(
       client,
-      UNREAD_BYTES_MAX[join.value.role],
+      UNREAD_BYTES_MAX[join.role],
       () => this.#closeConnection(client, 'slow-consumer', RECONNECT_CODE, TOO_SLOW),
-      join.value.role === 'student' ? join.value.pageLoadId : join.value.device,
+      join.role === 'student' ? join.pageLoadId : join.device,
     )
     try {
-      const who = await session.join(join.value, page)
-      if (who.role === 'instructor') allowLessonMessages(socketOf(client))
+      const who = await session.join(join, page)
+      socketOf(client).on('malformed', () => this.#runInTurn(client, () => this.#closeMalformed(client)))
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
       this.#patchSoon(session, true)
       setTimeout(() => {
@@ -176,13 +192,40 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 
   override async onDispose(): Promise<void> {
-    clearTimeout(this.#patchTimer)
+    this.#pendingChange = null
     if (this.#session !== null) await this.#classes?.unload(this.#session)
   }
 
   /** Without this handler, an exception in one room would terminate the process and every class in it. */
   override onUncaughtException(error: Error, method: string): void {
     if (!(error.cause instanceof JoinError)) this.#session?.failures.reportBug(method, error)
+  }
+
+  #requireSession(): ClassSession {
+    if (this.#session === null) throw new JoinError(JOIN_ERROR_CODES.noClass, encodeReason({ code: 'class-not-found' }))
+    return this.#session
+  }
+
+  /** Runs the work for a frame in the class's share of the event loop, after that for all earlier frames. */
+  #runInTurn(client: Client, work: () => void): void {
+    this.#share.run(() => {
+      if (!dismissed.has(client)) this.#guard('A message', work)
+    })
+  }
+
+  #enqueue(client: Client, type: unknown, payload: unknown): void {
+    const { frameBytes } = socketOf(client)
+    this.#runInTurn(client, () => {
+      let body: unknown
+      try {
+        body = payload instanceof Uint8Array ? unpack(payload) : payload
+      } catch {
+        return this.#closeMalformed(client)
+      }
+      if (frameBytes > MESSAGE_BYTES_MAX && !(type === 'command' && lessonCommand.safeParse(body).success))
+        this.#closeMalformed(client, TOO_BIG_CODE)
+      else this.#receive(client, type, body, frameBytes)
+    })
   }
 
   #receive(client: Client, type: unknown, body: unknown, sizeBytes: number): void {
@@ -209,6 +252,10 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     session.receive(who, page, message.value).catch((error: unknown) => session.failures.reportBug('A message', error))
   }
 
+  #closeMalformed(client: Client, code: number = CLOSE_CODES.flood): void {
+    this.#closeConnection(client, 'malformed', code, { code: 'malformed-frame' })
+  }
+
   /** Closes a misbehaving connection and records why. `reason` is sent to the page. */
   #closeConnection(client: Client, why: DisconnectReason, code: number, reason: ServerError): void {
     // Skip a connection that is already closing, so that it is counted only once.
@@ -220,17 +267,18 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     dismiss(client, code, reason)
   }
 
-  #guard(what: string, work: () => void): void {
+  #guard<T>(what: string, work: () => T): T | null {
     try {
-      work()
+      return work()
     } catch (error) {
       this.#session?.failures.reportBug(what, error)
+      return null
     }
   }
 }
 
-/** Returns a connection's `ws` socket. Colyseus types `ref` only as an event emitter. */
-const socketOf = ({ ref }: Client): WebSocket => ref as WebSocket
+/** Returns a connection's socket. Colyseus types `ref` only as an event emitter. */
+const socketOf = ({ ref }: Client): CheckedSocket => ref as CheckedSocket
 
 /** The connections that the server has closed. Their messages that still wait for the class's turn are ignored. */
 const dismissed = new WeakSet<Client>()
@@ -253,7 +301,7 @@ function encodeShared(type: string, body: unknown): Uint8Array {
 
 function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => void, load: string | undefined): Page {
   return {
-    network: networkOfSocket(socketOf(client)),
+    network: socketOf(client).network,
     load,
     unreadBytes: () => socketOf(client).bufferedAmount,
     isClosed: () => socketOf(client).readyState !== WebSocket.OPEN,

@@ -1,7 +1,11 @@
 import { randomUUID } from 'node:crypto'
-import type { IncomingMessage } from 'node:http'
+import type { IncomingMessage, Server } from 'node:http'
 import { WebSocketTransport } from '@colyseus/ws-transport'
+import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
+import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { CheckedSocket } from './checked-socket.ts'
+import { isInstructorReservation } from './reservations.ts'
 import { recordDisconnect } from './disconnect-log.ts'
 import type { DisconnectReason } from './disconnect-log.ts'
 import { networkOf } from '../infra/networks.ts'
@@ -9,8 +13,6 @@ import { TokenBucket } from '../infra/token-bucket.ts'
 import { connectionsGauge } from '../infra/metrics.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
-
-type Options = NonNullable<ConstructorParameters<typeof WebSocketTransport>[0]>
 
 /** Interval between heartbeat pings on each connection. */
 const PING_MS = 3_000
@@ -26,26 +28,48 @@ const UNSOLICITED_PER_SECOND = 2
 /** The fractional part of the golden ratio. Its multiples modulo 1 are spread evenly for any number of them. */
 const GOLDEN = 0.618_033_988_749_895
 
-const networks = new WeakMap<WebSocket, string>()
-/** Returns the network that a connection comes from, in the form of `networkOf`. */
-export const networkOfSocket = (socket: WebSocket): string => networks.get(socket) ?? networkOf(undefined)
+const SOCKET_OPTIONS = {
+  WebSocket: CheckedSocket,
+  closeTimeout: CLOSE_MS,
+  // Each connection handles one message per turn of the event loop, so a burst from one browser does not block others.
+  allowSynchronousEvents: false,
+}
 
 /**
- * The Colyseus WebSocket transport with staggered heartbeats. Colyseus pings all connections at once, and with 500
- * connections that blocks every cluster for 10 to 20 ms every three seconds.
+ * The Colyseus WebSocket transport with checked frames, a size limit by role, and staggered heartbeats. Colyseus pings
+ * all connections at once, and with 500 connections that blocks every cluster for 10 to 20 ms every three seconds.
  */
-export class HeartbeatTransport extends WebSocketTransport {
+export class ClassTransport extends WebSocketTransport {
+  /**
+   * Completes instructors' upgrades. `ws` has one size limit per server, which it checks in a frame's header, so nobody
+   * else can make it buffer a large message.
+   */
+  readonly #instructorServer = new WebSocketServer({
+    ...SOCKET_OPTIONS,
+    noServer: true,
+    maxPayload: LESSON_MESSAGE_BYTES_MAX,
+  })
   #connectionCount = 0
 
-  constructor(options: Options, trust: ProxyTrust) {
-    // Without synchronous events, each connection handles one message per turn of the event loop, so a burst from one
-    // browser does not block the others.
-    super(Object.assign({}, options, { pingInterval: 0, closeTimeout: CLOSE_MS, allowSynchronousEvents: false }))
+  constructor(server: Server, trust: ProxyTrust) {
+    super({ ...SOCKET_OPTIONS, server, maxPayload: MESSAGE_BYTES_MAX, pingInterval: 0 })
     // Runs before Colyseus's listener, because the room needs the connection's network.
-    this.wss.prependListener('connection', (socket: WebSocket, request: IncomingMessage) => {
-      networks.set(socket, networkOf(requesterAddress(request, trust)))
+    this.wss.prependListener('connection', (socket: CheckedSocket, request: IncomingMessage) => {
+      socket.network = networkOf(requesterAddress(request, trust))
     })
     this.wss.on('connection', (socket: WebSocket) => this.#startHeartbeat(socket))
+  }
+
+  protected override listenForUpgrade(server: Server): void {
+    server.on('upgrade', (request, socket, head) => {
+      const upgrader = isInstructorReservation(request.url ?? '') ? this.#instructorServer : this.wss
+      upgrader.handleUpgrade(request, socket, head, connection => this.wss.emit('connection', connection, request))
+    })
+  }
+
+  override shutdown(): void {
+    this.#instructorServer.close()
+    super.shutdown()
   }
 
   #startHeartbeat(socket: WebSocket): void {

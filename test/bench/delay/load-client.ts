@@ -1,11 +1,13 @@
 import { Protocol } from '@colyseus/core'
-import { pack, unpack } from 'msgpackr'
+import { pack, Packr, unpack } from 'msgpackr'
 import { WebSocket } from 'ws'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import { timestampUncertaintyMs } from './stall-detector.ts'
 
 /** First byte of an empty MessagePack fixstr (a string of up to 31 bytes). */
 const FIXSTR_BASE = 0xa0
+/** Encodes objects as records, as the Colyseus SDK does. */
+const sdkPackr = new Packr()
 /** Matches the ping interval of the real client. */
 export const PING_EVERY_MS = 2_000
 
@@ -88,7 +90,7 @@ export class LoadClient {
 
   /** Sends a message and returns its size in bytes. */
   send<K extends keyof MessagesToServer>(type: K, body: MessagesToServer[K]): number {
-    const bytes = Buffer.concat([Uint8Array.of(Protocol.ROOM_DATA), pack(type), pack(body)])
+    const bytes = Buffer.concat([Uint8Array.of(Protocol.ROOM_DATA), pack(type), sdkPackr.pack(body)])
     if (this.open) this.#socket.send(bytes)
     return bytes.length
   }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
-import { isPlainMsgpack } from '#server/socket/msgpack-guard.ts'
+import { classifyMsgpack } from '#server/socket/msgpack-guard.ts'
 
 /** Encodes messages as the Colyseus SDK does. */
 const sdk = new Packr()
@@ -17,18 +17,18 @@ function countValues(value: unknown, max: number): number {
   return count
 }
 
-describe('isPlainMsgpack', () => {
+describe('classifyMsgpack', () => {
   test('accepts every JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
-        expect(isPlainMsgpack(sdk.pack(value))).toBe(true)
+        expect(classifyMsgpack(sdk.pack(value))).not.toBeNull()
       }),
       { numRuns: 2_000 },
     )
     // Many objects of one shape, a record with more than 15 fields, and an undefined field.
     const wide = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`field ${n}`, n * 1e6]))
     expect(
-      isPlainMsgpack(
+      classifyMsgpack(
         sdk.pack({
           seq: 70_000,
           command: {
@@ -37,7 +37,7 @@ describe('isPlainMsgpack', () => {
           },
         }),
       ),
-    ).toBe(true)
+    ).toBe('complex')
   })
 
   test.each([
@@ -54,7 +54,15 @@ describe('isPlainMsgpack', () => {
     ['two values', bytes(1, 2)],
     ['a list of more than there is', bytes(0xdc, 255, 255, 1)],
     ['a record whose fields are no texts', bytes(0xd4, 0x72, 0x40, 0x91, 0x91, 0x40, 1)],
-  ])('rejects %s', (_, all) => expect(isPlainMsgpack(all)).toBe(false))
+  ])('rejects %s', (_, all) => expect(classifyMsgpack(all)).toBeNull())
+
+  test.each([
+    ['an action', sdk.pack({ seq: 300, action: { kind: 'grant-vote', message: 65, durable: true } }), 'simple'],
+    ['a record definition that is used again', sdk.pack([{ n: 1 }, { n: 2 }]), 'complex'],
+    ['a map', bytes(0x81, 0x80, 1), 'complex'],
+    ['a long map', bytes(0xde, 0, 1, 0x80, 1), 'complex'],
+    ['deeply nested lists', bytes(...Array.from({ length: 200 }, () => 0x91), 1), 'complex'],
+  ])('classifies %s', (_, all, kind) => expect(classifyMsgpack(all)).toBe(kind))
 
   test('accepts only inputs that decode to no more values than they have bytes', () => {
     const first = fc.constantFrom(
@@ -87,12 +95,14 @@ describe('isPlainMsgpack', () => {
           fc.array(first, { maxLength: 40 }).map(all => Uint8Array.from(all)),
         ),
         all => {
-          if (!isPlainMsgpack(all)) return
+          const kind = classifyMsgpack(all)
+          if (kind === null) return
           plain++
           let value: unknown
           try {
             value = unpack(all)
           } catch {
+            expect(kind).toBe('complex')
             return
           }
           expect(countValues(value, all.length)).toBeLessThanOrEqual(all.length)

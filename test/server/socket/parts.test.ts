@@ -7,7 +7,7 @@ import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
 import { matchesHash, hashSecret, studentIdOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
 import { networkOf } from '#server/infra/networks.ts'
 import { TokenBucket } from '#server/infra/token-bucket.ts'
-import { isValidClientFrame } from '#server/socket/upgrade-guard.ts'
+import { classifyFrame } from '#server/socket/checked-socket.ts'
 import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { createColyseusLogger } from '#server/socket/library-log.ts'
@@ -251,12 +251,12 @@ describe('reachableAddresses', () => {
   })
 })
 
-describe('isPageFrame', () => {
+describe('classifyFrame', () => {
   test('accepts only the frames that the browser code sends', () => {
     const frame = (...bytes: number[]) => new Uint8Array(bytes)
     const act = [0xa3, 0x61, 0x63, 0x74]
-    for (const good of [frame(10), frame(12), frame(13, ...act), frame(13, ...act, 0x81, 0xa1, 0x6e, 1)])
-      expect(isValidClientFrame(good)).toBe(true)
+    const good = [frame(10), frame(12), frame(13, ...act), frame(13, ...act, 0x81, 0xa1, 0x6e, 1)]
+    expect(good.map(classifyFrame)).toEqual(['join', 'leave', 'simple', 'complex'])
     const bad = [
       frame(),
       frame(11),
@@ -272,7 +272,6 @@ describe('isPageFrame', () => {
       frame(10 + 32),
       frame(255),
     ]
-    for (const other of bad) expect(isValidClientFrame(other)).toBe(false)
-    for (const other of ['act', null, undefined, [13, ...act]]) expect(isValidClientFrame(other)).toBe(false)
+    for (const other of bad) expect(classifyFrame(other)).toBeNull()
   })
 })

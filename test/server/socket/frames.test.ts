@@ -1,0 +1,91 @@
+import { Protocol } from '@colyseus/core'
+import { Packr } from 'msgpackr'
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { encodeFrame, encodeMessage, OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
+import { createTestClass, expectOk, openClassAt, startTestServer, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+
+let server: TestServer
+const sockets: RawSocket[] = []
+beforeAll(async () => {
+  server = await startTestServer()
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  for (const socket of sockets.splice(0)) socket.end()
+})
+afterAll(() => server.stop())
+
+async function joinRaw(): Promise<RawSocket> {
+  const socket = await RawSocket.join(server.url, (await openClassAt(server.url)).code, {
+    role: 'student',
+    name: 'Eve',
+  })
+  sockets.push(socket)
+  return socket
+}
+
+const frameOf = (type: string, body: Uint8Array): Buffer =>
+  encodeFrame(OPCODE.bytes, Buffer.concat([encodeMessage(type), body]))
+
+describe('a message', () => {
+  test.each(['nonsense', '*', '_', '__proto__'])('of the unknown type %s gets a nack with its number', async type => {
+    const [student] = (await createTestClass(server.url, 1)).students
+    student!.room.send(type, { seq: 7 })
+    expect(await student!.first('nack')).toEqual({ seq: 7, error: { code: 'unknown-message-type' } })
+  })
+
+  test('that repeats a record is answered without compiling code', async () => {
+    const eve = await joinRaw()
+    const compile = vi.spyOn(globalThis, 'Function')
+    eve.write(frameOf('act', new Packr().pack({ seq: 1, list: Array.from({ length: 10 }, () => ({ eve: 1 })) })))
+    await until('the nack', () => eve.count('nack') === 1)
+    expect(compile.mock.calls.flat().join()).not.toContain('eve:')
+  })
+
+  test.each([
+    ['a map as the key of a map', frameOf('act', Uint8Array.of(0x81, 0x80, 1))],
+    ['a second acknowledgement of the join', encodeFrame(OPCODE.bytes, Uint8Array.of(Protocol.JOIN_ROOM))],
+    ["Colyseus's own raw bytes", encodeFrame(OPCODE.bytes, Uint8Array.of(Protocol.ROOM_DATA_BYTES, 0xa1, 0x61, 1))],
+  ])('with %s closes the connection after the earlier messages, and before the later ones', async (_, frame) => {
+    const eve = await joinRaw()
+    const ping = frameOf('ping', new Packr().pack({ n: 1 }))
+    eve.write(Buffer.concat([ping, frame, ping]))
+    await until('the close', () => eve.isClosed)
+    expect([eve.closeCode, eve.count('pong')]).toEqual([CLOSE_CODES.flood, 1])
+  })
+})
+
+describe('a reservation', () => {
+  /** The header of a frame that only an instructor may send. */
+  const header = encodeFrame(OPCODE.bytes, Buffer.alloc(MESSAGE_BYTES_MAX + 1)).subarray(0, 8)
+
+  test('of a student has a large message refused by its header, before it is buffered', async () => {
+    const eve = await joinRaw()
+    eve.write(header)
+    await until('the close', () => eve.isClosed)
+    expect(eve.closeCode).toBe(1009)
+  })
+
+  test("that only looks like an instructor's has a large message refused by its header", async () => {
+    const { code } = await openClassAt(server.url)
+    const eve = await RawSocket.open(server.url, { processId: 'p', roomId: code, sessionId: 'instructor-123456789' })
+    sockets.push(eve)
+    eve.write(header)
+    // Otherwise the server would wait five seconds for the reply to its close frame.
+    await until('the end of the connection', () => eve.ended, 3_000)
+  })
+
+  test('is refused if its token has been revoked since', async () => {
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
+    const { token, student } = await students[0]!.first('welcome')
+    const reservation = await reserveSeat(server.url, opened.code, { role: 'student', name: '', token })
+    await expectOk(instructor.command({ kind: 'remove', student }))
+    const late = await RawSocket.open(server.url, reservation)
+    sockets.push(late)
+    await until('the close', () => late.isClosed)
+    const { payload } = late.received.find(frame => frame.payload[0] === Protocol.ERROR)!
+    expect(payload.readUInt16LE(2)).toBe(JOIN_ERROR_CODES.badToken)
+  })
+})
