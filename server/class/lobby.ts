@@ -11,7 +11,16 @@ import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
 import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
 import { areFaultsHidden } from '#shared/seat/visibility.ts'
-import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
+import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
+import {
+  LobbyCluster,
+  LobbyParameter,
+  LobbySeat,
+  LobbySlide,
+  LobbyStudent,
+  LobbyTrend,
+  LobbyTrendRound,
+} from '#shared/wire/lobby.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Roles } from '#shared/sim/model/types.ts'
@@ -25,7 +34,7 @@ type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds
   readonly roundLoader: Pick<RoundLoader, 'loadState' | 'simVersions'>
 }
 
-/** Returns the public state of a class, except for the seating. */
+/** Returns the public state of a class, except for what the lobby holds in child schemas. */
 export function lobbyFields({
   id,
   record,
@@ -51,7 +60,6 @@ export function lobbyFields({
     clusterSize: record.setup.clusterSize,
     minutes: record.setup.minutes ?? ROUND_MINUTES_DEFAULT,
     sameSeed: record.setup.sameSeed === true,
-    chosen: JSON.stringify(record.setup.chosen ?? {}),
     position: record.setup.position ?? '',
     paused,
     pauseReason: paused && round?.pauseReason ? encodeReason(round.pauseReason) : '',
@@ -63,7 +71,6 @@ export function lobbyFields({
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
     here: connectedIds.size,
-    shown: record.shown === undefined ? '' : JSON.stringify(record.shown),
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     scoresLive: record.scoresLive === true,
@@ -96,7 +103,11 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
     student: id,
     name: nameInGame(name),
   }))
-  assign(lobby, { waiting: JSON.stringify(waiting) })
+  assignList(lobby.waiting, waiting, () => new LobbyStudent())
+  const chosen = Object.entries(record.setup.chosen ?? {}).map(([name, value]) => ({ name, value }))
+  assignList(lobby.chosen, chosen, () => new LobbyParameter())
+  if ((lobby.shown && slideSources.get(lobby.shown)) !== record.shown)
+    lobby.shown = record.shown && toLobbySlide(record.shown)
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
   const tables = tablesOf(record)
@@ -135,6 +146,30 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
   }
 }
 
+/** What each `LobbySlide` was made from. Class records are immutable, so the same object means the same slide. */
+const slideSources = new WeakMap<LobbySlide, ActiveSlide>()
+
+function toLobbySlide(source: ActiveSlide): LobbySlide {
+  const { slide, sinceMs, isBlanked } = source
+  const result = new LobbySlide({ sinceMs, isBlanked, kind: slide.kind })
+  if (slide.kind === 'mistakes') {
+    for (const { code, missionId, rounds } of slide.trends) {
+      const trend = new LobbyTrend({ code, missionId })
+      assignList(trend.rounds, rounds, () => new LobbyTrendRound())
+      result.trends.push(trend)
+    }
+  } else if (slide.kind === 'home') result.sheets.push(...slide.sheets)
+  else if (slide.kind === 'result') {
+    const { subject, ...others } = slide
+    assign<LobbySlide>(result, {
+      ...others,
+      ...(typeof subject === 'number' ? { subjectCluster: subject } : { subject }),
+    })
+  } else assign<LobbySlide>(result, slide)
+  slideSources.set(result, source)
+  return result
+}
+
 /**
  * Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing, the phase just before a
  * round.
@@ -153,6 +188,20 @@ export function lobbyClusters({
 }: Pick<Dependencies, 'record' | 'connectedIds'>): readonly SeatedCluster[] {
   if (record.clusters.length > 0) return record.clusters
   return formClusters(studentsToSeat(record, connectedIds), record.setup.clusterSize, [], tablesOf(record)) ?? []
+}
+
+/** Makes a list of child schemas equal to `items`. It reuses the children, so that only changed fields are sent. */
+function assignList<T extends object>(
+  list: Pick<T[], 'length' | 'push' | 'pop' | 'at'>,
+  items: readonly Partial<NoInfer<T>>[],
+  create: () => T,
+): void {
+  while (list.length > items.length) list.pop()
+  for (const [index, item] of items.entries()) {
+    const child = list.at(index) ?? create()
+    assign(child, item)
+    if (index === list.length) list.push(child)
+  }
 }
 
 function assign<T extends object>(target: T, values: Partial<T>): void {

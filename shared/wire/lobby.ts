@@ -27,6 +27,47 @@ export type LobbySeat = SchemaType<typeof LobbySeat>
 export const LobbyCluster = schema({ name: t.string(), seats: t.array(LobbySeat) }, 'LobbyCluster')
 export type LobbyCluster = SchemaType<typeof LobbyCluster>
 
+/** A connected student who has no seat. */
+export const LobbyStudent = schema({ student: t.string(), name: t.string() }, 'LobbyStudent')
+
+/** A cluster-wide parameter of a mission. */
+export const LobbyParameter = schema({ name: t.string(), value: t.number() }, 'LobbyParameter')
+
+export const LobbyTrendRound = schema({ round: t.number(), met: t.number(), made: t.number() }, 'LobbyTrendRound')
+
+/** A `MistakeTrend`. */
+export const LobbyTrend = schema(
+  { code: t.string(), missionId: t.string(), rounds: t.array(LobbyTrendRound) },
+  'LobbyTrend',
+)
+
+/** An `ActiveSlide`. Of the fields after `kind`, only those that a `Slide` of that kind has are set. */
+export const LobbySlide = schema(
+  {
+    sinceMs: t.float64(),
+    isBlanked: t.boolean(),
+    kind: t.string(),
+    card: t.string().optional(),
+    sheet: t.string().optional(),
+    minutes: t.number().optional(),
+    question: t.number().optional(),
+    count: t.number().optional(),
+    trends: t.array(LobbyTrend),
+    sheets: t.array('string'),
+    missionId: t.string().optional(),
+    puzzle: t.string().optional(),
+    part: t.string().optional(),
+    /** A `StorySubject` is in `subject` if it is a word, and in `subjectCluster` if it is a cluster's index. */
+    subject: t.string().optional(),
+    subjectCluster: t.number().optional(),
+    frame: t.number().optional(),
+    title: t.string().optional(),
+    markdown: t.string().optional(),
+  },
+  'LobbySlide',
+)
+export type LobbySlide = SchemaType<typeof LobbySlide>
+
 export const Lobby = schema(
   {
     title: t.string(),
@@ -47,8 +88,8 @@ export const Lobby = schema(
     clusterSize: t.number(),
     /** Length of the next round, in wall-clock minutes. */
     minutes: t.number(),
-    /** Cluster-wide parameters for the next round, as JSON. */
-    chosen: t.string(),
+    /** Cluster-wide parameters for the next round. */
+    chosen: t.array(LobbyParameter),
     /** The start position of the next round, or '' for the mission's initial state. */
     position: t.string(),
     /** Whether all clusters use the same seed in the next round. */
@@ -78,12 +119,11 @@ export const Lobby = schema(
     sharedLaptops: t.boolean(),
     /** Whether the join page asks for real names. */
     realNames: t.boolean(),
-    /** The slide shown between rounds: an `ActiveSlide` as JSON, or '' for none. */
-    shown: t.string(),
+    /** The slide shown between rounds, if any. */
+    shown: t.ref(LobbySlide).optional(),
     /** Number of connected students. */
     here: t.number(),
-    /** The connected students who have no seat, as a JSON array of `{ student, name }`. */
-    waiting: t.string(),
+    waiting: t.array(LobbyStudent),
     clusters: t.array(LobbyCluster),
   },
   'Lobby',

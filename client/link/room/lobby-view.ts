@@ -1,7 +1,7 @@
 import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
-import type { Lobby } from '#shared/wire/lobby.ts'
-import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
+import type { Lobby, LobbySlide } from '#shared/wire/lobby.ts'
+import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
 import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
 import type { SimVersions } from '#shared/recording/format.ts'
@@ -91,7 +91,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     clusterSize: state.clusterSize,
     minutes: state.minutes,
     sameSeed: state.sameSeed,
-    chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
+    chosen: Object.fromEntries([...state.chosen].map(({ name, value }) => [name, value])),
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     stage: STAGES.find(each => each === state.stage),
@@ -106,13 +106,13 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,
     here: state.here,
-    waiting: JSON.parse(state.waiting || '[]') as WaitingStudent[],
+    waiting: [...state.waiting].map(({ student, name }) => ({ student, name })),
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
     scoresLive: state.scoresLive,
     projectorHidesFaults: state.projectorHidesFaults,
     standInAfterS: state.standInAfterS,
-    ...(state.shown ? { shown: JSON.parse(state.shown) as ActiveSlide } : {}),
+    ...(state.shown ? { shown: toActiveSlide(state.shown) } : {}),
     clusters: [...state.clusters].map(cluster => ({
       name: cluster.name,
       seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role, table, tableSize }) => ({
@@ -127,6 +127,37 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     })),
     readAtMs: isTimerUnchanged ? previous.readAtMs : nowMs,
   }
+}
+
+function toActiveSlide(state: LobbySlide): ActiveSlide {
+  const { sinceMs, isBlanked, kind } = state
+  const fields = {
+    kind,
+    card: state.card,
+    sheet: state.sheet,
+    minutes: state.minutes,
+    question: state.question,
+    count: state.count,
+    missionId: state.missionId,
+    puzzle: state.puzzle,
+    part: state.part,
+    frame: state.frame,
+    title: state.title,
+    markdown: state.markdown,
+    subject: state.subjectCluster ?? state.subject,
+    sheets: kind === 'home' ? [...state.sheets] : undefined,
+    trends:
+      kind === 'mistakes'
+        ? [...state.trends].map(trend => ({
+            code: trend.code,
+            missionId: trend.missionId,
+            rounds: [...trend.rounds].map(({ round, met, made }) => ({ round, met, made })),
+          }))
+        : undefined,
+  }
+  // The server has set exactly the fields of a valid slide.
+  const slide = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Slide
+  return { slide, sinceMs, isBlanked }
 }
 
 /** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */

@@ -69,7 +69,7 @@ describe.skipIf(isMissing('headless'))('the instructor view outside a round', ()
     await pressSpaceFor(page, 'Start the puzzle')
     const { running } = await instructor.first('session', message => message.running !== null)
     expect(running?.plan.mission.missionId).toBe('lease')
-    await until('the puzzle', () => instructor.lobby.shown.includes('gc-pause'))
+    await until('the puzzle', () => instructor.lobby.shown?.puzzle?.includes('gc-pause'))
   })
 
   test("hides the co-instructor's link until it is asked for", async () => {

@@ -111,7 +111,7 @@ describe('the class lifecycle', () => {
     expect((await late.first('self')).self.id).toBe('C')
     await until('the bot gives way', () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
     await joinAt(server.url, opened.code, { role: 'student', name: 'Too late' })
-    await expect.poll(() => JSON.parse(instructor.lobby.waiting)).toMatchObject([{ name: 'Too late' }])
+    await expect.poll(() => instructor.lobby.waiting.toJSON()).toMatchObject([{ name: 'Too late' }])
     await expectOk(instructor.command({ kind: 'end' }))
   })
 

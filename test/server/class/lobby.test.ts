@@ -1,5 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { expect, test } from 'vitest'
+import { Encoder, Reflection } from '@colyseus/schema'
+import { describe, expect, test } from 'vitest'
+import { toLobbyView } from '#client/link/room/lobby-view.ts'
+import type { LobbyView } from '#client/link/room/lobby-view.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import type { Slide } from '#shared/classroom/session/slides.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '#server/class/lobby.ts'
@@ -42,6 +47,67 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
   expect(elapsedAfter(47_800)).toBe(47_000)
   round.running = false
   expect([elapsedAfter(49_900), elapsedAfter(50_100)]).toEqual([49_000, 50_000])
+})
+
+describe('the child schemas', () => {
+  const base = createClassRecord(firstMission, 'Title')
+  /** Every field of every kind of slide. */
+  const SLIDES: { [Kind in Slide['kind']]: Required<Extract<Slide, { kind: Kind }>> } = {
+    code: { kind: 'code' },
+    blank: { kind: 'blank' },
+    card: { kind: 'card', card: 'quorum' },
+    sheet: { kind: 'sheet', sheet: 'partition-table', minutes: 3, question: 2 },
+    sentences: { kind: 'sentences', count: 0 },
+    mistakes: {
+      kind: 'mistakes',
+      trends: [{ code: 'double-vote', missionId: 'election', rounds: [{ round: 1, met: 4, made: 0 }] }],
+    },
+    terms: { kind: 'terms' },
+    home: { kind: 'home', sheets: ['one', 'two'] },
+    demo: { kind: 'demo', missionId: 'election' },
+    puzzle: { kind: 'puzzle', puzzle: 'gc-pause' },
+    result: { kind: 'result', part: 'story', subject: 0, frame: 0 },
+    text: { kind: 'text', title: '', markdown: '# ¿Qué?' },
+  }
+
+  /** Returns a function that writes a record into one lobby, and returns what a page then sees and the patch's size. */
+  function connectPage(): (record: ClassRecord) => { view: LobbyView; patchBytes: number } {
+    const lobby = new Lobby()
+    const encoder = new Encoder(lobby)
+    const decoder = Reflection.decode<Lobby>(Reflection.encode(encoder))
+    return record => {
+      const context = { id: 'K7QX2M', record, round: null, connectedIds: new Set(), roundLoader: { loadState: '' } }
+      writeLobby(lobby, context as unknown as ClassSession)
+      const patch = encoder.encode()
+      decoder.decode(patch)
+      encoder.discardChanges()
+      const view = toLobbyView(decoder.state, 0, null)
+      // The demo class passes on a plain copy instead.
+      expect(toLobbyView(lobby.toJSON() as unknown as Lobby, 0, null)).toStrictEqual(view)
+      return { view, patchBytes: patch.length }
+    }
+  }
+
+  test('carry every slide to a page unchanged, once, and then its removal', () => {
+    const write = connectPage()
+    const variants: Slide[] = [
+      { kind: 'result', part: 'story', subject: 'class' },
+      { kind: 'result', part: 'chart' },
+      { kind: 'mistakes', trends: [] },
+    ]
+    for (const [index, slide] of [...Object.values(SLIDES), ...variants].entries()) {
+      const shown = { slide, sinceMs: 1_800_000_000_001, isBlanked: index % 2 === 0 }
+      expect(write({ ...base, shown }).view.shown).toStrictEqual(shown)
+      expect(write({ ...base, shown }).patchBytes).toBe(0)
+    }
+    expect(write(base).view).not.toHaveProperty('shown')
+  })
+
+  test('carry added, changed and removed parameters', () => {
+    const write = connectPage()
+    for (const chosen of [{ r: 1 }, { r: 2, w: 3 }, { w: 3 }, {}])
+      expect(write({ ...base, setup: { ...base.setup, chosen } }).view.chosen).toEqual(chosen)
+  })
 })
 
 /** Creates a paused round with three nodes. `ports` receives its notifications. */

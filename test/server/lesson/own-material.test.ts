@@ -37,7 +37,7 @@ describe('a lesson with own material', () => {
     const { url, code, secret, student, send } = await startLesson(question, slide('SECRET slide'))
     await send({ kind: 'close-question' })
     await student.first('question', message => message.question?.disclosure === 'votes')
-    await until('the slide', () => student.lobby.shown.includes('majority'))
+    await until('the slide', () => student.lobby.shown?.title?.includes('majority'))
     const projected = await httpRequest(url, `/api/projector/${code}`, { keys: [secret] })
     expect(
       JSON.stringify([student.all('question'), student.all('session'), student.lobby, projected.body]),
@@ -87,7 +87,7 @@ describe('editing the running lesson', () => {
     const { student, send } = await startLesson(slide('One'), slide('Two'), question, slide('Three'))
     await send({ kind: 'session-go', step: 0, cue: 2 })
     await send({ kind: 'session-edit', plan: lessonOf(slide('One'), slide('Two'), slide('Three')), origins: [0, 1, 3] })
-    await expect.poll(() => student.lobby.shown).toContain('Two')
+    await expect.poll(() => student.lobby.shown?.title).toBe('Two')
     await expect.poll(() => student.all('question').at(-1)?.question).toBeNull()
   })
 })

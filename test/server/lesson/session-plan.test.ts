@@ -21,7 +21,7 @@ test('the current slide and session progress survive a restart, and students nev
   await expectOk(instructor.command({ kind: 'end' }))
   await instructor.first('session', ({ running }) => running?.at.step === 3 && running.at.cue === 0)
   await expectOk(instructor.command({ kind: 'session-go', step: 4, cue: 0 }))
-  await until('the sheet', () => students[0]?.lobby.shown.includes('partition-table'))
+  await until('the sheet', () => students[0]?.lobby.shown?.sheet === 'partition-table')
   const { running } = await instructor.first('session', message => message.running?.at.step === 4)
   expect(students[0]?.all('session')).toEqual([])
   await first.stop()
