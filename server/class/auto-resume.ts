@@ -1,5 +1,5 @@
 import { inputsOf } from '#shared/recording/format.ts'
-import type { ServerReason } from '#shared/wire/errors.ts'
+import type { PauseReason } from '#shared/wire/errors.ts'
 import type { Round } from '../round/round.ts'
 import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
@@ -20,7 +20,7 @@ interface Wait {
   /** The ids of the students who were playing their own nodes, or of all who have a seat if none was. */
   readonly players: readonly string[]
   /** The reason to display if the round stays paused. */
-  readonly reason: ServerReason
+  readonly reason: PauseReason
   readonly timer: ReturnType<typeof setTimeout>
 }
 
@@ -50,7 +50,7 @@ export class AutoResume {
    * Starts to wait for the students of the current round. `interruptedAtMs` is on the clock of `now`. If they are not
    * back in time, the round stays paused with `reason`.
    */
-  start(interruptedAtMs: number, reason: ServerReason): void {
+  start(interruptedAtMs: number, reason: PauseReason): void {
     this.dispose()
     const { round, record } = this.#class
     if (round === null || round.over) return
@@ -91,7 +91,7 @@ export class AutoResume {
     return round === this.#class.round && round.isWaitingForStudents
   }
 
-  async #resume(round: Round, reason: ServerReason): Promise<void> {
+  async #resume(round: Round, reason: PauseReason): Promise<void> {
     await round.run(null).catch(ignoreNotStored)
     if (round.running)
       this.#class.connections.notifyInstructors({ reason: { code: 'resumed-after-interruption' }, kind: 'info' })
@@ -104,7 +104,7 @@ export class AutoResume {
   }
 
   /** Logs the pause, so that a later restart does not resume the round either. */
-  #stayPaused(round: Round, reason: ServerReason): void {
+  #stayPaused(round: Round, reason: PauseReason): void {
     this.#inBackground(round.pause(null))
     this.#class.failures.explainPause(reason)
   }

@@ -1,10 +1,10 @@
 import { logger } from '#platform'
 import type { ClassContext } from './context.ts'
-import type { ServerReason } from '#shared/wire/errors.ts'
+import type { PauseReason } from '#shared/wire/errors.ts'
 
 interface Dependencies extends Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'> {
   /** Starts to wait for the students of a round that was interrupted at `interruptedAtMs`. */
-  readonly autoResume: { start(interruptedAtMs: number, reason: ServerReason): void }
+  readonly autoResume: { start(interruptedAtMs: number, reason: PauseReason): void }
 }
 
 /** Handles failures in a class by pausing the round and notifying the users. */
@@ -23,7 +23,7 @@ export class FailureHandler {
    * Reports a bug and pauses the round. Other classes are unaffected. `what` names the part that failed and starts the
    * log message, such as "The round".
    */
-  reportBug(what: string, error: unknown, reason: ServerReason = { code: 'paused-by-bug' }): void {
+  reportBug(what: string, error: unknown, reason: PauseReason = { code: 'paused-by-bug' }): void {
     logger.error({ class: this.#context.id, err: error }, `${what} failed with an internal error.`)
     this.#freeze(reason)
   }
@@ -31,7 +31,7 @@ export class FailureHandler {
   diskFailed(why: string, isRefusal: boolean): void {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
     this.#interruptedAtMs = this.#context.round?.running === true ? this.#now() : null
-    const reason: ServerReason = { code: isRefusal ? 'storage-refused' : 'disk-failed' }
+    const reason: PauseReason = { code: isRefusal ? 'storage-refused' : 'disk-failed' }
     this.#freeze(reason)
     this.#context.connections.notifyStudents({ reason, kind: 'warning' })
   }
@@ -49,13 +49,13 @@ export class FailureHandler {
   }
 
   /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */
-  explainPause(reason: ServerReason): void {
+  explainPause(reason: PauseReason): void {
     this.#context.round?.explain(reason)
     this.#context.connections.notifyInstructors({ reason, kind: 'info' })
     this.#context.changed()
   }
 
-  #freeze(reason: ServerReason): void {
+  #freeze(reason: PauseReason): void {
     this.#context.round?.freeze(reason)
     this.#context.connections.notifyInstructors({ reason, kind: 'warning' })
     this.#context.changed()

@@ -15,6 +15,7 @@ import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
 import {
   LobbyCluster,
   LobbyParameter,
+  LobbyPauseReason,
   LobbySeat,
   LobbySlide,
   LobbyStudent,
@@ -26,7 +27,6 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
-import { encodeReason } from '#shared/wire/errors.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
@@ -62,7 +62,6 @@ export function lobbyFields({
     sameSeed: record.setup.sameSeed === true,
     position: record.setup.position ?? '',
     paused,
-    pauseReason: paused && round?.pauseReason ? encodeReason(round.pauseReason) : '',
     loadState,
     recordedSimVersion: simVersions?.recorded ?? 0,
     currentSimVersion: simVersions?.current ?? 0,
@@ -99,6 +98,8 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
     advancedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
   assign(lobby, isOnlyTimeChanged && !forceTime ? others : { ...others, elapsedMs })
+  const pauseReason = (others.paused && round?.pauseReason) || undefined
+  lobby.pauseReason = childFor(pauseReason, lobby.pauseReason, reason => new LobbyPauseReason(reason))
   const waiting = findWaitingStudents(record, connectedIds).map(({ id, name }) => ({
     student: id,
     name: nameInGame(name),
@@ -106,8 +107,7 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
   assignList(lobby.waiting, waiting, () => new LobbyStudent())
   const chosen = Object.entries(record.setup.chosen ?? {}).map(([name, value]) => ({ name, value }))
   assignList(lobby.chosen, chosen, () => new LobbyParameter())
-  if ((lobby.shown && slideSources.get(lobby.shown)) !== record.shown)
-    lobby.shown = record.shown && toLobbySlide(record.shown)
+  lobby.shown = childFor(record.shown, lobby.shown, toLobbySlide)
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
   const tables = tablesOf(record)
@@ -146,11 +146,23 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
   }
 }
 
-/** What each `LobbySlide` was made from. Class records are immutable, so the same object means the same slide. */
-const slideSources = new WeakMap<LobbySlide, ActiveSlide>()
+/** The immutable value from which `childFor` made each child schema. */
+const sources = new WeakMap<object, object>()
 
-function toLobbySlide(source: ActiveSlide): LobbySlide {
-  const { slide, sinceMs, isBlanked } = source
+/** Returns the child schema for an optional value: `current` if that was made from it, so that nothing is sent. */
+function childFor<Source extends object, Child extends object>(
+  source: Source | undefined,
+  current: Child | undefined,
+  create: (source: Source) => Child,
+): Child | undefined {
+  if (source === undefined) return undefined
+  if (current !== undefined && sources.get(current) === source) return current
+  const child = create(source)
+  sources.set(child, source)
+  return child
+}
+
+function toLobbySlide({ slide, sinceMs, isBlanked }: ActiveSlide): LobbySlide {
   const result = new LobbySlide({ sinceMs, isBlanked, kind: slide.kind })
   if (slide.kind === 'mistakes') {
     for (const { code, missionId, rounds } of slide.trends) {
@@ -166,7 +178,6 @@ function toLobbySlide(source: ActiveSlide): LobbySlide {
       ...(typeof subject === 'number' ? { subjectCluster: subject } : { subject }),
     })
   } else assign<LobbySlide>(result, slide)
-  slideSources.set(result, source)
   return result
 }
 

@@ -21,7 +21,7 @@ import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
+import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
 
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
@@ -143,7 +143,7 @@ export class Round {
     return this.#state.is === 'running' && !this.over
   }
   /** Why the server stopped the round, or null if it is running or was paused by a user. */
-  get pauseReason(): ServerReason | null {
+  get pauseReason(): PauseReason | null {
     return 'why' in this.#state ? this.#state.why : null
   }
   /** Whether the round was interrupted, and will resume by itself once its students are back. */
@@ -273,14 +273,14 @@ export class Round {
    * Pauses immediately without writing to the log, so it also works when the log is failing. `pauseReason` is null
    * if a user paused the round.
    */
-  freeze(pauseReason: ServerReason | null): void {
+  freeze(pauseReason: PauseReason | null): void {
     this.#state = state.pauseWithReason(this.#state, pauseReason)
     for (const cluster of this.clusters) cluster.pause(this.#ports.now())
     this.#reschedule()
   }
 
   /** Replaces the reason why the round is stopped. */
-  explain(pauseReason: ServerReason): void {
+  explain(pauseReason: PauseReason): void {
     state.setPauseReason(this.#state, pauseReason)
   }
 

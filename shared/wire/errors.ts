@@ -6,6 +6,10 @@ import type { ServerError, ServerReason } from '../classroom/errors.ts'
 
 export type { ServerError, ServerReason }
 
+/** A reason that fits the lobby's `LobbyPauseReason`: it has no parameter other than `cluster`. */
+export type PauseReason = WithinFields<ServerReason, 'code' | 'cluster'>
+type WithinFields<Reason, Field> = Reason extends unknown ? (keyof Reason extends Field ? Reason : never) : never
+
 /** The body of an HTTP error response. */
 export interface ErrorBody {
   /** The HTTP status. The Colyseus SDK expects it under this name. */
@@ -16,8 +20,8 @@ export interface ErrorBody {
 }
 
 /**
- * Encodes a reason for the places that carry only a string: the lobby's pause reason, a Colyseus join error and a
- * WebSocket close reason. A close reason is limited to 123 bytes.
+ * Encodes a reason for the places that carry only a string: a Colyseus join error and a WebSocket close reason. A
+ * close reason is limited to 123 bytes.
  */
 export const encodeReason = (reason: ServerReason): string => JSON.stringify(reason)
 

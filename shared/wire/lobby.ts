@@ -68,6 +68,9 @@ export const LobbySlide = schema(
 )
 export type LobbySlide = SchemaType<typeof LobbySlide>
 
+/** A `PauseReason`. */
+export const LobbyPauseReason = schema({ code: t.string(), cluster: t.string().optional() }, 'LobbyPauseReason')
+
 export const Lobby = schema(
   {
     title: t.string(),
@@ -95,8 +98,8 @@ export const Lobby = schema(
     /** Whether all clusters use the same seed in the next round. */
     sameSeed: t.boolean(),
     paused: t.boolean(),
-    /** Why the server paused the round by itself, encoded by `encodeReason`. Otherwise ''. */
-    pauseReason: t.string(),
+    /** Why the server paused the round by itself, if it did. */
+    pauseReason: t.ref(LobbyPauseReason).optional(),
     /** A `RoundLoadState`. */
     loadState: t.string(),
     /** The `SimVersions` of a round that another simulation version recorded. Both are 0 for any other round. */

@@ -47,7 +47,8 @@ export interface LobbyView {
   /** The start position. Undefined for the mission's normal start. */
   position?: string | undefined
   paused: boolean
-  pauseReason: string
+  /** Why the server paused the round by itself, if it did: a `PauseReason`. */
+  pauseReason?: { code: string; cluster?: string | undefined }
   loadState: RoundLoadState
   /** Present if the round is unreadable because another simulation version recorded it. */
   simVersions?: SimVersions
@@ -97,7 +98,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     stage: STAGES.find(each => each === state.stage),
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
-    pauseReason: state.pauseReason,
+    ...(state.pauseReason && { pauseReason: { code: state.pauseReason.code, cluster: state.pauseReason.cluster } }),
     loadState: ROUND_LOAD_STATES.find(each => each === state.loadState) ?? '',
     ...(state.currentSimVersion > 0
       ? { simVersions: { recorded: state.recordedSimVersion, current: state.currentSimVersion } }

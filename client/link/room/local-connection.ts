@@ -138,7 +138,6 @@ export function createLocalConnection(
     sameSeed: false,
     chosen: {},
     paused: false,
-    pauseReason: '',
     loadState: '',
     speed: clock.speed,
     elapsedMs: 0,

@@ -45,7 +45,6 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     sameSeed: false,
     chosen: {},
     paused: false,
-    pauseReason: '',
     loadState: '',
     speed: 1,
     elapsedMs: 0,

@@ -7,7 +7,6 @@ import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { decodeReason } from '#shared/wire/errors.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
@@ -74,7 +73,7 @@ describe('a server killed in the middle of a round', () => {
     expect(second.out()).toContain('One class was restored.')
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
-    await until('the reason', () => decodeReason(host2.lobby.pauseReason)?.code === 'waiting-for-students')
+    await until('the reason', () => host2.lobby.pauseReason?.code === 'waiting-for-students')
     for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,

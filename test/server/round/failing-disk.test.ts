@@ -3,7 +3,6 @@ import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { decodeReason } from '#shared/wire/errors.ts'
 import {
   createTestClass,
   expectOk,
@@ -85,7 +84,7 @@ describe('when the disk fails', () => {
     expect(await students[0]!.first('notice')).toMatchObject({ reason: { code: 'disk-failed' } })
     await until(
       'the pause, and why',
-      () => instructor.lobby.paused && decodeReason(instructor.lobby.pauseReason)?.code === 'disk-failed',
+      () => instructor.lobby.paused && instructor.lobby.pauseReason?.code === 'disk-failed',
     )
     failures = {}
     await instructor.first('notice', item => 'reason' in item && item.reason.code === 'resumed-after-interruption')
@@ -93,10 +92,10 @@ describe('when the disk fails', () => {
       ok: false,
       reason: textOf({ code: 'write-failed' }),
     })
-    await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === '')
+    await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === undefined)
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     await expectOk(instructor.command({ kind: 'pause' }))
-    await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.pauseReason === '')
+    await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.pauseReason === undefined)
     await expectOk(instructor.command({ kind: 'end' }))
     const facts = await until('the end', () => {
       const all = instructor.all('facts').flatMap(item => item.facts)
@@ -116,7 +115,7 @@ describe('when the disk fails', () => {
     expect(await instructor.first('notice', item => item.kind === 'info')).toMatchObject({
       reason: { code: 'disk-full' },
     })
-    await until('why it stands still', () => decodeReason(instructor.lobby.pauseReason)?.code === 'disk-full')
+    await until('why it stands still', () => instructor.lobby.pauseReason?.code === 'disk-full')
     failures = {}
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -144,7 +143,7 @@ describe('when the disk fails', () => {
     failures = {}
     await startRound(instructor, 3)
     failures = { append: 'storage-refused' }
-    await until('the pause', () => decodeReason(instructor.lobby.pauseReason)?.code === 'storage-refused')
+    await until('the pause', () => instructor.lobby.pauseReason?.code === 'storage-refused')
     failures = {}
     await expectOk(instructor.command({ kind: 'resume' }))
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))

@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { decodeReason } from '#shared/wire/errors.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { Button, Stage } from '../../../components/index.ts'
@@ -144,7 +143,7 @@ function StageStatus({ session, lobby, cluster }: SessionProps & { cluster: Obse
         </time>{' '}
         {texts.stage.intoRound}
       </span>
-      {lobby.paused && <b>{describePause(lobby.pauseReason)}</b>}
+      {lobby.paused && <b>{lobby.pauseReason ? formatReason(lobby.pauseReason) : texts.stage.paused}</b>}
     </p>
   )
 }
@@ -187,9 +186,4 @@ function describeSeats(
       return texts.stage.clock({ offset: formatOffset(cluster.observer.offsetMs(node, nowMs)) })
     },
   }
-}
-
-function describePause(encodedReason: string): string {
-  const reason = decodeReason(encodedReason)
-  return reason === null ? texts.stage.paused : formatReason(reason)
 }

@@ -5,7 +5,6 @@ import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { decodeReason } from '#shared/wire/errors.ts'
 import { texts } from '#text/play'
 
 /**
@@ -75,9 +74,9 @@ export function Announcement({ game }: { game: StudentSession }) {
 
 /** Says that the round is paused. `onResume` is set if the student can resume it. */
 export function PauseNotice({ lobby, onResume }: { lobby: LobbyView; onResume: (() => void) | undefined }) {
-  const isWaiting = decodeReason(lobby.pauseReason)?.code === 'waiting-for-students'
+  const isWaiting = lobby.pauseReason?.code === 'waiting-for-students'
   const serverText = isWaiting ? texts.waitingForStudents : texts.stoppedItself
-  const instructorText = lobby.pauseReason === '' ? texts.stopped : serverText
+  const instructorText = lobby.pauseReason === undefined ? texts.stopped : serverText
   return (
     <div class="pause-notice" role="status">
       <p>
