@@ -212,6 +212,8 @@ export class ClassSession implements CommandContext {
     const ending = this.lessonTimeout.check()
     if (ending !== null) await Promise.race([ending, sleep(JOIN_WAIT_MS_MAX)])
     if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
+    // The page gave up while it waited, and has probably started another join.
+    if (page.isClosed?.() === true) throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     const who = this.#requireAdmission(options)
     this.network ||= page.network ?? ''
     if (who.role === 'instructor') await this.#admitInstructor(who, page, options)

@@ -20,6 +20,7 @@ import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
 import type { CheckedSocket } from './checked-socket.ts'
 import { writeLobby } from '../class/lobby.ts'
+import { JoinTurns } from './join-turns.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -96,6 +97,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   #session: ClassSession | null = null
   readonly #joined = new Map<string, Member>()
   readonly #share = new LoopShare(() => performance.now())
+  readonly #joinTurns = new JoinTurns()
   /** Set while a change of the class waits for the next patch. */
   #pendingChange: { renewsTime: boolean } | null = null
 
@@ -168,7 +170,11 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       join.role === 'student' ? join.pageLoadId : join.device,
     )
     try {
-      const who = await session.join(join, page)
+      const admit = (): Promise<Identity> => session.join(join, page)
+      const isAbandoned = (): boolean => socketOf(client).readyState !== WebSocket.OPEN
+      // Everybody waits for the instructor, whose joins have their own rate limit.
+      const who = await (join.role === 'instructor' ? admit() : this.#joinTurns.run(isAbandoned, admit))
+      if (who === null) throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
       socketOf(client).on('malformed', () => this.#runInTurn(client, () => this.#closeMalformed(client)))
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
       this.#patchSoon(session, true)

@@ -207,6 +207,19 @@ describe('room connection', () => {
     expect(new Set(gapsMs.slice(-4).map(Math.round)).size).toBeGreaterThan(1)
   })
 
+  test.each([null, 502, JOIN_ERROR_CODES.unavailable])(
+    'keeps trying through a minute of failures with %s',
+    async code => {
+      const link = await connectStudent()
+      for (let n = 0; n < 100; n++) room.refusals.push(new DialError('', code))
+      room.events?.closed(1006, '')
+      await advance(60_000)
+      room.refusals.length = 0
+      await advance(3_000)
+      expect(link.state.value).toBe('live')
+    },
+  )
+
   test('does not reconnect after another tab takes the seat', async () => {
     const link = await connectStudent()
     room.events?.closed(CLOSE_CODES.replaced, 'Opened elsewhere.')
