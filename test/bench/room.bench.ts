@@ -8,6 +8,7 @@ import { matchDeliveries } from './delay/match.ts'
 import { INSTRUCTOR_PAGE } from './delay/frame-log.ts'
 import { LoadClass } from './delay/load-class.ts'
 import { frameTypeOf } from './delay/load-client.ts'
+import { isUnreliable } from './delay/stall-detector.ts'
 import { BARE, measureBareCpuMs, runBareServer } from './room/bare-server.ts'
 import type { Frames } from './room/bare-server.ts'
 import { runSustainedLoad } from './room/sustained-load.ts'
@@ -15,11 +16,12 @@ import { forkBenchProcess, sleep, percentile, serve, SERVE, nextMessage, request
 import { printReport } from './measure.ts'
 
 /**
- * Load test of a whole school on one core: classes of 40 in clusters of five, with students who click at human speed
+ * Load test of a whole school on one core: classes of 40 in clusters of five, with students who answer the protocol
  * and ping like real pages. The added delay is the time between two students' frames minus the latency that the
  * simulation drew. The reference for CPU time is a bare `ws` server that carries the same traffic, and the reference
  * for the delay is a bare `setTimeout` in another process.
  *
+ * `--human-pace` makes every student act about six times a minute, whatever the protocol asks of them.
  * `--postgres` uses a temporary PostgreSQL instead of SQLite and reports its load. `--profile` prints the server's time
  * by subsystem instead. `--minutes M` plays round after round and watches for lost connections and memory growth.
  */
@@ -30,6 +32,7 @@ const STUDENTS = 2_000
 const STUDENTS_MAX = 4_000
 const SETTLE_MS = 15_000
 const SECONDS = 40
+const HUMAN_ACTS_PER_MINUTE = 6
 /** The limits on time are multiples of the references. The traffic to a student does not depend on the machine. */
 const LIMITS = { addedP99Ratio: 15, cpuRatio: 2, kbPerSecond: 2 }
 /** Maximum WebSocket framing overhead of a server message. */
@@ -43,7 +46,7 @@ else await measure()
 
 function usageError(): never {
   process.stderr.write(
-    `Usage: npm run bench -- room [--students N] [--seconds S] [--postgres] [--profile] [--minutes M] [--json]\nN is from ${CLASS_SIZE} to ${STUDENTS_MAX} (default ${STUDENTS}), S from 10 to 120 (default ${SECONDS}), and M from 10 to 60.\n`,
+    `Usage: npm run bench -- room [--students N] [--seconds S] [--human-pace] [--postgres] [--profile] [--minutes M] [--json]\nN is from ${CLASS_SIZE} to ${STUDENTS_MAX} (default ${STUDENTS}), S from 10 to 120 (default ${SECONDS}), and M from 10 to 60.\n`,
   )
   process.exit(2)
 }
@@ -56,7 +59,15 @@ function parseOptions() {
   }
   try {
     const { values } = parseArgs({
-      options: { json: flag, postgres: flag, profile: flag, students: text, seconds: text, minutes: text },
+      options: {
+        json: flag,
+        'human-pace': flag,
+        postgres: flag,
+        profile: flag,
+        students: text,
+        seconds: text,
+        minutes: text,
+      },
     })
     return {
       ...values,
@@ -70,7 +81,7 @@ function parseOptions() {
 }
 
 async function measure(): Promise<void> {
-  const { json, postgres, profile, students, seconds, minutes } = parseOptions()
+  const { json, 'human-pace': isHumanPace, postgres, profile, students, seconds, minutes } = parseOptions()
   const database = postgres ? new DatabaseServer() : null
   await database?.start()
   const child = forkBenchProcess(import.meta.url, SERVE, database?.url())
@@ -87,6 +98,7 @@ async function measure(): Promise<void> {
           faults: [],
           minutes: 60,
           pings: true,
+          actsPerMinute: isHumanPace ? HUMAN_ACTS_PER_MINUTE : undefined,
         }),
     )
     // Start ten classes at a time, because a school does not join all at once.
@@ -97,11 +109,14 @@ async function measure(): Promise<void> {
     if (profile) return await printProfile(loadClasses, child, json)
     const reference = await startReference(import.meta.url)
     const countersBefore = database === null ? null : await readDatabaseCounters(database)
+    const countActs = (): number => loadClasses.reduce((sum, loadClass) => sum + loadClass.acts, 0)
     const before = await requestUsage(child)
+    const actsBefore = countActs()
     const startMs = performance.now()
     await sleep(seconds * 1_000)
     const after = await requestUsage(child)
     const endMs = performance.now()
+    const acts = countActs() - actsBefore
     const timerErrorMs = referenceErrorMs(reference.stop())
     const countersAfter = database === null ? null : await readDatabaseCounters(database)
     await Promise.all(loadClasses.map(loadClass => loadClass.end()))
@@ -119,6 +134,9 @@ async function measure(): Promise<void> {
     const report = {
       students,
       deliveries: added.length,
+      unreliableShare: deliveries.filter(({ uncertaintyMs }) => isUnreliable(uncertaintyMs)).length / added.length,
+      actsPerMinute: acts / students / (elapsedMs / 60_000),
+      refusedActs: loadClasses.reduce((sum, { refused }) => sum + refused, 0),
       added: { p50Ms: percentile(added, 50), p99Ms: percentile(added, 99) },
       ack: { p50Ms: percentile(acks, 50), p99Ms: percentile(acks, 99) },
       cpuShare: cpuMs / elapsedMs,
@@ -149,6 +167,7 @@ async function measure(): Promise<void> {
       [
         row('added to a delivery, ms, half of them', report.added.p50Ms.toFixed(1)),
         row('added to a delivery, ms, 99%', report.added.p99Ms.toFixed(1)),
+        row('deliveries timed during a stall of this process', `${(report.unreliableShare * 100).toFixed(0)}%`),
         row('error of a bare setTimeout, ms, 99%', timerErrorMs.toFixed(1), 'reference'),
         row(
           'added delay against bare setTimeout, 99%',
@@ -176,6 +195,8 @@ async function measure(): Promise<void> {
           `${LIMITS.kbPerSecond}`,
           report.kbPerSecond <= LIMITS.kbPerSecond,
         ),
+        row('actions a minute per student', report.actsPerMinute.toFixed(1)),
+        row('actions refused, in all', `${report.refusedActs}`),
         row('memory, MB', report.rssMb.toFixed(0)),
         row('frames a second, both ways', report.framesPerSecond.toFixed(0)),
         ...Object.entries(report.databasePerSecond).map(([name, rate]) =>

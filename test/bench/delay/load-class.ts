@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
@@ -9,6 +10,7 @@ import { joinAsInstructor } from './load-instructor.ts'
 import type { LoadInstructor } from './load-instructor.ts'
 import type { ClusterObservation } from './match.ts'
 import { ScriptedStudent } from './scripted-student.ts'
+import type { Click } from './scripted-student.ts'
 import { FrameLog } from './frame-log.ts'
 
 /** Describes one class of the load: its size, speed and faults. A null fault parameter means all nodes of a cluster. */
@@ -22,6 +24,8 @@ export interface LoadPlan {
   minutes?: number
   /** Whether the clients ping continuously, as the real pages do. */
   pings?: boolean
+  /** Actions per student and minute, on average. Students whom the protocol gives fewer also change their timeout. */
+  actsPerMinute?: number | undefined
 }
 export interface PlannedFault {
   type: string
@@ -32,9 +36,13 @@ export interface PlannedFault {
 interface Student {
   page: LoadClient
   cluster: number | null
+  /** The actions in response to the protocol that have not yet been counted towards `actsPerMinute`. */
+  uncountedActs: number
 }
 const ROUND_OVER_MS_MAX = 20_000
 const RETRY_DELAY_MS = 200
+/** The election timeouts that students choose from, in seconds. */
+const TIMEOUT_S = { min: 20, max: 40 }
 
 /** Time and size of one frame to or from a page. */
 export interface FrameSize {
@@ -91,6 +99,7 @@ export class LoadClass {
     this.#playing = true
     await this.#command({ kind: 'start', chaos: false })
     await this.#command({ kind: 'speed', speed })
+    for (const [index, student] of this.#students.entries()) this.#keepPace(student, index + 1, Math.random())
     const nodes = NODE_IDS.slice(0, clusterSize)
     for (const { type, params, durationMs } of faults) {
       const resolvedParams = Object.fromEntries(
@@ -151,7 +160,7 @@ export class LoadClass {
       else this.#handleStudentFrame(student, player, frame, number)
     }
     const page = await LoadClient.join(url, code, { role: 'student', name }, frame => deferRead(frame, onFrame))
-    student = { page, cluster: null }
+    student = { page, cluster: null, uncountedActs: 0 }
     this.#students.push(student)
     for (const frame of earlyFrames) this.#handleStudentFrame(student, player, frame, number)
     if (this.plan.pings !== true) return
@@ -171,17 +180,37 @@ export class LoadClass {
       if (actedAtMs !== undefined) this.ackMs.push(frame.atMs - actedAtMs)
     }
     if (message.type === 'recordings') student.cluster = message.body.recordings[0]?.cluster ?? null
-    for (const { afterMs, action } of player.handleMessage(message)) {
-      const timer = setTimeout(() => {
-        this.#timers.delete(timer)
-        if (!this.#playing) return
-        this.acts++
-        const seq = student.page.nextSeq()
-        this.#actedAtMs.set(`${number} ${seq}`, performance.now())
-        this.#recordSent(number, student.page.send('act', { seq, action }))
-      }, afterMs)
-      this.#timers.add(timer)
-    }
+    for (const { afterMs, action } of player.handleMessage(message))
+      this.#whilePlaying(afterMs, () => {
+        student.uncountedActs++
+        this.#act(student, number, action)
+      })
+  }
+
+  /** Makes a student act after `intervals` mean intervals, unless they already have, and so on at random intervals. */
+  #keepPace(student: Student, number: number, intervals: number): void {
+    if (this.plan.actsPerMinute === undefined) return
+    this.#whilePlaying((intervals * 60_000) / this.plan.actsPerMinute, () => {
+      const timeoutMs = 1_000 * randomInt(TIMEOUT_S.min, TIMEOUT_S.max + 1)
+      if (student.uncountedActs > 0) student.uncountedActs--
+      else this.#act(student, number, { kind: 'set-timeout', timeoutMs })
+      this.#keepPace(student, number, 0.5 + Math.random())
+    })
+  }
+
+  #whilePlaying(afterMs: number, work: () => void): void {
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer)
+      if (this.#playing) work()
+    }, afterMs)
+    this.#timers.add(timer)
+  }
+
+  #act({ page }: Student, number: number, action: Click['action']): void {
+    this.acts++
+    const seq = page.nextSeq()
+    this.#actedAtMs.set(`${number} ${seq}`, performance.now())
+    this.#recordSent(number, page.send('act', { seq, action }))
   }
 
   /**
