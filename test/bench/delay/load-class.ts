@@ -41,6 +41,8 @@ interface Student {
 }
 const ROUND_OVER_MS_MAX = 20_000
 const RETRY_DELAY_MS = 200
+/** The share by which the interval between a page's pings varies. */
+const PING_JITTER = 0.1
 /** The election timeouts that students choose from, in seconds. */
 const TIMEOUT_S = { min: 20, max: 40 }
 
@@ -144,7 +146,7 @@ export class LoadClass {
   }
 
   leave(): void {
-    for (const timer of this.#pingTimers) clearInterval(timer)
+    for (const timer of this.#pingTimers) clearTimeout(timer)
     this.#instructor?.page.leave()
     for (const { page } of this.#students) page.leave()
   }
@@ -165,7 +167,14 @@ export class LoadClass {
     for (const frame of earlyFrames) this.#handleStudentFrame(student, player, frame, number)
     if (this.plan.pings !== true) return
     let pings = 0
-    this.#pingTimers.push(setInterval(() => this.#recordSent(number, page.send('ping', { n: ++pings })), PING_EVERY_MS))
+    // Real pages have independent timers. Here, equal intervals would stay together after each stall of this process.
+    const schedulePing = (intervals: number): void => {
+      this.#pingTimers[number - 1] = setTimeout(() => {
+        this.#recordSent(number, page.send('ping', { n: ++pings }))
+        schedulePing(1 + PING_JITTER * (2 * Math.random() - 1))
+      }, intervals * PING_EVERY_MS)
+    }
+    schedulePing(Math.random())
   }
 
   #recordSent(page: number, bytes: number): void {
