@@ -18,7 +18,7 @@ import type { IdempotencyKey, ClusterLog } from './round-log.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
-import { onTick } from './shared-tick.ts'
+import { createSchedule, onTick } from './shared-tick.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
@@ -70,8 +70,6 @@ export class Round {
   #closed = 0
   /** Unsubscribes from the shared tick, on which a running round checks whether watermarks are due. */
   #stopTicks: (() => void) | null = null
-  #lastTimesMs = 0
-  #lastLobbyMs = 0
   /** Whether a seat has changed its player since the lobby was last notified. */
   #hasSeatChanged = false
   #speed: number
@@ -346,19 +344,26 @@ export class Round {
       return
     }
     this.#watermarks.writeAhead(this.#ports.now())
-    this.#stopTicks ??= onTick(() => this.#tick())
+    this.#stopTicks ??= this.#startTicks()
   }
 
-  #tick(): void {
-    if (!this.running) return this.#reschedule()
-    const wallMs = this.#ports.now()
-    this.#watermarks.writeAhead(wallMs)
-    if (wallMs - this.#lastTimesMs < TICK_INTERVAL_MS) return
-    this.#lastTimesMs = wallMs
-    this.#instructorFeed.tick(wallMs)
-    if (wallMs - this.#lastLobbyMs < LOBBY_REFRESH_INTERVAL_MS) return this.#ports.timeAdvanced()
-    this.#lastLobbyMs = wallMs
-    this.#ports.changed()
+  /** Starts the periodic work of a running round, and returns a function that stops it. */
+  #startTicks(): () => void {
+    const areViewsDue = createSchedule(TICK_INTERVAL_MS)
+    const isLobbyDue = createSchedule(LOBBY_REFRESH_INTERVAL_MS)
+    const updateViews = (): void => {
+      if (!this.running) return
+      const wallMs = this.#ports.now()
+      this.#instructorFeed.tick(wallMs)
+      if (isLobbyDue(wallMs)) this.#ports.changed()
+      else this.#ports.timeAdvanced()
+    }
+    return onTick(() => {
+      if (!this.running) return this.#reschedule()
+      const wallMs = this.#ports.now()
+      this.#watermarks.writeAhead(wallMs)
+      if (areViewsDue(wallMs)) this.share.run(updateViews)
+    })
   }
 
   /** Notifies the lobby of seat changes. In a running round, an input is applied slightly after it is persisted. */

@@ -18,3 +18,18 @@ export function onTick(listener: () => void): () => void {
     timer = null
   }
 }
+
+/**
+ * Returns a function that says whether periodic work is due at a wall time in ms: at the first call, and then once per
+ * interval. The intervals count from that first call. If they counted from the last run, every stall of the server
+ * would move more rounds' work into the same tick, where it would stay.
+ */
+export function createSchedule(intervalMs: number): (wallMs: number) => boolean {
+  let dueMs: number | null = null
+  return wallMs => {
+    dueMs ??= wallMs
+    if (wallMs < dueMs) return false
+    dueMs += intervalMs * (1 + Math.floor((wallMs - dueMs) / intervalMs))
+    return true
+  }
+}

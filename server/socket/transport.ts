@@ -16,6 +16,11 @@ import type { ProxyTrust } from '../infra/proxies.ts'
 
 /** Interval between heartbeat pings on each connection. */
 const PING_MS = 3_000
+/**
+ * Each interval varies by up to this much. Pings that fall due during a stall of the server are sent together, and
+ * would otherwise stay together for good.
+ */
+const PING_JITTER_MS = 100
 /** Length of a ping's nonce. A UUID's first eight characters are all random, and Node generates UUIDs in batches. */
 const NONCE_LENGTH = 8
 /** The number of unanswered pings after which a connection is considered dead. */
@@ -95,7 +100,7 @@ export class ClassTransport extends WebSocketTransport {
       const nonce = randomUUID().slice(0, NONCE_LENGTH)
       unanswered.push(nonce)
       socket.ping(nonce)
-      timer = setTimeout(sendPing, PING_MS)
+      timer = setTimeout(sendPing, PING_MS + PING_JITTER_MS * (2 * Math.random() - 1))
     }
     // Stagger the first ping, so that pings are spread out even if all browsers reconnect at once after a restart.
     let timer = setTimeout(sendPing, PING_MS * ((++this.#connectionCount * GOLDEN) % 1))
