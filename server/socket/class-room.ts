@@ -33,10 +33,11 @@ const parseMessage = createMessageParser(missions)
 Encoder.BUFFER_SIZE = 64 * 1024
 
 /**
- * Each patch of the lobby state compares every seat and goes to every page, so a patch per join or leave is quadratic
- * work. In a room with more than this many pages or seats, such changes wait for the periodic patch.
+ * Each patch of the lobby state compares every seat and goes to every page, so a patch per join, leave or stand-in is
+ * quadratic work. In a room with more than this many pages or seats, such changes wait for the periodic patch. The
+ * limit is lower during a round, where that work would delay deliveries.
  */
-const SMALL_ROOM_SIZE_MAX = 50
+const SMALL_ROOM_SIZE_MAX = { betweenRounds: 50, inRound: 12 }
 const PATCH_INTERVAL_MS = 500
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
@@ -144,7 +145,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   #patchSoon(session: ClassSession, renewsTime = false): void {
     const seatCount = session.record.clusters.reduce((sum, { seats }) => sum + seats.length, 0)
-    if (Math.max(this.clients.length, seatCount) <= SMALL_ROOM_SIZE_MAX) this.#patchNow(renewsTime)
+    const sizeMax = SMALL_ROOM_SIZE_MAX[session.record.phase === 'round' ? 'inRound' : 'betweenRounds']
+    if (Math.max(this.clients.length, seatCount) <= sizeMax) this.#patchNow(renewsTime)
     else this.#pendingChange = { renewsTime: true }
   }
 

@@ -99,10 +99,10 @@ test(
   },
 )
 
-test('the last students to leave a large class share their patches of the lobby', async () => {
+test.each([20, 60])('%i students who leave during a round share their patches of the lobby', async count => {
   const server = await startTestServer()
   onTestFinished(() => server.stop())
-  const { instructor, students } = await createTestClass(server.url, 60)
+  const { instructor, students } = await createTestClass(server.url, count)
   await startRound(instructor)
   await expectOk(instructor.command({ kind: 'pause' }))
   let patchCount = 0
