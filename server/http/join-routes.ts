@@ -12,7 +12,7 @@ import { findInstructorRank, findStudentByToken, explainRefusedToken } from '../
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
-import { reserveConnection } from '../socket/reservations.ts'
+import { reserveConnection } from '../ownership/reservations.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { NO_CLASS } from './class-access.ts'
 import { sendError } from './errors.ts'

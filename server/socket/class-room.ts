@@ -74,7 +74,7 @@ interface Member {
 export class ClassRoom extends Room<{ state: Lobby }> {
   override state = new Lobby()
   override autoDispose = false
-  /** Most changes do not wait for this: they are broadcast at once, before the reply to the message that caused them. */
+  /** Most changes do not wait for this: they are sent at once, before the reply to the message that caused them. */
   override patchRate = PATCH_INTERVAL_MS
   /** No entry has a Colyseus validator, which would close the connection: an invalid body is answered with a `nack`. */
   override messages: MessageHandlers = {

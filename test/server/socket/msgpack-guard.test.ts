@@ -101,8 +101,9 @@ describe('classifyMsgpack', () => {
           let value: unknown
           try {
             value = unpack(all)
-          } catch {
-            expect(kind).toBe('complex')
+          } catch (error) {
+            // Colyseus decodes a simple value, and must not fail.
+            if (kind === 'simple') throw error
             return
           }
           expect(countValues(value, all.length)).toBeLessThanOrEqual(all.length)
