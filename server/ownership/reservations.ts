@@ -1,22 +1,29 @@
 // A lesson with slides is the only message that may exceed `MESSAGE_BYTES_MAX`, and only an instructor sends one. `ws`
 // fixes a connection's size limit during the upgrade, when only the session id is known, so that id tells the role.
 
-import { generateId, matchMaker } from '@colyseus/core'
+import { generateId, initializeRoomCache, matchMaker } from '@colyseus/core'
 import type { JoinOptions } from '#shared/wire/messages.ts'
+import { CLASS_ROOM_NAME } from './class-registry.ts'
 
 /** No id that Colyseus generates is as long as this prefix. */
 const INSTRUCTOR_PREFIX = 'instructor-'
 
 /**
- * Reserves a connection to a class's room, or resolves to null if Colyseus lists no such room. The caller must have
- * checked an instructor's key.
+ * Reserves a connection to a class's room on this server. The caller must have checked an instructor's key. `site` is
+ * the host and base path at which the browser reached Netsplit. In a cluster, the reservation names this server's
+ * route below it. `matchMaker.joinById` would read the room's listing, and so fail without Redis.
  */
-export async function reserveConnection(
+export function reserveConnection(
   code: string,
   options: JoinOptions,
-): Promise<matchMaker.ISeatReservation | null> {
-  const room = await matchMaker.getRoomById(code)
-  if (!room) return null
+  site: string,
+): Promise<matchMaker.ISeatReservation> {
+  const { processId, publicAddress } = matchMaker
+  const room = {
+    ...initializeRoomCache({ name: CLASS_ROOM_NAME, processId }),
+    roomId: code,
+    ...(publicAddress && { publicAddress: site + publicAddress }),
+  }
   const auth = options.role === 'instructor' ? { sessionId: INSTRUCTOR_PREFIX + generateId() } : undefined
   return matchMaker.reserveSeatFor(room, options, auth)
 }
