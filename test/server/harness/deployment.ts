@@ -16,7 +16,7 @@ import { Relay } from './relay.ts'
 import { ServerProcesses } from './server-process.ts'
 import type { ServerProcess } from './server-process.ts'
 
-export const SERVER_NAMES = ['one', 'two', 'three'] as const
+const SERVER_NAMES = ['one', 'two', 'three'] as const
 export type ServerName = (typeof SERVER_NAMES)[number]
 
 export const isDeploymentMissing = (): boolean =>

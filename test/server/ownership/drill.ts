@@ -105,7 +105,7 @@ const FAILURES = {
 } satisfies Record<string, (steps: Steps) => Promise<void>>
 
 export type FailureName = keyof typeof FAILURES
-export const FAILURE_NAMES = Object.keys(FAILURES) as FailureName[]
+const FAILURE_NAMES = Object.keys(FAILURES) as FailureName[]
 
 async function untilReady({ servers }: Deployment): Promise<void> {
   for (const { url } of servers) while (!(await fetch(`${url}/readyz`)).ok) await sleep(200)

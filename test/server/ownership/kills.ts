@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks'
 import { inputsOf } from '#shared/recording/format.ts'
-import { decodeReason } from '#shared/wire/errors.ts'
 import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
@@ -38,7 +37,7 @@ export interface KillTestResult {
 /**
  * A student who clicks continuously and, like a browser, resends an unanswered action with the same sequence number.
  */
-export class Clicker {
+class Clicker {
   readonly #name: string
   readonly #value: () => number
   readonly acknowledged: number[] = []
@@ -164,7 +163,7 @@ export async function runKillTest(
       rounds++
     } else {
       // The round resumes by itself, unless the kill came before its start was logged.
-      const needsResume = (): boolean => decodeReason(instructor.lobby.pauseReason)?.code === 'paused-by-restart'
+      const needsResume = (): boolean => instructor.lobby.pauseReason?.code === 'paused-by-restart'
       await until('the round to resume', () => !instructor.lobby.paused || needsResume() || instructor.closed !== null)
       if (needsResume()) await expectOk(instructor.command({ kind: 'resume' }))
     }
