@@ -60,7 +60,9 @@ test.each(['lobby', 'round'])(
     if (phase === 'round') await startRound(instructor, 3)
     const projectorText = async () =>
       (await httpRequest(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).text
-    const visibleText = async (page: TestPage) => framesToText(framesOf(page.room.sessionId)) + (await projectorText())
+    // The first frame only describes the lobby's schema, in which a slide has a field named `count`.
+    const visibleText = async (page: TestPage) =>
+      framesToText(framesOf(page.room.sessionId).slice(1)) + (await projectorText())
     await expectOk(
       instructor.command({
         kind: 'ask',
