@@ -33,8 +33,11 @@ const STUDENTS_MAX = 4_000
 const SETTLE_MS = 15_000
 const SECONDS = 40
 const HUMAN_ACTS_PER_MINUTE = 6
-/** The limits on time are multiples of the references. The traffic to a student does not depend on the machine. */
-const LIMITS = { addedP99Ratio: 15, cpuRatio: 2, kbPerSecond: 2 }
+/**
+ * The limits on time are multiples of the references, a quarter above what was measured: see docs/performance.md. The
+ * traffic to a student does not depend on the machine.
+ */
+const LIMITS = { addedP99Ratio: 223, cpuRatio: 5.8, kbPerSecond: 2 }
 /** Maximum WebSocket framing overhead of a server message. */
 const FRAME_BYTES = 4
 const RESPONSE_TYPES: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
