@@ -203,7 +203,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await page.getByText('into the round').waitFor()
     app.served = await startTestServer({ folder: app.folder, port })
     // The student does not reconnect, so the round keeps waiting.
-    await page.locator('.stage-head').getByText('The round resumes when most students are back.').waitFor()
+    await page.locator('.stage-head').getByText('Resumes when most students are back.').waitFor()
     await page.getByRole('alert').waitFor({ state: 'detached' })
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await timeControl(page, 'Resume').click()
