@@ -110,9 +110,10 @@ describe('/healthz and /readyz', () => {
     expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
-  test('is not ready before classes are restored, and serves metrics only with the right token', async () => {
+  test('is not ready while it may not claim classes, and serves metrics only with the right token', async () => {
     const router = express()
-    healthRoutes(router, new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1 }), memory, 'a-token-of-the-test')
+    const classes = new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1, mayClaim: () => false })
+    healthRoutes(router, classes, memory, 'a-token-of-the-test')
     const http = router.listen(0, '127.0.0.1')
     await once(http, 'listening')
     const address = http.address()
