@@ -60,6 +60,8 @@ export class RoundTrace {
   readonly #lastActions = new Map<NodeId, Fact>()
   /** The action behind each message that waits for an fsync, by the message's body. */
   readonly #deferredSenders = new WeakMap<object, Fact>()
+  /** How many items of each fsync's held output have been read. */
+  readonly #readCounts = new WeakMap<object, number>()
 
   /** `getWorld` returns the live world whose facts are traced. */
   constructor(nodes: readonly NodeId[], getWorld: () => World) {
@@ -117,10 +119,18 @@ export class RoundTrace {
     const previous = this.#lastActions.get(fact.node)
     this.#lastActions.set(fact.node, fact)
     if (previous === undefined) return
-    for (const { out } of this.#getWorld().nodes[this.nodes.indexOf(fact.node)]?.pendingSyncs ?? [])
-      for (const item of out)
+    const syncs = this.#getWorld().nodes[this.nodes.indexOf(fact.node)]?.pendingSyncs ?? []
+    // Only the latest fsync gains output. Reading all of them would be quadratic if a node acts often in one instant.
+    const firstIndex = Math.max(
+      0,
+      syncs.findLastIndex(({ out }) => this.#readCounts.has(out)),
+    )
+    for (const { out } of syncs.slice(firstIndex)) {
+      for (const item of out.slice(this.#readCounts.get(out)))
         if (item.kind === 'send' && !this.#deferredSenders.has(item.body))
           this.#deferredSenders.set(item.body, previous)
+      this.#readCounts.set(out, out.length)
+    }
   }
 
   #onSent(sent: FactOf<'sent'>): void {
