@@ -76,7 +76,7 @@ export class AutoResume {
     // A question that was asked while the round was loading or the store was failing has not paused it.
     if (record.question !== undefined) return this.#giveUp()
     if (players.filter(id => connections.students.has(id)).length < STUDENTS_BACK_MIN * players.length) return
-    if (this.#endWait()) this.#inBackground(this.#resume(round, reason))
+    if (this.#endWait()) this.#class.failures.watchWrite(this.#resume(round, reason))
   }
 
   dispose(): void {
@@ -105,11 +105,7 @@ export class AutoResume {
 
   /** Logs the pause, so that a later restart does not resume the round either. */
   #stayPaused(round: Round, reason: PauseReason): void {
-    this.#inBackground(round.pause(null))
+    this.#class.failures.watchWrite(round.pause(null))
     this.#class.failures.explainPause(reason)
-  }
-
-  #inBackground(write: Promise<void>): void {
-    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.reportBug('The round', error))
   }
 }

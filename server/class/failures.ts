@@ -1,4 +1,5 @@
 import { logger } from '#platform'
+import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClassContext } from './context.ts'
 import type { PauseReason } from '#shared/wire/errors.ts'
 
@@ -26,6 +27,11 @@ export class FailureHandler {
   reportBug(what: string, error: unknown, reason: PauseReason = { code: 'paused-by-bug' }): void {
     logger.error({ class: this.#context.id, err: error }, `${what} failed with an internal error.`)
     this.#freeze(reason)
+  }
+
+  /** Handles the errors of a write that is not awaited: ignores `NotStoredError` and reports all others as bugs. */
+  watchWrite(write: Promise<void>): void {
+    write.catch(ignoreNotStored).catch((error: unknown) => this.reportBug('The round', error))
   }
 
   diskFailed(why: string, isRefusal: boolean): void {

@@ -14,7 +14,6 @@ import { createRecordings, cacheFacts } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundDependencies } from '../round/round.ts'
-import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
 import { initialPlanOf } from './commands/plan-commands.ts'
 import type { ClassContext } from './context.ts'
@@ -129,7 +128,7 @@ export class RoundLifecycle {
     for (const [cluster, seated] of record.clusters.entries()) {
       for (const [seat, student] of seated.seats.entries()) {
         if (student !== null && !connections.students.has(student)) seats.startGracePeriod(student)
-        else this.#inBackground(seats.syncPlayer({ cluster, seat }))
+        else this.#class.failures.watchWrite(seats.syncPlayer({ cluster, seat }))
       }
     }
   }
@@ -138,7 +137,7 @@ export class RoundLifecycle {
   unload(): void {
     const round = this.current
     if (round === null) return
-    if (round.running) this.#inBackground(round.pause(null))
+    if (round.running) this.#class.failures.watchWrite(round.pause(null))
     if (this.#class.record.phase === 'debrief') this.#class.scores.retainResults()
     else this.#class.scores.follow(null)
     round.dispose()
@@ -153,7 +152,7 @@ export class RoundLifecycle {
     this.#endEarly.add(round)
     // Deferred, so that the write that exceeded the quota keeps its position in the log.
     const ended = Promise.resolve().then(() => round.end(null))
-    this.#inBackground(
+    this.#class.failures.watchWrite(
       ended.then(
         () => {
           connections.notifyInstructors({ reason, kind: 'warning' })
@@ -165,11 +164,6 @@ export class RoundLifecycle {
         },
       ),
     )
-  }
-
-  /** Handles the errors of a write that is not awaited: ignores `NotStoredError` and reports all others. */
-  #inBackground(write: Promise<void>): void {
-    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.reportBug('The round', error))
   }
 
   async #over(): Promise<void> {
@@ -198,7 +192,7 @@ export class RoundLifecycle {
     this.factsCached = caching.catch((error: unknown) => this.#class.failures.reportBug('The round', error))
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.
-    this.#inBackground(this.#class.seats.seatWaitingStudents())
+    this.#class.failures.watchWrite(this.#class.seats.seatWaitingStudents())
     if (round !== null) await runInSlices(this.#class.scores.foldAhead(round))
     await runInSlices(this.#class.scores.sendInSteps())
     // Each of these steps writes to every student's socket.
@@ -212,7 +206,7 @@ export class RoundLifecycle {
 
   /** Notifies all pages that the round was ended while it was not in memory. */
   notifyEnded(): void {
-    this.#inBackground(this.#class.seats.seatWaitingStudents())
+    this.#class.failures.watchWrite(this.#class.seats.seatWaitingStudents())
     this.sendRecordings()
     this.#class.questions.sendToAll()
     this.#class.changed()

@@ -21,6 +21,7 @@ const REDIS_IS_BACK = 'Redis is reachable again.'
 /** `unknown` means that this server cannot reach Redis itself, so that a failed health check proves nothing. */
 export type Health = 'alive' | 'dead' | 'unknown'
 
+/** Connects this server to the others through Redis: their health, their rooms' addresses, and placing new rooms. */
 export class ServerCluster {
   /** The path below the site's address at which the reverse proxy reaches this server alone. */
   readonly publicAddress: string
