@@ -19,6 +19,8 @@ import { startSweeping } from './ownership/sweep.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { ClassTransport } from './socket/transport.ts'
 import { ReplayPool } from './work/replay/pool.ts'
+import { systemClock } from './infra/clock.ts'
+import type { Clock } from './infra/clock.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
 const GRACE_PERIOD_MS = 10_000
@@ -50,6 +52,8 @@ export interface StartOptions {
   /** Whole days after which an unused class is deleted. Default: 30. */
   retentionDays?: number
   gracePeriodMs?: number
+  /** The time and timers of classes and rounds. Default: real time. */
+  clock?: Clock
   /** Supplies the seeds of new rounds, to make them reproducible. Default: random seeds. */
   newSeed?: () => Seed
   /** The wall clock for the retention of classes and share links, in Unix ms. Default: the system clock. */
@@ -87,13 +91,13 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
   })
   const trust = parseTrustedProxies(options.trustedProxies)
-  const clock = new WallClock(store, options.wallMs)
+  const wallClock = new WallClock(store, options.wallMs)
   const classes = new ClassRegistry(store, {
-    now: () => performance.now(),
+    clock: options.clock ?? systemClock,
     gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
     ...(options.newSeed === undefined ? {} : { newSeed: options.newSeed }),
     retentionDays: options.retentionDays,
-    clock,
+    wallClock,
     cluster,
     mayClaim: () => lock?.isHeld ?? true,
   })
@@ -134,7 +138,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     await matchMaker.onReady
     const stored = await store.countClasses()
     const isStoreNew = stored === 0 && (await store.readDates()) === null
-    await clock.check()
+    await wallClock.check()
     await (cluster === null ? classes.restoreAll() : cluster.connect())
     // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
     // control.
@@ -148,7 +152,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
         basePath,
         host: options.host,
         openClassKey: options.openClassKey,
-        wallMs: () => clock.nowMs(),
+        wallMs: () => wallClock.nowMs(),
         trust,
       }),
     )
@@ -158,7 +162,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     const restored = classes.loaded.length
     if (options.store === undefined) stopTimers.push(watchStore(classes, store, cluster))
     stopTimers.push(startSweeping(classes, store, cluster))
-    const clockWarning = clock.doubt === null ? null : formatClockWarning(clock.doubt)
+    const clockWarning = wallClock.doubt === null ? null : formatClockWarning(wallClock.doubt)
     return { port, restored, stored, isStoreNew, clockWarning, close }
   } catch (error) {
     await close()

@@ -5,6 +5,7 @@ import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
 import type { ClassContext } from './context.ts'
 import type { FailureHandler } from './failures.ts'
+import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /** Longest interruption after which a round resumes by itself, in wall-clock ms. Later, the class has moved on. */
 export const INTERRUPTION_MS_MAX = 60_000
@@ -21,7 +22,7 @@ interface Wait {
   readonly players: readonly string[]
   /** The reason to display if the round stays paused. */
   readonly reason: PauseReason
-  readonly timer: ReturnType<typeof setTimeout>
+  readonly cancelTimer: CancelTimer
 }
 
 /** Returns whether a round was running at the end of its log. Only a deliberate pause is logged. */
@@ -38,23 +39,23 @@ export function wasRunning(logged: readonly ClusterLog[]): boolean {
  */
 export class AutoResume {
   readonly #class: Dependencies
-  readonly #now: () => number
+  readonly #clock: Clock
   #wait: Wait | null = null
 
-  constructor(context: Dependencies, now: () => number) {
+  constructor(context: Dependencies, clock: Clock) {
     this.#class = context
-    this.#now = now
+    this.#clock = clock
   }
 
   /**
-   * Starts to wait for the students of the current round. `interruptedAtMs` is on the clock of `now`. If they are not
+   * Starts to wait for the students of the current round. `interruptedAtMs` is on the class's clock. If they are not
    * back in time, the round stays paused with `reason`.
    */
   start(interruptedAtMs: number, reason: PauseReason): void {
     this.dispose()
     const { round, record } = this.#class
     if (round === null || round.over) return
-    const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#now()
+    const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#clock.now()
     if (leftMs <= 0) return this.#stayPaused(round, reason)
     const seated = record.clusters.flatMap(({ seats }, cluster) =>
       seats.flatMap((id, seat) => (id === null ? [] : { id, isPlaying: round.playedBy(cluster, seat) === 'student' })),
@@ -62,7 +63,7 @@ export class AutoResume {
     // Bots may have taken every seat during an earlier wait. The round must not resume for them alone.
     const playing = seated.filter(({ isPlaying }) => isPlaying)
     const players = (playing.length > 0 ? playing : seated).map(({ id }) => id)
-    this.#wait = { round, players, reason, timer: setTimeout(() => this.#giveUp(), leftMs) }
+    this.#wait = { round, players, reason, cancelTimer: this.#clock.after(leftMs, () => this.#giveUp()) }
     round.explain({ code: 'waiting-for-students' })
     this.#class.changed()
     this.check()
@@ -80,7 +81,7 @@ export class AutoResume {
   }
 
   dispose(): void {
-    clearTimeout(this.#wait?.timer)
+    this.#wait?.cancelTimer()
     this.#wait = null
   }
 

@@ -42,6 +42,7 @@ import { Scores } from './scores.ts'
 import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 import { isFirstLinkUse, recordLinkUse } from '#shared/classroom/tokens.ts'
+import type { Clock } from '../infra/clock.ts'
 
 /**
  * Longest time a join waits for its round to load, in ms. After that the join completes, and the browser shows that the
@@ -58,10 +59,10 @@ export interface ClassSessionOptions {
   /** The memory budget and the disk limits are shared by all classes on the server. */
   memory: MemoryBudget
   disk: DiskLimits
-  now(): number
+  clock: Clock
   /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
   gracePeriodMs: number
-  /** For a restored class in a round: when its log was last written, on the clock of `now`. */
+  /** For a restored class in a round: when its log was last written, on `clock`. */
   interruptedAtMs?: number
   /** Source of seeds for new rounds. Defaults to random seeds. */
   newSeed?: () => Seed
@@ -88,13 +89,13 @@ export class ClassSession implements CommandContext {
   readonly store: ClassStore
   readonly ownerEpoch: number
   events: ClassEvents = { changed() {}, gone() {} }
-  readonly connections = new Connections()
+  readonly connections: Connections
   readonly rateLimits = new UserRateLimits()
   readonly questions = new Questions(this)
   readonly survey = new Survey(this)
   readonly scores = new Scores(this)
-  readonly failures: FailureHandler = new FailureHandler(this, () => this.#config.now())
-  readonly autoResume: AutoResume = new AutoResume(this, () => this.#config.now())
+  readonly failures: FailureHandler = new FailureHandler(this, () => this.#config.clock.now())
+  readonly autoResume: AutoResume
   readonly newcomers: Newcomers
   readonly seats: Seats
   readonly idle: IdleStudents
@@ -122,6 +123,8 @@ export class ClassSession implements CommandContext {
     this.id = config.classId
     this.store = config.store
     this.ownerEpoch = config.ownerEpoch
+    this.connections = new Connections(config.clock)
+    this.autoResume = new AutoResume(this, config.clock)
     this.recordStore = new RecordStore(
       config.store,
       config.classId,
@@ -142,12 +145,18 @@ export class ClassSession implements CommandContext {
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.stopServing(why),
     })
-    this.newcomers = new Newcomers(this, config.now)
+    this.newcomers = new Newcomers(this, () => config.clock.now())
     this.seats = new Seats(this, config.gracePeriodMs, error => this.failures.reportBug('A seat', error))
     this.idle = new IdleStudents(this)
     this.commandDeduplicator = new CommandDeduplicator(this)
-    this.#rounds = new RoundLifecycle(this, () => config.now())
-    this.roundLoader = new RoundLoader(this, this.#rounds, config.memory, () => config.now(), config.interruptedAtMs)
+    this.#rounds = new RoundLifecycle(this, config.clock)
+    this.roundLoader = new RoundLoader(
+      this,
+      this.#rounds,
+      config.memory,
+      () => config.clock.now(),
+      config.interruptedAtMs,
+    )
     this.lessonTimeout = new LessonTimeout(this, this.#rounds)
   }
 

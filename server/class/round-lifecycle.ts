@@ -22,6 +22,7 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import type { Questions } from './questions.ts'
 import type { Scores } from './scores.ts'
 import type { Seats } from './attendance/seats.ts'
+import type { Clock } from '../infra/clock.ts'
 
 interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly failures: FailureHandler
@@ -49,14 +50,14 @@ export class RoundLifecycle {
   /** Resolves once the facts of all finished rounds are stored, or have failed to be. */
   factsCached: Promise<void> = Promise.resolve()
   readonly #class: Dependencies
-  readonly #now: () => number
+  readonly #clock: Clock
   /** Number of finished rounds whose results are still being stored. */
   #closing = 0
   readonly #endEarly = new WeakSet<Round>()
 
-  constructor(context: Dependencies, now: () => number) {
+  constructor(context: Dependencies, clock: Clock) {
     this.#class = context
-    this.#now = now
+    this.#clock = clock
   }
 
   get isClosing(): boolean {
@@ -67,7 +68,7 @@ export class RoundLifecycle {
   create(playing: RoundRecord, logged: readonly ClusterLog[], replayer?: Replayer): Round {
     const ports: RoundDependencies = {
       log: this.#class.log,
-      now: () => this.#now(),
+      clock: this.#clock,
       pageAt: (cluster, seat) => {
         const student = this.#class.record.clusters[cluster]?.seats[seat] ?? null
         return student === null ? null : (this.#class.connections.students.get(student) ?? null)
@@ -77,8 +78,8 @@ export class RoundLifecycle {
         if (when !== 'soon') ports.timeAdvanced()
       },
       timeAdvanced: () => {
-        this.#class.scores.sendLive(this.#now())
-        this.#class.idle.check(this.#now())
+        this.#class.scores.sendLive(this.#clock.now())
+        this.#class.idle.check(this.#clock.now())
       },
       playerChanged: (cluster, seat, to) =>
         logger.info(

@@ -1,4 +1,5 @@
 import { nextTurn } from '#platform'
+import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /** The clock advances in steps of this length, so that a class takes the same course at any real speed. */
 export const TICK_MS = 50
@@ -23,16 +24,33 @@ class Timer {
   }
 }
 
-/**
- * A clock that advances only when it is told to, with timers that follow it. Like the fake timers of a test, they
- * replace those of the global scope, which in a Web Worker belongs to the demo class alone.
- */
-export class ManualClock {
+/** A clock that advances only when it is told to, with timers that follow it. */
+export class ManualClock implements Clock {
   nowMs = START_MS
   readonly #timers = new Set<Timer>()
   readonly #immediates: (() => void)[] = []
 
-  /** Replaces the global timer functions. Returns a function that restores them. */
+  now(): number {
+    return this.nowMs
+  }
+
+  after(ms: number, callback: () => void): CancelTimer {
+    return this.#start(new Timer(this.nowMs + ms, callback, null))
+  }
+
+  every(ms: number, callback: () => void): CancelTimer {
+    return this.#start(new Timer(this.nowMs + ms, callback, ms))
+  }
+
+  #start(timer: Timer): CancelTimer {
+    this.#timers.add(timer)
+    return () => void this.#timers.delete(timer)
+  }
+
+  /**
+   * Replaces the timer functions of the global scope, which in a Web Worker belongs to the demo class alone. Returns a
+   * function that restores them.
+   */
   install(): () => void {
     const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval } = globalThis
     const add = (timer: Timer): Timer => {
@@ -50,9 +68,9 @@ export class ManualClock {
     return () => void Object.assign(globalThis, { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval })
   }
 
-  /** Advances by `TICK_MS` and fires the timers that are due. Resolves once the work that they started is done. */
-  async tick(): Promise<void> {
-    this.nowMs += TICK_MS
+  /** Advances by `ms` and fires the timers that are due. Resolves once the work that they started is done. */
+  async tick(ms = TICK_MS): Promise<void> {
+    this.nowMs += ms
     for (const timer of [...this.#timers]) {
       if (timer.atMs > this.nowMs || !this.#timers.has(timer)) continue
       if (timer.intervalMs === null) this.#timers.delete(timer)

@@ -55,7 +55,7 @@ export class DemoClass {
       record: createClassRecord(missions[DEMO_MISSION_ID] ?? fail('the mission is not loaded'), title),
       memory: new MemoryBudget(),
       disk: createDiskLimits(),
-      now: () => clock.nowMs,
+      clock,
       wallMs: () => clock.nowMs + wallOffsetMs,
       gracePeriodMs: 0,
       newSeed: () => draw(seed, 'round', seedCount++, 0),

@@ -124,7 +124,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
       open: row.open,
       retention: isDefault ? 'usual' : untilMs === FOREVER_MS ? 'always' : 'year',
       restorableUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + RESTORABLE_PERIOD_MS : null,
-      clockAnomaly: classes.clock.doubt,
+      clockAnomaly: classes.wallClock.doubt,
       deletedAtMs: untilMs === FOREVER_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassRetention)
   }

@@ -77,7 +77,7 @@ export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false
 export interface RegistryOptions extends ClassTimingOptions {
   /** Days after its last use until a class is deleted. */
   retentionDays?: number | undefined
-  clock?: WallClock
+  wallClock?: WallClock
   /** Null if this is the only server. */
   cluster?: ServerCluster | null
   /** Returns whether this server may claim classes now. Default: always. */
@@ -89,7 +89,7 @@ export class ClassRegistry {
   /** Days after its last use until a class is deleted. */
   readonly retentionDays: number
   /** The wall clock for retention. */
-  readonly clock: WallClock
+  readonly wallClock: WallClock
   readonly #store: Store
   readonly #cluster: ServerCluster | null
   readonly #mayClaim: () => boolean
@@ -105,9 +105,15 @@ export class ClassRegistry {
   #isDisposed = false
 
   constructor(store: Store, options: RegistryOptions) {
-    const { retentionDays, clock = new WallClock(store), cluster = null, mayClaim = () => true, ...timing } = options
+    const {
+      retentionDays,
+      wallClock = new WallClock(store),
+      cluster = null,
+      mayClaim = () => true,
+      ...timing
+    } = options
     this.retentionDays = retentionDays ?? DEFAULT_RETENTION_DAYS
-    this.clock = clock
+    this.wallClock = wallClock
     this.#store = store
     this.#cluster = cluster
     this.#mayClaim = mayClaim
@@ -115,7 +121,7 @@ export class ClassRegistry {
       ...timing,
       memory: new MemoryBudget(),
       disk: createDiskLimits(),
-      wallMs: () => clock.nowMs(),
+      wallMs: () => wallClock.nowMs(),
     }
   }
 
@@ -295,7 +301,7 @@ export class ClassRegistry {
 
   async #create({ code: classId, instructorSecretHash, record }: ClassRoomOptions & { kind: 'new' }) {
     const store = this.#store
-    const createdAtMs = this.clock.nowMs()
+    const createdAtMs = this.wallClock.nowMs()
     const { ownerEpoch } = await store
       .createClass({ classId, createdAtMs, instructorSecretHash, body: record }, matchMaker.processId)
       .catch((error: unknown) => {

@@ -31,7 +31,7 @@ export async function eraseClass(
   try {
     await classes.runExclusive(classId, async () => {
       const { ownerEpoch } = await guardedStore.acquire(classId)
-      await deleteClassNow(store, classId, ownerEpoch, classes.clock.nowMs())
+      await deleteClassNow(store, classId, ownerEpoch, classes.wallClock.nowMs())
     })
     return null
   } finally {
@@ -58,7 +58,7 @@ export async function erasePersonalData(
     await session?.dispose()
     await classes.runExclusive(classId, async () => {
       const { ownerEpoch } = await guardedStore.acquire(classId)
-      await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
+      await store.closeClass(classId, ownerEpoch, classes.wallClock.nowMs())
       // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true
       while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])

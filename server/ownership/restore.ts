@@ -10,13 +10,14 @@ import { restoresCounter } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
 import { storeErrors } from '../store/errors.ts'
 import type { Store } from '../store/types.ts'
+import type { Clock } from '../infra/clock.ts'
 
 /**
  * Clocks and randomness for a class. `newSeed` supplies the seeds of new rounds (default: random). `wallMs` is the wall
  * clock for retention (default: the system clock).
  */
 export interface ClassTimingOptions {
-  now(): number
+  clock: Clock
   gracePeriodMs: number
   newSeed?: () => Seed
   wallMs?: () => number
@@ -71,7 +72,7 @@ export async function restoreClass(
       ownerEpoch,
       instructorSecretHash: row.instructorSecretHash,
       record,
-      ...(logAgeMs !== null && { interruptedAtMs: options.now() - Math.max(0, logAgeMs) }),
+      ...(logAgeMs !== null && { interruptedAtMs: options.clock.now() - Math.max(0, logAgeMs) }),
       ...options,
     })
     outcome = 'restored'

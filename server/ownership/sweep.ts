@@ -18,7 +18,7 @@ import type { ClassOwner, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import { deleteExpiredClasses, deleteExpiredShares, workRetentionDays } from './retention.ts'
 import type { ServerCluster } from './server-cluster.ts'
-import { DAY_MS } from './wall-clock.ts'
+import { DAY_MS } from './wall-wallClock.ts'
 
 const SWEEP_MS = 3_600_000
 /** Minimum age at which an empty class is closed automatically. */
@@ -28,10 +28,10 @@ const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
 /** Sweeps now and then every hour. Returns a function that stops it. */
 export function startSweeping(classes: ClassRegistry, store: Store, cluster: ServerCluster | null): () => void {
-  const { clock, retentionDays } = classes
+  const { wallClock, retentionDays } = classes
 
   async function shouldClose(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
-    if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
+    if (wallClock.doubt !== null || wallClock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // Check the last use too, because every class is empty just after a restart.
     const { usedAtMs } = (await store.readRetention(classId)) ?? { usedAtMs: null }
     // A class with work, homework, a class list or a lesson will meet again, so it stays open for its retention period.
@@ -39,7 +39,7 @@ export function startSweeping(classes: ClassRegistry, store: Store, cluster: Ser
     const isCourse =
       record !== null && (hasHomework(record) || record.students.some(isListed) || lessonsOf(record).length > 0)
     const openDays = hasWork ? workRetentionDays(retentionDays) : isCourse ? retentionDays : 0
-    return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
+    return usedAtMs === null || wallClock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }
 
   async function sweepDormant({ classId, ownerEpoch, processId }: ClassOwner): Promise<void> {
@@ -50,7 +50,7 @@ export function startSweeping(classes: ClassRegistry, store: Store, cluster: Ser
     if (classes.isInMemory(classId)) return
     try {
       const claimed = await store.claim(classId, ownerEpoch, matchMaker.processId)
-      await store.closeClass(classId, claimed.ownerEpoch, clock.nowMs())
+      await store.closeClass(classId, claimed.ownerEpoch, wallClock.nowMs())
     } catch (error) {
       // A request has woken or deleted the class in the meantime.
       if (!(error instanceof StoreError && (error.code === 'stale-owner' || error.code === 'unknown-class')))
@@ -59,18 +59,18 @@ export function startSweeping(classes: ClassRegistry, store: Store, cluster: Ser
   }
 
   async function sweep(): Promise<void> {
-    await clock.check()
+    await wallClock.check()
     for (const { session, createdAtMs } of classes.loaded) {
       if (!session.isEmpty) await session.recordStore.touch()
       else if (await shouldClose(session.id, createdAtMs, session.record)) {
-        await store.closeClass(session.id, session.ownerEpoch, clock.nowMs())
+        await store.closeClass(session.id, session.ownerEpoch, wallClock.nowMs())
         session.disconnectAll()
       }
     }
     for (const owner of await store.openClasses())
       if (!classes.isInMemory(owner.classId) && !classes.isBroken(owner.classId)) await sweepDormant(owner)
-    if (clock.doubt === null) await deleteExpiredShares(store, clock.nowMs())
-    await deleteExpiredClasses(store, retentionDays, clock)
+    if (wallClock.doubt === null) await deleteExpiredShares(store, wallClock.nowMs())
+    await deleteExpiredClasses(store, retentionDays, wallClock)
   }
 
   const run = (): void => {

@@ -2,13 +2,12 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { SeatPages } from './seat-pages.ts'
+import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /** Maximum timer delay. When such a timer fires, the next wake-up is computed again. */
 const TIMER_MS_MAX = 60_000
 
 export interface PumpEvents {
-  /** Returns the monotonic wall time in ms. */
-  now(): number
   /** Returns whether clusters may advance, which is false once the round has failed or been disposed of. */
   mayAdvance(): boolean
   /** Called after a cluster has advanced as far as it may and its students have been updated. */
@@ -23,17 +22,19 @@ export interface PumpEvents {
 export class ClusterPump {
   readonly #seats: SeatPages
   readonly #events: PumpEvents
+  readonly #clock: Clock
   readonly #share: LoopShare
   /** One task per cluster, so that a cluster is queued at most once. */
   readonly #tasks = new Map<Cluster, () => void>()
-  readonly #timers = new Map<Cluster, NodeJS.Timeout>()
+  readonly #timers = new Map<Cluster, CancelTimer>()
   /**
    * For each cluster, the target time of the instructor's single-step command, until the cluster reaches it. A step can
    * be held up midway while an input from a fault plan is persisted.
    */
   readonly #stepTargets = new Map<Cluster, SimMs>()
 
-  constructor(seats: SeatPages, share: LoopShare, events: PumpEvents) {
+  constructor(seats: SeatPages, share: LoopShare, clock: Clock, events: PumpEvents) {
+    this.#clock = clock
     this.#share = share
     this.#seats = seats
     this.#events = events
@@ -44,14 +45,14 @@ export class ClusterPump {
     const events = this.#events
     if (!events.mayAdvance()) return
     try {
-      cluster.advance(events.now())
+      cluster.advance(this.#clock.now())
       this.#seats.flush(cluster.index)
-      cluster.markDisplayed(events.now())
+      cluster.markDisplayed(this.#clock.now())
       events.advanced(cluster)
       this.#finishStep(cluster)
       const wallMs = cluster.nextWallMs()
       if (wallMs === Infinity) this.#stop(cluster)
-      else this.schedule(cluster, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(wallMs - events.now()))))
+      else this.schedule(cluster, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(wallMs - this.#clock.now()))))
     } catch (error) {
       events.failed(cluster, error)
     }
@@ -80,7 +81,7 @@ export class ClusterPump {
     if (this.#events.mayAdvance())
       this.#timers.set(
         cluster,
-        setTimeout(() => this.runInTurn(cluster), ms),
+        this.#clock.after(ms, () => this.runInTurn(cluster)),
       )
   }
 
@@ -97,13 +98,13 @@ export class ClusterPump {
   }
 
   #stop(cluster: Cluster): void {
-    clearTimeout(this.#timers.get(cluster))
+    this.#timers.get(cluster)?.()
     this.#timers.delete(cluster)
   }
 
   /** Cancels all timers. */
   dispose(): void {
-    for (const timer of this.#timers.values()) clearTimeout(timer)
+    for (const cancel of this.#timers.values()) cancel()
     this.#timers.clear()
   }
 }

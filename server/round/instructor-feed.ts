@@ -8,6 +8,7 @@ import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } 
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
+import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /**
  * Maximum number of facts per message. An instructor view that opens mid-round receives the history in batches, so that
@@ -36,7 +37,7 @@ type RoundInfo = Omit<MessagesToClient['instructorView'], 'clusters'>
 
 interface Subscription {
   readonly snapshotAtMs: number
-  again: NodeJS.Timeout | null
+  again: CancelTimer | null
   /** The index of the cluster on the page's stage. */
   watched: number
 }
@@ -69,14 +70,16 @@ export class InstructorFeed {
   readonly #subscriptions = new Map<Page, Subscription>()
   /** By cluster index. */
   readonly #cursors: readonly Set<Cursor>[]
+  readonly #clock: Clock
   readonly #share: LoopShare
   readonly #due = new Set<Cluster>()
   /** The timer for the next update of each background cluster that has one. */
-  readonly #timers = new Map<Cluster, NodeJS.Timeout>()
+  readonly #timers = new Map<Cluster, CancelTimer>()
   /** The summary of each running cluster, which is reused until the next tick to bound its cost. */
   readonly #summaries = new Map<Cluster, ClusterSummary>()
 
-  constructor(clusters: readonly Cluster[], share: LoopShare, round: RoundInfo) {
+  constructor(clusters: readonly Cluster[], share: LoopShare, clock: Clock, round: RoundInfo) {
+    this.#clock = clock
     this.#cursors = clusters.map(() => new Set())
     this.#share = share
     this.#clusters = clusters
@@ -95,9 +98,9 @@ export class InstructorFeed {
     const before = this.#subscriptions.get(page)
     const remainingMs = before === undefined ? 0 : before.snapshotAtMs + SNAPSHOT_INTERVAL_MS - wallMs
     if (before !== undefined && remainingMs > 0) {
-      before.again ??= setTimeout(() => {
+      before.again ??= this.#clock.after(remainingMs, () => {
         if (this.#subscriptions.get(page) === before) this.sendSnapshot(page, wallMs + remainingMs)
-      }, remainingMs).unref()
+      })
       return
     }
     this.unsubscribe(page)
@@ -184,7 +187,7 @@ export class InstructorFeed {
       this.#timers.delete(cluster)
       this.#flushSoon(cluster)
     }
-    this.#timers.set(cluster, setTimeout(flush, delayMs).unref())
+    this.#timers.set(cluster, this.#clock.after(delayMs, flush))
   }
 
   /**

@@ -22,6 +22,7 @@ import { createSchedule, onTick } from './shared-tick.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
+import type { Clock } from '../infra/clock.ts'
 
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
@@ -34,8 +35,7 @@ const STAGGER = { lockstepCount: 8, lagMs: 10 }
 
 export interface RoundDependencies {
   log: ClassLog
-  /** Returns the monotonic wall time in ms. */
-  now(): number
+  clock: Clock
   /** Returns the page of the student in this seat, or null if none is connected. */
   pageAt(cluster: number, seat: number): Page | null
   /** Called when something that the lobby shows has changed. With `soon`, pages may learn of it a moment later. */
@@ -111,10 +111,13 @@ export class Round {
       return newCluster
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.share = new LoopShare(() => ports.now())
-    this.#instructorFeed = new InstructorFeed(this.clusters, this.share, { round, mission, level: settings.level })
-    this.#pump = new ClusterPump(this.seatPages, this.share, {
-      now: () => ports.now(),
+    this.share = new LoopShare(() => ports.clock.now())
+    this.#instructorFeed = new InstructorFeed(this.clusters, this.share, ports.clock, {
+      round,
+      mission,
+      level: settings.level,
+    })
+    this.#pump = new ClusterPump(this.seatPages, this.share, ports.clock, {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
@@ -156,7 +159,7 @@ export class Round {
   }
   /** The round's elapsed time: that of the cluster that is furthest ahead. */
   get elapsedMs(): SimMs {
-    return Math.max(0, ...this.clusters.map(cluster => cluster.displayMs(this.#ports.now())))
+    return Math.max(0, ...this.clusters.map(cluster => cluster.displayMs(this.#ports.clock.now())))
   }
   /** An estimate of the round's memory use. */
   get heapBytes(): number {
@@ -178,7 +181,7 @@ export class Round {
   }
 
   subscribeInstructor(page: Page): void {
-    this.#instructorFeed.sendSnapshot(page, this.#ports.now())
+    this.#instructorFeed.sendSnapshot(page, this.#ports.clock.now())
   }
 
   /** Notes which cluster an instructor's page shows on its stage. */
@@ -194,7 +197,7 @@ export class Round {
 
   /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStoredError`. */
   async submit(clusters: readonly Cluster[], createInput: InputFactory, requestId: IdempotencyKey): Promise<void> {
-    await this.#inputs.submit(clusters, createInput, requestId, this.#ports.now())
+    await this.#inputs.submit(clusters, createInput, requestId, this.#ports.clock.now())
   }
 
   /**
@@ -250,7 +253,7 @@ export class Round {
     // A pause that was requested during the write is newer and takes precedence.
     if (pausedState !== this.#state || pausedState.is !== 'still') return
     this.#state = state.resume(pausedState)
-    const wallMs = this.#ports.now()
+    const wallMs = this.#ports.clock.now()
     const leadMs = Math.max(...this.clusters.map(({ pace }) => pace.simTimeAt(wallMs)))
     for (const { index, pace } of this.clusters) {
       const lagMs = Math.max(0, index + 1 - STAGGER.lockstepCount) * STAGGER.lagMs
@@ -273,7 +276,7 @@ export class Round {
    */
   freeze(pauseReason: PauseReason | null): void {
     this.#state = state.pauseWithReason(this.#state, pauseReason)
-    for (const cluster of this.clusters) cluster.pause(this.#ports.now())
+    for (const cluster of this.clusters) cluster.pause(this.#ports.clock.now())
     this.#reschedule()
   }
 
@@ -285,7 +288,7 @@ export class Round {
   async changeSpeed(speed: number, requestId: IdempotencyKey): Promise<void> {
     await this.submit(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), requestId)
     this.#speed = speed
-    for (const cluster of this.clusters) cluster.pace.setSpeed(speed, this.#ports.now())
+    for (const cluster of this.clusters) cluster.pace.setSpeed(speed, this.#ports.clock.now())
     this.#reschedule()
   }
 
@@ -296,7 +299,7 @@ export class Round {
   async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
     if (clusters.every(({ ended }) => ended)) throw new NotStoredError({ code: 'round-over' })
     const firstMs = clusters.reduce((latestMs, cluster) => cluster.stepMs(latestMs), Infinity)
-    const wallMs = this.#ports.now()
+    const wallMs = this.#ports.clock.now()
     const steps = this.clusters
       .filter(({ ended }) => !ended)
       .map(cluster => ({ cluster, toMs: Math.max(firstMs, cluster.displayMs(wallMs)) }))
@@ -306,17 +309,17 @@ export class Round {
     )
     for (const { cluster, toMs } of steps) {
       cluster.durableMs = Math.max(cluster.durableMs, toMs)
-      cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.now())
+      cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.clock.now())
       this.#pump.stepTo(cluster, toMs)
     }
-    this.#instructorFeed.tick(this.#ports.now())
+    this.#instructorFeed.tick(this.#ports.clock.now())
     this.#ports.changed()
   }
 
   /** Cancels all timers. Writes that complete later no longer advance the simulation. */
   dispose(): void {
     this.#state = { is: 'disposed' }
-    for (const cluster of this.clusters) cluster.pause(this.#ports.now())
+    for (const cluster of this.clusters) cluster.pause(this.#ports.clock.now())
     this.#pump.dispose()
     this.#instructorFeed.dispose()
     this.#stopTicks?.()
@@ -340,10 +343,10 @@ export class Round {
     if (!this.running) {
       this.#stopTicks?.()
       this.#stopTicks = null
-      this.#instructorFeed.tick(this.#ports.now())
+      this.#instructorFeed.tick(this.#ports.clock.now())
       return
     }
-    this.#watermarks.writeAhead(this.#ports.now())
+    this.#watermarks.writeAhead(this.#ports.clock.now())
     this.#stopTicks ??= this.#startTicks()
   }
 
@@ -353,14 +356,14 @@ export class Round {
     const isLobbyDue = createSchedule(LOBBY_REFRESH_INTERVAL_MS)
     const updateViews = (): void => {
       if (!this.running) return
-      const wallMs = this.#ports.now()
+      const wallMs = this.#ports.clock.now()
       this.#instructorFeed.tick(wallMs)
       if (isLobbyDue(wallMs)) this.#ports.changed()
       else this.#ports.timeAdvanced()
     }
-    return onTick(() => {
+    return onTick(this.#ports.clock, () => {
       if (!this.running) return this.#reschedule()
-      const wallMs = this.#ports.now()
+      const wallMs = this.#ports.clock.now()
       this.#watermarks.writeAhead(wallMs)
       if (areViewsDue(wallMs)) this.share.run(updateViews)
     })

@@ -1,21 +1,25 @@
 // One timer shared by all rounds on this server. Their writes then fall into the same turn of the event loop and share
 // a group commit. With a timer per round, fifty rounds would cause about two hundred commits a second.
 
-const listeners = new Set<() => void>()
+import type { CancelTimer, Clock } from '../infra/clock.ts'
+
 const TICK_WALL_MS = 100
-let timer: NodeJS.Timeout | null = null
+const ticks = new Map<Clock, { listeners: Set<() => void>; cancel: CancelTimer }>()
 
 /** Calls `listener` about every 100 ms. Returns a function that unsubscribes it. */
-export function onTick(listener: () => void): () => void {
-  listeners.add(listener)
-  timer ??= setInterval(() => {
-    for (const callback of [...listeners]) callback()
-  }, TICK_WALL_MS)
+export function onTick(clock: Clock, listener: () => void): () => void {
+  const tick = ticks.get(clock) ?? {
+    listeners: new Set<() => void>(),
+    cancel: clock.every(TICK_WALL_MS, (): void => {
+      for (const callback of [...tick.listeners]) callback()
+    }),
+  }
+  ticks.set(clock, tick)
+  tick.listeners.add(listener)
   return () => {
-    listeners.delete(listener)
-    if (listeners.size > 0 || timer === null) return
-    clearInterval(timer)
-    timer = null
+    if (!tick.listeners.delete(listener) || tick.listeners.size > 0) return
+    tick.cancel()
+    ticks.delete(clock)
   }
 }
 

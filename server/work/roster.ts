@@ -171,7 +171,7 @@ export class Roster {
    */
   async enrolSelf(context: WorkContext, name: string, namesake?: NamesakeChoice): Promise<EnrolmentResult> {
     const { code, open, record } = context
-    const nowMs = this.#classes.clock.nowMs()
+    const nowMs = this.#classes.wallClock.nowMs()
     const endMs = homeworkRetentionEndMs(record, nowMs)
     if (record.isListClosed === true) throw refusalOf({ code: 'list-closed' })
     if (endMs === null && !open) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
@@ -187,7 +187,7 @@ export class Roster {
     if (session === null) {
       const { name, joinedBy, isClaim } = newcomer
       const { id, token } = newSeatToken()
-      const joinedAtMs = this.#classes.clock.nowMs()
+      const joinedAtMs = this.#classes.wallClock.nowMs()
       const record = await this.change(context, current => {
         const claim = isClaim ? claimOf(current, name, NOBODY) : {}
         return addToRoster(current, id, name, hashSecret(token), { joinedBy, joinedAtMs, ...claim })
@@ -209,7 +209,7 @@ export class Roster {
     }
     const list = await runInSlices(cleanClassListInSteps(people), context.signal)
     if (!list.ok) throw refusalOf(list.reason)
-    await this.change(context, record => addToClassList(record, list.names, newToken, this.#classes.clock.nowMs()))
+    await this.change(context, record => addToClassList(record, list.names, newToken, this.#classes.wallClock.nowMs()))
     this.#classes.find(context.code)?.changed()
   }
 
@@ -321,7 +321,7 @@ export class Roster {
       const change = update(body)
       if (!change.ok) return change
       const owned = { store: this.#store, id: code, ownerEpoch }
-      const written = await writeRecord(owned, body, change.record, this.#classes.clock.nowMs())
+      const written = await writeRecord(owned, body, change.record, this.#classes.wallClock.nowMs())
       if (written.ok) await afterPersist?.(change.record, ownerEpoch)
       return written
     })

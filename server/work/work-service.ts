@@ -309,7 +309,7 @@ export class WorkService {
   }
 
   get #nowMs(): number {
-    return this.#classes.clock.nowMs()
+    return this.#classes.wallClock.nowMs()
   }
 
   /** Records an attempt to hand in `text`. Returns the time of the first, so that a busy server makes nobody late. */

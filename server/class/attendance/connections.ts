@@ -3,6 +3,7 @@ import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
 import type { Page } from '../../round/page.ts'
+import type { CancelTimer, Clock } from '../../infra/clock.ts'
 
 /** Maximum number of notices buffered while no instructor is connected. The oldest are dropped. */
 const BUFFERED_NOTICES_MAX = 5
@@ -19,9 +20,14 @@ export const REMOVAL_REASONS = {
  */
 export class Connections {
   readonly #students = new Map<string, Page>()
-  readonly #graceTimers = new Map<string, NodeJS.Timeout>()
+  readonly #graceTimers = new Map<string, CancelTimer>()
   readonly #instructors = new Map<string, Page>()
   #bufferedNotices: MessagesToClient['notice'][] = []
+  readonly #clock: Clock
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
 
   /** The instructors' pages, by device name. */
   get instructors(): ReadonlyMap<string, Page> {
@@ -84,10 +90,10 @@ export class Connections {
     if (this.#graceTimers.has(student)) return
     this.#graceTimers.set(
       student,
-      setTimeout(() => {
+      this.#clock.after(ms, () => {
         this.#graceTimers.delete(student)
         if (!this.#students.has(student)) onExpired()
-      }, ms),
+      }),
     )
   }
 
@@ -96,7 +102,7 @@ export class Connections {
   }
 
   #cancelGracePeriod(student: string): void {
-    clearTimeout(this.#graceTimers.get(student))
+    this.#graceTimers.get(student)?.()
     this.#graceTimers.delete(student)
   }
 

@@ -17,6 +17,7 @@ import { activeRequests, responseCount, upToDateCount } from '#shared/missions/q
 import type { ActiveRequest, Self } from '#shared/missions/quorum-store/state.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../../server/harness/session.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const STUDENT_COUNT = 40
 /** The last students never press anything, so bots stand in for them. */
@@ -88,7 +89,7 @@ function createStudent(page: FakePage, index: number, holders: (typeof HOLDERS)[
 /** Plays the lesson up to its worksheet, with a restart of the server in round 1. Returns the tally of each round. */
 export async function playMistakenClass(store: Store): Promise<Tally[]> {
   vi.useFakeTimers()
-  const options = { now: () => performance.now(), gracePeriodMs: 10_000, newSeed: () => 7 }
+  const options = { clock: systemClock, gracePeriodMs: 10_000, newSeed: () => 7 }
   let session = await createTestSession({ store, ...options })
   let instructor = await FakePage.instructor(session, 'before')
   const pages: FakePage[] = []

@@ -3,12 +3,13 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 let session: ClassSession
 let instructor: FakePage
 let eve: FakePage
 beforeEach(async () => {
-  session = await createTestSession({ now: () => 0 })
+  session = await createTestSession({ clock: { ...systemClock, now: () => 0 } })
   instructor = await FakePage.instructor(session)
   await FakePage.student(session, 'Ada')
   eve = await FakePage.student(session, 'Eve')

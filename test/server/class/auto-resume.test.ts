@@ -9,6 +9,7 @@ import type { StoreErrorCode } from '#server/store/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const GRACE_PERIOD_MS = 10_000
 /** Time for the log to notice that the store has recovered. */
@@ -22,7 +23,7 @@ afterEach(() => void vi.useRealTimers())
 /** Starts a round for ten students in two clusters. */
 async function startClass() {
   const store = memoryStore()
-  const timing = { now: () => Date.now(), gracePeriodMs: GRACE_PERIOD_MS }
+  const timing = { clock: { ...systemClock, now: () => Date.now() }, gracePeriodMs: GRACE_PERIOD_MS }
   let session: ClassSession = await createTestSession({ store, ...timing })
   onTestFinished(() => session.dispose())
   let instructor = await FakePage.instructor(session)

@@ -17,6 +17,7 @@ import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 test('updates the elapsed time every 10 s, and immediately on any other change or a join', () => {
   const lobby = new Lobby()
@@ -127,7 +128,7 @@ async function createRound(
   const beganMs = performance.now()
   return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
-    now: () => performance.now() - beganMs,
+    clock: { ...systemClock, now: () => performance.now() - beganMs },
     pageAt: () => null,
     timeAdvanced() {},
     playerChanged() {},

@@ -9,6 +9,7 @@ import { acceptChange } from '#shared/classroom/class-record.ts'
 import { nameFields } from '#shared/classroom/distinct-name.ts'
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /**
  * Tests eviction from a full roster. `test/attack/cases/class/fake-names.ts` tests the same over real connections.
@@ -36,7 +37,7 @@ describe('a class with a full roster', () => {
     nowMs = 0
     connected.clear()
     closed.clear()
-    session = await createTestSession({ now: () => nowMs })
+    session = await createTestSession({ clock: { ...systemClock, now: () => nowMs } })
   })
 
   afterEach(() => session.dispose())

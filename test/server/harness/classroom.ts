@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
@@ -17,6 +17,10 @@ import type { InstructorCommand, JoinOptions, CreatedClass, MessagesToClient } f
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
+import { deleteFolder } from '../../cleanup.ts'
+import { WAIT_MS } from '../../tools/wait-limit.ts'
+import { TestClock } from './clock.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
@@ -24,9 +28,6 @@ export type ReceivedMessage = {
   [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] }
 }[keyof MessagesToClient]
 export type Reply = { ok: true } | { ok: false; reason: string }
-
-/** Default timeout. Generous, because a server starts slowly on a busy machine. */
-const WAIT_MS = 60_000
 
 /**
  * Polls `probe` until it returns something other than undefined, null or false. Throws after `waitMs`, naming `what`.
@@ -197,14 +198,24 @@ export interface TestServer {
 export async function startTestServer(options: Partial<StartOptions> = {}): Promise<TestServer> {
   let seed = 0
   const folder = options.folder ?? mkdtempSync(join(tmpdir(), 'netsplit-room-'))
-  const running = await startServer({ port: 0, host: '127.0.0.1', folder, newSeed: () => ++seed, ...options })
+  const { clock, store, databaseUrl } = options
+  const hasDefaultStore = store === undefined && databaseUrl === undefined
+  const running = await startServer({
+    port: 0,
+    host: '127.0.0.1',
+    folder,
+    newSeed: () => ++seed,
+    ...(clock instanceof TestClock &&
+      hasDefaultStore && { store: clock.waitForWrites(await openSqliteStore({ folder })) }),
+    ...options,
+  })
   return {
     url: `http://127.0.0.1:${running.port}`,
     running,
     folder,
     stop: async () => {
       await running.close()
-      if (options.folder === undefined) rmSync(folder, { recursive: true, force: true })
+      if (options.folder === undefined) deleteFolder(folder)
     },
   }
 }

@@ -12,6 +12,7 @@ import { firstMission } from '#shared/missions/index.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import { memoryStore } from '../store/memory.ts'
 import { textOf } from './classroom.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /** A class session without sockets or a disk, for tests of its logic. */
 
@@ -37,7 +38,7 @@ export async function createTestSession(
     record,
     memory: new MemoryBudget(),
     disk: createDiskLimits(),
-    now: () => performance.now(),
+    clock: systemClock,
     gracePeriodMs: 10_000,
     ...overrides,
     store,

@@ -14,6 +14,7 @@ import { ReplayPool } from '#server/work/replay/pool.ts'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)
 
@@ -25,7 +26,7 @@ describe('assets', () => {
     const store = memoryStore()
     const http = createServer(
       createApp({
-        classes: new ClassRegistry(store, { now: () => 0, gracePeriodMs: 0 }),
+        classes: new ClassRegistry(store, { clock: { ...systemClock, now: () => 0 }, gracePeriodMs: 0 }),
         store,
         replays: new ReplayPool(),
         dist,

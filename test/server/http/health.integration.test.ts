@@ -8,6 +8,7 @@ import type { Store } from '#server/store/types.ts'
 import { createTestClass, expectOk, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /** While this promise is pending, the store's `ping` blocks. */
 let storeGate: Promise<void> | null = null
@@ -112,7 +113,11 @@ describe('/healthz and /readyz', () => {
 
   test('is not ready while it may not claim classes, and serves metrics only with the right token', async () => {
     const router = express()
-    const classes = new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1, mayClaim: () => false })
+    const classes = new ClassRegistry(memory, {
+      clock: { ...systemClock, now: () => 0 },
+      gracePeriodMs: 1,
+      mayClaim: () => false,
+    })
     healthRoutes(router, classes, memory, 'a-token-of-the-test')
     const http = router.listen(0, '127.0.0.1')
     await once(http, 'listening')

@@ -8,6 +8,7 @@ import { DAY_MS, updateClockHistory, formatClockWarning, WallClock } from '#serv
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
@@ -115,7 +116,13 @@ describe("the closing time of a class comes from the server's wall clock", () =>
   test('when a restore finishes an interrupted closing', async () => {
     const store = memoryStore()
     await store.createClass({ ...aClass('C'), body: null })
-    const options = { wallMs, now: () => 0, gracePeriodMs: 1, memory: new MemoryBudget(), disk: createDiskLimits() }
+    const options = {
+      wallMs,
+      clock: { ...systemClock, now: () => 0 },
+      gracePeriodMs: 1,
+      memory: new MemoryBudget(),
+      disk: createDiskLimits(),
+    }
     expect(await restoreClass(store, 'C', 1, options)).toBeNull()
     expect((await store.readClass('C'))?.closedAtMs).toBe(wallMs())
   })

@@ -14,6 +14,7 @@ import { textOf, until } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const BUDGET_BYTES = 10_000_000
 
@@ -21,7 +22,7 @@ const BUDGET_BYTES = 10_000_000
 async function startRunningClass(disk = createDiskLimits()) {
   let nowMs = 0
   const memory = new MemoryBudget(BUDGET_BYTES)
-  const parts = { memory, disk, now: () => nowMs, gracePeriodMs: 10_000 }
+  const parts = { memory, disk, clock: { ...systemClock, now: () => nowMs }, gracePeriodMs: 10_000 }
   const store = memoryStore()
   const session = await createTestSession({ ...parts, store })
   const instructor = await FakePage.instructor(session)

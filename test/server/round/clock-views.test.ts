@@ -13,6 +13,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 type SentMessage = { [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] } }[keyof MessagesToClient]
 
@@ -181,7 +182,7 @@ test('timestamps past facts with the clock at that time when a round is restored
     const log = new ClassLog(memoryStore(), 'K7QX2M', 1, { failed() {}, recovered() {}, lost() {} })
     const round = new Round([{ header, entries }], 1, NO_FAULT_PLAN, {
       log,
-      now: () => 0,
+      clock: { ...systemClock, now: () => 0 },
       pageAt: () => null,
       changed() {},
       timeAdvanced() {},

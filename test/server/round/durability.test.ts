@@ -14,6 +14,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
 import { fastSample, seedsUpTo } from '../../sample-sizes.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /**
  * Tests that nothing is displayed or acknowledged before it is durable, with a disk that can be slower than the
@@ -128,7 +129,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
     { steps: missions['election']?.faults.plan ?? [], name: '', seed: null },
     {
       log,
-      now: () => performance.now(),
+      clock: systemClock,
       pageAt: () => null,
       changed() {},
       timeAdvanced() {},

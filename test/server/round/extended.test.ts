@@ -17,6 +17,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const mission = missions['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
@@ -24,7 +25,7 @@ const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** Creates a round of two clusters, paused at its start. */
 async function pausedRound(minutes: number): Promise<{ session: ClassSession; instructor: FakePage; round: Round }> {
-  const session = await createTestSession({ newSeed: () => 1, now: () => 0 })
+  const session = await createTestSession({ newSeed: () => 1, clock: { ...systemClock, now: () => 0 } })
   const instructor = await FakePage.instructor(session)
   for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await FakePage.student(session, name)
   await instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L2', clusterSize: 3, minutes })

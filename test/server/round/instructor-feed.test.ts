@@ -7,6 +7,7 @@ import type { Page } from '#server/round/page.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -16,7 +17,11 @@ afterEach(() => {
 })
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
-  const view = new InstructorFeed([], new LoopShare(() => 0), { round: 1, mission: 'election', level: 'L2' })
+  const view = new InstructorFeed([], new LoopShare(() => 0), systemClock, {
+    round: 1,
+    mission: 'election',
+    level: 'L2',
+  })
   const snapshotTimes: number[] = []
   const page = {
     send: (kind: string) => {
@@ -49,7 +54,7 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   const events = { fact() {}, entry() {}, due() {} }
   const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, PLAN, events))
   const share = { run: (task: () => void) => task() } as LoopShare
-  const feed = new InstructorFeed(clusters, share, { round: 1, mission: 'election', level: 'L2' })
+  const feed = new InstructorFeed(clusters, share, systemClock, { round: 1, mission: 'election', level: 'L2' })
   const updated = new Set<number>()
   const send: Page['send'] = (type, body) => {
     if (type === 'facts') updated.add((body as MessagesToClient['facts']).cluster)

@@ -7,6 +7,7 @@ import type { Page } from '#server/round/page.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { missionOf } from '#shared/missions/index.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const DURATION_MS = 300_000
 
@@ -31,7 +32,11 @@ test('a cluster that lags behind a queued input reaches it, although a planned f
 
 test('an instructor view that opens late gets every fact, and then the same message objects as the others', async () => {
   const cluster = startCluster([])
-  const feed = new InstructorFeed([cluster], new LoopShare(() => 0), { round: 1, mission: 'heartbeat', level: 'L3' })
+  const feed = new InstructorFeed([cluster], new LoopShare(() => 0), systemClock, {
+    round: 1,
+    mission: 'heartbeat',
+    level: 'L3',
+  })
   const openPage = (): unknown[] => {
     const bodies: unknown[] = []
     const page: Page = { send: (_type, body) => void bodies.push(body), close: () => {} }

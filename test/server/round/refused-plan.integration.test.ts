@@ -10,6 +10,7 @@ import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 /**
  * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
@@ -55,7 +56,7 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const created = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
-    now: () => performance.now(),
+    clock: systemClock,
     pageAt: () => null,
     changed() {},
     timeAdvanced() {},

@@ -1,9 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 test('clusters after the eighth run a little later, by the same lag after a pause, and share their watermarks', async () => {
   let nowMs = 0
-  const session = await createTestSession({ now: () => nowMs })
+  const session = await createTestSession({ clock: { ...systemClock, now: () => nowMs } })
   onTestFinished(() => session.dispose())
   const instructor = await FakePage.instructor(session)
   await Promise.all(Array.from({ length: 17 * 3 }, (_, n) => FakePage.student(session, `Student ${n}`)))

@@ -12,6 +12,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
+import { systemClock } from '#server/infra/clock.ts'
 
 const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
@@ -49,7 +50,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
   }
   const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
-    now: () => performance.now(),
+    clock: systemClock,
     pageAt: (_cluster, seat) => (seat === 0 ? page : null),
     changed() {},
     timeAdvanced() {},
