@@ -1,13 +1,14 @@
-// Three modes, described in docs/contributors/testing.md: `test` (the fast tier), `integration` and `soak`.
+// Four modes, described in docs/contributors/testing.md: `check`, `test` (the fast tier), `integration` and `soak`.
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
 import { OUTSIDE_HISTORIES } from './test/shared/consistency/parse/outside.ts'
-import { filesOfSlice } from './test/tools/soak-slice.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
+import { WAIT_MS } from './test/tools/wait-limit.ts'
 
 const find = (...patterns: string[]): string[] => globSync(patterns).toSorted()
 const without = (files: string[], ...others: string[][]): string[] =>
@@ -15,25 +16,18 @@ const without = (files: string[], ...others: string[][]): string[] =>
 const containing = (files: string[], pattern: RegExp): string[] =>
   files.filter(file => pattern.test(readFileSync(file, 'utf8')))
 
-const tests = find('test/**/*.test.{ts,tsx}')
+/** Tests of the documents and of the source's form, which `npm run check` runs. */
+const checks = without(find('test/{docs,tidy}/*.test.ts'), find('test/**/*.integration.test.ts'))
+const tests = without(find('test/**/*.test.{ts,tsx}'), checks)
 const journeys = find('test/e2e/journeys/**/*.test.ts')
 const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test/**/*.integration.test.ts'), journeys)
 const server = without(find('test/server/**/*.test.ts'), integration)
 const unit = without(tests, journeys, integration, server)
 
-/** Files of which the fast tier runs only some missions, cases or tests. The integration tier runs them whole. */
-const sampled = containing(
-  [...unit, ...server, ...journeys],
-  /\b(sampledMissions|searchedMissions|fastSample)\b|\(\{\s+fast:|\btags: 'slow'/,
-)
+/** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
+const withSlowTests = (files: string[]): string[] => containing(files, /'slow'|\btierOf\b/)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(server, /\bresetModules\b/)
-/** Files that assert how long something takes. They run before the others, two at a time. */
-const timed = find(
-  'test/attack/**/*.test.ts',
-  'test/e2e/speed.test.ts',
-  'test/server/socket/{churn,heartbeat,reconnect}.integration.test.ts',
-)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
 const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(sampleSize|sampleCases|propertyRuns)\(/)]
 
@@ -60,12 +54,15 @@ const common: TestUserConfig = {
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
   // function, which slows simulations by a third. Coverage needs that loader, though.
   server: { deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(shared|server)/`)] } },
-  env: { NODE_ENV: 'test', LOG_LEVEL: 'warn' },
-  setupFiles: ['test/tools/capture-logs.ts', 'test/tools/unstub-globals.ts'],
+  // Node 22 and later keep compiled code there, for the workers and their child processes.
+  env: { NODE_ENV: 'test', LOG_LEVEL: 'warn', NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache', 'compiled') },
+  experimental: { fsModuleCache: true },
+  tags: [{ name: 'slow', description: 'Runs in the integration tier instead of the fast tier' }],
+  setupFiles: ['test/tools/capture-logs.ts', 'test/tools/setup-file.ts'],
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
   testTimeout: 300_000,
   hookTimeout: 120_000,
-  expect: { poll: { timeout: 45_000 } },
+  expect: { poll: { timeout: WAIT_MS } },
   maxWorkers: WORKERS,
   coverage: { include: ['{client,server,shared}/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
 }
@@ -82,26 +79,26 @@ const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
 // Within one `groupOrder`, Vitest starts projects in the order of their names.
 function configFor(mode: string): TestUserConfig {
   function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
-    const tags = [{ name: 'slow', description: 'Left to the integration tier', skip: mode === 'test' }]
+    const tagsFilter = mode === 'test' ? { tagsFilter: ['!slow'] } : {}
     // A project does not inherit the mode, by which the tests choose their sample sizes.
-    return { extends: true, mode, test: { name, include, tags, ...options } }
+    return { extends: true, mode, test: { name, include, ...tagsFilter, ...options } }
   }
 
+  if (mode === 'check') return { ...sharedWorkers, ...reporters(() => false), projects: [project('check', checks)] }
   if (mode === 'soak')
     return {
       testTimeout: 3_600_000,
       // Some soak tests need programs that nothing installs, such as LibreOffice or an old Firefox.
       ...reporters(() => true),
-      projects: [project('soak', filesOfSlice(soak))],
+      projects: [project('soak', soak)],
     }
   if (mode === 'integration')
     return {
       ...sharedWorkers,
       ...reporters(maySkipInTier),
       projects: [
-        project('timed', timed, { maxWorkers: 2, sequence: { groupOrder: 1 } }),
-        project('integration', without(integration, timed), { sequence: { groupOrder: 2 } }),
-        project('whole', sampled, { sequence: { groupOrder: 2 } }),
+        project('integration', integration),
+        project('slow', withSlowTests([...unit, ...server, ...journeys]), { tagsFilter: ['slow'] }),
       ],
     }
   return {

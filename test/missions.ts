@@ -1,7 +1,6 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { casesOfSlice } from './tools/soak-slice.ts'
 
 type Missions = { readonly [id: string]: Mission }
 
@@ -26,9 +25,15 @@ function sampledIds(): string[] {
  */
 export const sampledMissions: Missions = only(sampledIds())
 
-/** Like `sampledMissions`, for the long searches of the soak. They play only one mission when `SOAK_SLICE` is set. */
-export const searchedMissions: Missions =
-  import.meta.env.MODE === 'soak' ? only(casesOfSlice(Object.keys(missions))) : sampledMissions
+export const searchedMissions: Missions = sampledMissions
+
+/** The missions that the fast tier plays: those in `MISSIONS`, or else one. */
+const fastIds = process.env['MISSIONS'] ? sampledIds() : ['election']
+
+/** Returns the options that put a test or a `describe` into the tier that plays `mission`. */
+export const tierOf = ({ id }: Pick<Mission, 'id'>): { tags: string[] } => ({
+  tags: fastIds.includes(id) ? [] : ['slow'],
+})
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {

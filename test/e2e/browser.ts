@@ -1,10 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import type { StartOptions } from '#server/start.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import type { TestServer } from '../server/harness/classroom.ts'
@@ -13,6 +10,8 @@ import { drawing, releasePage, newStrictPage, acquirePage } from './page-pool.ts
 import { findLayoutProblems } from '../shots/layout-problems.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 import { waitForStage } from './instructor/round-steps.ts'
+import { closeLater, temporaryFolder } from '../cleanup.ts'
+import { watchContext } from './watch-pages.ts'
 
 /**
  * Shared fixtures for browser tests: a browser without background networking, a server per suite, and pages whose
@@ -59,9 +58,17 @@ const SHORT_LIVED_FLAGS = [
 
 const defaultBrowserPath = (): string => findBrowser(browsers.headless) ?? browserPath('chromium')
 
+/** Launches a browser. In a test, all its pages are watched for problems, however the test opens them. */
+async function launchWith(executablePath: string, args: string[]): Promise<Browser> {
+  const browser = await chromium.launch({ executablePath, args })
+  const newContext = browser.newContext.bind(browser)
+  if (process.env['VITEST'] !== undefined) browser.newContext = options => newContext(options).then(watchContext)
+  return browser
+}
+
 /** Launches a dedicated browser, preferring the headless shell. The caller closes it. */
 export function launch(executablePath = defaultBrowserPath()): Promise<Browser> {
-  return chromium.launch({ executablePath, args: FLAGS })
+  return launchWith(executablePath, FLAGS)
 }
 
 let sharedInstance: Promise<Browser> | null = null
@@ -72,7 +79,7 @@ let sharedInstance: Promise<Browser> | null = null
  */
 async function sharedBrowser(): Promise<Browser> {
   if (sharedInstance !== null && !(await sharedInstance).isConnected()) sharedInstance = null
-  sharedInstance ??= chromium.launch({ executablePath: defaultBrowserPath(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
+  sharedInstance ??= launchWith(defaultBrowserPath(), [...FLAGS, ...SHORT_LIVED_FLAGS])
   return sharedInstance
 }
 
@@ -157,7 +164,6 @@ export function setUpApp(
   options: () => Partial<StartOptions> | Promise<Partial<StartOptions>> = () => ({}),
   { asForPeople: realistic = false } = {},
 ): TestApp {
-  const openPages: Page[] = []
   const state: Partial<TestApp> = {}
   const get = <K extends keyof TestApp>(key: K): TestApp[K] => {
     const value = state[key]
@@ -166,23 +172,19 @@ export function setUpApp(
   }
   const newPage = async (): Promise<Page> => {
     const page = await acquirePage(get('browser'))
-    openPages.push(page)
+    closeLater(() => releasePage(page, get('served').url))
     return page
   }
   beforeAll(async () => {
     drawing.everyFrame = realistic
-    state.folder = mkdtempSync(join(tmpdir(), `netsplit-${name}-`))
+    state.folder = temporaryFolder(name)
     state.served = await serveOnLastPort({ folder: state.folder, ...(await options()) })
     state.browser = await (realistic ? launch() : sharedBrowser())
-  })
-  afterEach(async () => {
-    await Promise.all(openPages.splice(0).map(page => releasePage(page, get('served').url)))
   })
   afterAll(async () => {
     drawing.everyFrame = false
     if (realistic) await state.browser?.close()
     await state.served?.stop()
-    if (state.folder !== undefined) rmSync(state.folder, { recursive: true, force: true })
   })
   return {
     get served() {

@@ -1,11 +1,12 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { WAIT_MS } from '../tools/wait-limit.ts'
+import { watchContext } from './watch-pages.ts'
 
 export const LAPTOP_VIEWPORT = { width: 1366, height: 768 }
 export const SHORT_VIEWPORT = { width: 1366, height: 600 }
 export const PHONE_VIEWPORT = { width: 390, height: 844 }
 export const TABLET_VIEWPORT = { width: 820, height: 1180 }
-/** Timeout for any page operation, allowing for a heavily loaded machine. */
-export const WAIT_MS = 45_000
+export { WAIT_MS }
 
 /**
  * Pool of pages. Each has its own context, and therefore its own storage, and is wiped after its test. Reusing a warm
@@ -91,25 +92,12 @@ export async function newContext(browser: Browser, options: BrowserContextOption
   const context = await browser.newContext({ viewport: LAPTOP_VIEWPORT, ...options })
   context.setDefaultTimeout(WAIT_MS)
   if (!drawing.everyFrame) await context.addInitScript(throttleRendering, TICK_MS)
-  return context
+  return watchContext(context)
 }
 
-/** Opens a page in a new context. An uncaught error or a Content Security Policy violation fails the test. */
+/** Opens a page in a new context. */
 export async function newStrictPage(browser: Browser): Promise<Page> {
-  const context = await newContext(browser)
-  context.on('weberror', error => {
-    throw error.error()
-  })
-  // Chromium logs nothing for a blocked `eval` whose error the page catches.
-  await context.addInitScript(() =>
-    addEventListener('securitypolicyviolation', ({ violatedDirective, sourceFile }) =>
-      console.error(`Content Security Policy: ${sourceFile} violates ${violatedDirective}`),
-    ),
-  )
-  context.on('console', message => {
-    if (message.text().includes('Content Security Policy')) throw new Error(message.text())
-  })
-  return context.newPage()
+  return (await newContext(browser)).newPage()
 }
 
 /** Returns an idle page from the pool, or a new one. */

@@ -1,19 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
-import { casesOfSlice } from '../../tools/soak-slice.ts'
 import { setUpApp } from '../browser.ts'
 import { RESPONSE_FAULTS } from '../student/blocking-proxy.ts'
 import { visitThroughProxy } from './spoiled-visit.ts'
 
 const ROUND_MS_MAX = 20_000
-/** All faults together take longer than CI can spare. */
-const FAULTS = casesOfSlice(RESPONSE_FAULTS)
 
 describe.each(['chromium', 'webkit'] as const)("each script request of a student's visit in %s", engine => {
   const app = setUpApp('downloads')
 
-  test.skipIf(isMissing(engine)).each(FAULTS)('can be %s, and the round appears within 20 s', async fault => {
+  test.skipIf(isMissing(engine)).each(RESPONSE_FAULTS)('can be %s, and the round appears within 20 s', async fault => {
     const times = new Map<string, number>()
     // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
     for (;;) {
