@@ -17,7 +17,7 @@ import { joinAsInstructor } from '../delay/load-instructor.ts'
 import { matchDeliveries } from '../delay/match.ts'
 import { heapMb, launchBrowser, measureFrameRate, openPage } from '../page/browser.ts'
 import { nextMessage, percentile, requestUsage, sleep } from '../server-process.ts'
-import { CardStudent } from './card-student.ts'
+import { CardStudent } from '../../server/harness/card-student.ts'
 
 export const SHOTS_FOLDER = join('.cache', 'shots')
 /** The students arrive evenly over this time. */

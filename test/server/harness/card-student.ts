@@ -11,11 +11,11 @@ import { missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
-import { until } from '../../server/harness/classroom.ts'
+import { until } from './classroom.ts'
 import { answerCorrectly, LOOK_INTERVAL_MS, pathTo, THINK_MS } from '../../shared/missions/card-students.ts'
 import type { Strategy } from '../../shared/missions/card-students.ts'
-import { decodeFrame, deferRead, LoadClient, PING_EVERY_MS } from '../delay/load-client.ts'
-import type { Frame, ServerMessage } from '../delay/load-client.ts'
+import { decodeFrame, deferRead, LoadClient, PING_EVERY_MS } from '../../bench/delay/load-client.ts'
+import type { Frame, ServerMessage } from '../../bench/delay/load-client.ts'
 
 interface CardStudentOptions {
   /** Default: `answerCorrectly`. */
