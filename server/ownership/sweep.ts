@@ -18,7 +18,7 @@ import type { ClassOwner, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import { deleteExpiredClasses, deleteExpiredShares, workRetentionDays } from './retention.ts'
 import type { ServerCluster } from './server-cluster.ts'
-import { DAY_MS } from './wall-wallClock.ts'
+import { DAY_MS } from './wall-clock.ts'
 
 const SWEEP_MS = 3_600_000
 /** Minimum age at which an empty class is closed automatically. */
