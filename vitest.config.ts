@@ -21,7 +21,8 @@ const checks = without(find('test/{docs,tidy}/*.test.ts'), find('test/**/*.integ
 const tests = without(find('test/**/*.test.{ts,tsx}'), checks)
 const journeys = find('test/e2e/journeys/**/*.test.ts')
 const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test/**/*.integration.test.ts'), journeys)
-const server = without(find('test/server/**/*.test.ts'), integration)
+/** Page tests share the workers of the server's tests, which have loaded the same modules. */
+const server = without(find('test/{pages,server}/**/*.test.ts'), integration)
 const unit = without(tests, journeys, integration, server)
 
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
