@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { Icon } from './icon.tsx'
+import { ErrorBoundary } from './error-boundary.tsx'
 
 export interface DialogProps {
   /** Identifies the dialog to the layout check, which fails unless it has opened every name. */
@@ -48,7 +49,7 @@ export function Dialog({ name, title, closeLabel, onClose, children }: DialogPro
             <Icon name="cross" />
           </button>
         </header>
-        {children}
+        <ErrorBoundary>{children}</ErrorBoundary>
       </div>
     </dialog>
   )

@@ -1,7 +1,8 @@
-import { render } from 'preact'
+import { h, render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
 import { watchSignOut } from '../link/page/sign-out.ts'
+import { ErrorBoundary } from './error-boundary.tsx'
 
 let root: HTMLElement | null = null
 
@@ -18,5 +19,5 @@ function initRoot(): HTMLElement | null {
 /** Renders a page, replacing the previous one. */
 export function mount(page: ComponentChildren): void {
   root ??= initRoot()
-  if (root !== null) render(page, root)
+  if (root !== null) render(h(ErrorBoundary, { resetKey: page, children: page }), root)
 }

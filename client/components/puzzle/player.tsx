@@ -21,6 +21,7 @@ import { Dialog } from '../dialog.tsx'
 import { Stars } from '../stars.tsx'
 import { PuzzleBoard } from './board.tsx'
 import { useGame } from './use-game.ts'
+import { ErrorBoundary } from '../error-boundary.tsx'
 
 function Win({ attempt, children }: { attempt: Attempt; children: ComponentChildren }) {
   const { puzzle } = attempt.game
@@ -162,23 +163,25 @@ function StepView({ series, game, opening, onStep, onShow, onWin, next }: StepVi
   ) : null
   return (
     <>
-      <PuzzleBoard
-        attempt={attempt}
-        previous={puzzles[puzzle.isFixed ? index : index - 1]}
-        fixed={fixed[index]}
-        change={change || null}
-        outcome={outcome}
-      >
-        {puzzle.isFixed && fixed.length > 1 && (
-          <SegmentedControl
-            label={texts.attacks}
-            options={fixed.map((_, value) => ({ value, label: texts.attack({ number: value + 1 }) }))}
-            value={index}
-            onChange={value => onStep({ puzzle: fixed[value] ?? puzzle, opening: { from: 'saved' } })}
-          />
-        )}
-        {!puzzle.isFixed && outcome !== null && <ReplayLink attempt={attempt} />}
-      </PuzzleBoard>
+      <ErrorBoundary>
+        <PuzzleBoard
+          attempt={attempt}
+          previous={puzzles[puzzle.isFixed ? index : index - 1]}
+          fixed={fixed[index]}
+          change={change || null}
+          outcome={outcome}
+        >
+          {puzzle.isFixed && fixed.length > 1 && (
+            <SegmentedControl
+              label={texts.attacks}
+              options={fixed.map((_, value) => ({ value, label: texts.attack({ number: value + 1 }) }))}
+              value={index}
+              onChange={value => onStep({ puzzle: fixed[value] ?? puzzle, opening: { from: 'saved' } })}
+            />
+          )}
+          {!puzzle.isFixed && outcome !== null && <ReplayLink attempt={attempt} />}
+        </PuzzleBoard>
+      </ErrorBoundary>
       {showsEnding && (
         <Ending series={series} puzzle={puzzle} onClose={() => setShowsEnding(false)}>
           {next}

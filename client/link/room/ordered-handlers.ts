@@ -1,10 +1,12 @@
+import { tryOrReport } from '../page/report-errors.ts'
+
 /** Message handlers by message type. */
 type Handlers = { [name: string]: (message: never) => void }
 
 /**
  * Wraps handlers so that a message can wait for an asynchronous prerequisite. Later messages queue behind it and are
  * handled in arrival order. `getPrerequisite` returns a promise that never rejects, or null if there is nothing to wait
- * for.
+ * for. A handler that throws does not hold up later messages.
  */
 export function withPrerequisites<H extends Handlers>(
   handlers: H,
@@ -19,13 +21,13 @@ export function withPrerequisites<H extends Handlers>(
     }
     const prerequisite = getPrerequisite(name, message)
     if (prerequisite === null) {
-      handlers[name]?.(message)
+      tryOrReport(() => handlers[name]?.(message))
       return
     }
     isBlocked = true
     void prerequisite.then(() => {
       isBlocked = false
-      handlers[name]?.(message)
+      tryOrReport(() => handlers[name]?.(message))
       // A queued message may block in turn. Those behind it are then queued again, in order.
       for (const next of queue.splice(0)) next()
     })

@@ -1,6 +1,6 @@
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { LobbyCluster } from '../../link/room/lobby-view.ts'
-import { computed, effect, signal } from '@preact/signals'
+import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
@@ -34,6 +34,7 @@ import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page
 import { deleteStudentWork } from '../../link/storage/student-data.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
 import { setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
+import { guardedEffect } from '../../link/page/report-errors.ts'
 
 interface OwnSeating {
   cluster: string
@@ -145,7 +146,7 @@ export function createStudentSession({
       seating.value?.seats.find(seat => seat.student === student.studentId.value)?.playedBy === 'bot',
   )
   const disposers = [
-    effect(() => {
+    guardedEffect(() => {
       const lobby = link.lobby.value
       student.setSpeed(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
     }),
@@ -182,7 +183,7 @@ export function createStudentSession({
 
 /** Applies the session's theme to the page, and saves it in the browser. */
 export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
-  effect(() => {
+  guardedEffect(() => {
     document.documentElement.dataset['theme'] = theme.value
     saveTheme(theme.value)
   })
@@ -248,10 +249,10 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   })
   const { link, student } = session
   applyTheme(session)
-  effect(() => {
+  guardedEffect(() => {
     document.title = texts.pageTitle({ node: session.seating.value?.node ?? null })
   })
-  effect(() => {
+  guardedEffect(() => {
     const refusalCode = link.refusedBy.value
     if (refusalCode === 'removed') {
       if (loadSeat(code)?.token === seat.token) deleteSeat(code)
@@ -266,11 +267,11 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
       .then(({ recoverSeat }) => recoverSeat(code, seat.token))
       .then(isRecovered => isRecovered && location.reload())
   })
-  effect(() => {
+  guardedEffect(() => {
     if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)
   })
   let wasLost = false
-  effect(() => {
+  guardedEffect(() => {
     const state = link.state.value
     // If the node has crashed, that notice takes priority.
     if (state === 'live' && wasLost && student.crash.peek() === null) student.notify(texts.backAgain, 'info')

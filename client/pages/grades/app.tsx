@@ -16,6 +16,7 @@ import { texts } from '#text/grades'
 import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
 import { useRecountedWork } from './use-recounted-work.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
 const tabs = {
@@ -127,5 +128,9 @@ function ClassGrades({ access }: { access: ClassAccess }) {
 function LazyTab({ id, ...props }: GradesTabProps & { id: string }) {
   // Wrap the component in an object: a state setter would call a bare function.
   const loaded = useLoaded(() => allTabs[id]?.load().then(Component => ({ Component })), [id])
-  return loaded === null ? null : <loaded.Component {...props} />
+  return loaded === null ? null : (
+    <ErrorBoundary>
+      <loaded.Component {...props} />
+    </ErrorBoundary>
+  )
 }

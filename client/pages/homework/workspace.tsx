@@ -28,6 +28,7 @@ import { createBlankSheetsInSteps } from '#shared/lesson/homework/sheets.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { SignInNotice } from '../../components/identity/sign-in.tsx'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
@@ -101,8 +102,16 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           <Notice kind="error">{homework.needsLinkText}</Notice>
         )}
         {step === 0 && <SignInNotice />}
-        {step === 0 && <ExerciseBrief homework={homework} onPlay={onPlay} />}
-        {sheet !== undefined && <Worksheet title={titles[step - 1] ?? ''} sheet={sheet} homework={homework} />}
+        {step === 0 && (
+          <ErrorBoundary>
+            <ExerciseBrief homework={homework} onPlay={onPlay} />
+          </ErrorBoundary>
+        )}
+        {sheet !== undefined && (
+          <ErrorBoundary>
+            <Worksheet title={titles[step - 1] ?? ''} sheet={sheet} homework={homework} />
+          </ErrorBoundary>
+        )}
       </main>
       <EnrolmentQuestion />
       <SubmitBar homework={homework} sheets={sheets} />

@@ -33,6 +33,7 @@ import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl, currentClass } from './state/class-secret.ts'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
 function releaseFocus(event: MouseEvent): void {
@@ -95,8 +96,12 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (lobby.phase === 'closed') return <ClassEndedPage session={session} />
   return (
     <div class="instructor" onClick={releaseFocus}>
-      <PhasePage session={session} lobby={lobby} />
-      <Sheets session={session} lobby={lobby} />
+      <ErrorBoundary resetKey={`${lobby.round} ${lobby.phase} ${lobby.shown?.sinceMs}`}>
+        <PhasePage session={session} lobby={lobby} />
+      </ErrorBoundary>
+      <ErrorBoundary resetKey={session.sheet.value}>
+        <Sheets session={session} lobby={lobby} />
+      </ErrorBoundary>
       <div class="instructor-say">
         {link.state.value === 'lost' && (
           <Notice kind="error">

@@ -10,6 +10,7 @@ import { texts } from '#text/lab'
 import { LineChart } from './line-chart.tsx'
 import { HeartbeatTimelineChart } from './heartbeat-timeline-chart.tsx'
 import { pathTo } from '../../link/page/paths.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 const formatDecimal = (value: number, decimals: number): string =>
   value.toLocaleString(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
@@ -129,36 +130,42 @@ export function LabPage() {
             <h2>
               {texts.shareTitle} <small>{texts.shareNote}</small>
             </h2>
-            <LineChart
-              label={describeChart(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
-              points={curve.map(point => ({ x: point.timeoutS, y: point.suspectedShare * 100 }))}
-              marker={{
-                x: current.timeoutS,
-                y: current.suspectedShare * 100,
-                text: percentLabel(current.suspectedShare),
-              }}
-              formatX={secondsLabel}
-              formatY={value => texts.percent({ value: formattersFor(language).number(value, '::.#') })}
-            />
+            <ErrorBoundary>
+              <LineChart
+                label={describeChart(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
+                points={curve.map(point => ({ x: point.timeoutS, y: point.suspectedShare * 100 }))}
+                marker={{
+                  x: current.timeoutS,
+                  y: current.suspectedShare * 100,
+                  text: percentLabel(current.suspectedShare),
+                }}
+                formatX={secondsLabel}
+                formatY={value => texts.percent({ value: formattersFor(language).number(value, '::.#') })}
+              />
+            </ErrorBoundary>
           </section>
           <section>
             <h2>
               {texts.delayTitle} <small>{texts.delayNote}</small>
             </h2>
-            <LineChart
-              label={describeChart(texts.delaySpoken, point => secondsLabel(point.detectionS))}
-              points={curve.map(point => ({ x: point.timeoutS, y: point.detectionS }))}
-              marker={{ x: current.timeoutS, y: current.detectionS, text: secondsLabel(current.detectionS) }}
-              formatX={secondsLabel}
-              formatY={secondsLabel}
-            />
+            <ErrorBoundary>
+              <LineChart
+                label={describeChart(texts.delaySpoken, point => secondsLabel(point.detectionS))}
+                points={curve.map(point => ({ x: point.timeoutS, y: point.detectionS }))}
+                marker={{ x: current.timeoutS, y: current.detectionS, text: secondsLabel(current.detectionS) }}
+                formatX={secondsLabel}
+                formatY={secondsLabel}
+              />
+            </ErrorBoundary>
           </section>
         </div>
         <section class="lab-strips">
           <h2>
             {texts.stripTitle} <small>{texts.stripNote({ seconds: TIMELINE_DURATION_S })}</small>
           </h2>
-          <HeartbeatTimelineChart strips={strips} seconds={TIMELINE_DURATION_S} />
+          <ErrorBoundary>
+            <HeartbeatTimelineChart strips={strips} seconds={TIMELINE_DURATION_S} />
+          </ErrorBoundary>
           <p class="quiet">{texts.runs({ runs, seconds: RUN_DURATION_S })}</p>
         </section>
       </main>

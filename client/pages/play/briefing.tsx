@@ -18,6 +18,7 @@ import { texts as common } from '#text/common'
 import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
@@ -62,7 +63,11 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               </p>
             </GlossaryRegion>
           )}
-          {mission && !lobby.isPractice && <StageBriefing mission={mission} round={lobby} />}
+          {mission && !lobby.isPractice && (
+            <ErrorBoundary>
+              <StageBriefing mission={mission} round={lobby} />
+            </ErrorBoundary>
+          )}
           {!isCoachDue && lobby.stage !== 'challenge' && <p class="quiet">{common.starRule}</p>}
           {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
@@ -86,7 +91,9 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
             {mission && (
               <>
                 <GlossaryRegion label={mission.lesson.ruleCard.title}>
-                  <RuleList mission={mission} level={lobby.level} />
+                  <ErrorBoundary>
+                    <RuleList mission={mission} level={lobby.level} />
+                  </ErrorBoundary>
                 </GlossaryRegion>
                 <ScreenGuide level={lobby.level} />
               </>

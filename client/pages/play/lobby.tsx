@@ -16,6 +16,7 @@ import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { CoachButton } from './coach/use-coach.tsx'
 import type { CoachControl } from './coach/use-coach.tsx'
 import { preload } from '../../link/loader/lazy-import.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 
@@ -138,14 +139,20 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
           </FogPanel>
         </section>
         <section class="three">
-          <OwnHomework work={work} />
+          <ErrorBoundary>
+            <OwnHomework work={work} />
+          </ErrorBoundary>
           <CoachButton coach={coach} />
           {lobby.roundNumber === 0 ? (
-            <KeyIdeas />
-          ) : (
-            <OwnRounds game={game}>
+            <ErrorBoundary>
               <KeyIdeas />
-            </OwnRounds>
+            </ErrorBoundary>
+          ) : (
+            <ErrorBoundary>
+              <OwnRounds game={game}>
+                <KeyIdeas />
+              </OwnRounds>
+            </ErrorBoundary>
           )}
           {lobby.roundNumber > 0 && <OwnSheetLinks code={game.code} work={work} />}
           {mission && !lobby.isBetweenLessons && (

@@ -23,6 +23,7 @@ import { usePreloadDebrief } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { loadSeat, playUrl } from '../../link/storage/seats.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** Explains why the page will not reconnect automatically, and what the student can do. */
 function JoinRefused({ game }: { game: StudentSession }) {
@@ -92,8 +93,14 @@ export function PlayPage({ game }: { game: StudentSession }) {
   const canShowSurvey = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>
-      {survey !== null && surveyModule !== null && canShowSurvey && <surveyModule.Survey game={game} survey={survey} />}
-      <PhaseScreen game={game} />
+      {survey !== null && surveyModule !== null && canShowSurvey && (
+        <ErrorBoundary>
+          <surveyModule.Survey game={game} survey={survey} />
+        </ErrorBoundary>
+      )}
+      <ErrorBoundary resetKey={`${game.link.lobby.value?.round} ${phase}`}>
+        <PhaseScreen game={game} />
+      </ErrorBoundary>
     </>
   )
 }

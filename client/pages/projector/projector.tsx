@@ -25,6 +25,7 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
 import { texts as stageTexts } from '#text/stages'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 const BLANK = { kind: 'blank' } as const
 
@@ -72,7 +73,9 @@ export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
   if (view.phase === 'closed' || state === 'gone') return <ProjectorNotice title={texts.over} note={texts.overNote} />
   return (
     <>
-      <PhaseView view={view} link={link} hasKeys={hasKeys} />
+      <ErrorBoundary resetKey={[view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()}>
+        <PhaseView view={view} link={link} hasKeys={hasKeys} />
+      </ErrorBoundary>
       {state !== 'live' && (
         <p class="projector-lost" role="status">
           <Icon name="plug" sizePx={28} /> {state === 'tooMany' ? texts.tooMany : texts.lost}

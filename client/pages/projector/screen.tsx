@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { formatClassCode, Logo } from '../../components/index.ts'
 import { getPublicUrl, stripProtocol } from '../../link/api/origins.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import './screen.css'
 
 interface ScreenProps {
@@ -25,7 +26,9 @@ export function Screen({ class: className, title, subtitle, aside, footer, child
           {aside}
           {subtitle !== undefined && <p>{subtitle}</p>}
         </header>
-        <div class="projector-body">{children}</div>
+        <div class="projector-body">
+          <ErrorBoundary resetKey={title}>{children}</ErrorBoundary>
+        </div>
         {footer !== undefined && <footer data-theme="dark">{footer}</footer>}
       </div>
     </main>

@@ -15,9 +15,9 @@ import { recordingStem } from '../../link/storage/document-name.ts'
 import { findReplayStart } from '../../model/replay/replay-start.ts'
 import { describeDigest, replayWarnings } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
-import { Guard } from './guard.tsx'
 import { StoryView, useStory } from './story.tsx'
 import { useMoments } from './use-moments.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 const TABS = ['story', 'whatIf', 'explore'] as const
 const DIALOGS = ['share', 'export', 'compare'] as const
@@ -122,23 +122,25 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
       />
       <Warnings round={round} />
       <main>
-        <Guard key={tab}>
+        <ErrorBoundary key={tab}>
           {tab === 'story' && <StoryView round={round} state={state} name={stem} onWhatIf={() => setTab('whatIf')} />}
           {tab === 'whatIf' && whatIf && <whatIf.WhatIfView round={round} state={state} />}
           {tab === 'explore' && explore && (
             <explore.ExploreView round={round} start={start} startMs={state.exploreMs} moments={moments} name={stem} />
           )}
-        </Guard>
+        </ErrorBoundary>
       </main>
       {RoundDialog && (
-        <RoundDialog
-          round={round}
-          id={id}
-          info={info}
-          text={moments.embedIn(text)}
-          name={name}
-          onClose={() => setDialog(null)}
-        />
+        <ErrorBoundary>
+          <RoundDialog
+            round={round}
+            id={id}
+            info={info}
+            text={moments.embedIn(text)}
+            name={name}
+            onClose={() => setDialog(null)}
+          />
+        </ErrorBoundary>
       )}
     </div>
   )

@@ -17,6 +17,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { SaveTablesDialog } from '../../components/tables/save-tables.tsx'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /**
  * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
@@ -188,13 +189,19 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
         )}
       </div>
       <main class="report-paper" ref={paper} tabIndex={-1}>
-        {view === 'class' ? (
-          <ClassReportView loaded={classReports.loaded} progress={classReports.progress} failed={classReports.failed} />
-        ) : selectedSeat === undefined ? (
-          <ClusterReportView loaded={loaded} onSeat={open} />
-        ) : (
-          <SeatReportView loaded={loaded} own={selectedSeat} />
-        )}
+        <ErrorBoundary resetKey={viewKey}>
+          {view === 'class' ? (
+            <ClassReportView
+              loaded={classReports.loaded}
+              progress={classReports.progress}
+              failed={classReports.failed}
+            />
+          ) : selectedSeat === undefined ? (
+            <ClusterReportView loaded={loaded} onSeat={open} />
+          ) : (
+            <SeatReportView loaded={loaded} own={selectedSeat} />
+          )}
+        </ErrorBoundary>
       </main>
       {printsEachSeat && typeof view === 'string' && (
         <div class="report-each-pages">

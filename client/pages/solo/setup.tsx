@@ -22,6 +22,7 @@ import { localProgress } from './load.ts'
 import { RolePicker, RoundOptions, selectedRole } from './round-options.tsx'
 import { Stars } from '../../components/stars.tsx'
 import { texts as stageTexts } from '#text/stages'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import './setup.css'
 
 /** Returns the round that the URL names, which is guided by default, or else the mission's next unfinished stage. */
@@ -144,11 +145,13 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
             onSelectStage={stage => change(presetOfStage(choice.mission, stage))}
           />
           <section class="solo-course" aria-label={texts.mission}>
-            <CourseMap
-              progress={progress}
-              selectedId={choice.mission.id}
-              onChoose={({ id }) => void selectMission(id)}
-            />
+            <ErrorBoundary>
+              <CourseMap
+                progress={progress}
+                selectedId={choice.mission.id}
+                onChoose={({ id }) => void selectMission(id)}
+              />
+            </ErrorBoundary>
           </section>
           <section class="solo-options">
             {choice.stage !== 'challenge' && <RolePicker choice={choice} onChange={role => change({ role })} />}

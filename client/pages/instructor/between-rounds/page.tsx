@@ -18,6 +18,8 @@ import { BetweenRoundsDrawer } from './drawer.tsx'
 import { currentResultSlide, projectedStory } from './played-round.ts'
 import type { ProjectedStory } from './played-round.ts'
 import { ClusterSummary, PageLink, ResultList } from './results.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { tryOrReport } from '../../../link/page/report-errors.ts'
 import './between-rounds.css'
 
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {
@@ -41,18 +43,22 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         </>
       }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
-      prompt={currentPrompt(props, projectedStory(played))}
+      prompt={tryOrReport(() => currentPrompt(props, projectedStory(played))) ?? null}
       action={next}
       back={back}
     >
       <main class="frame-columns between-rounds">
         <h1 class="sr-only">{isDebrief ? texts.debriefTitle({ round: lobby.roundNumber }) : texts.briefingTitle}</h1>
         {isDebrief ? (
-          <ResultList {...props} selected={selected} onSelect={select} />
+          <ErrorBoundary>
+            <ResultList {...props} selected={selected} onSelect={select} />
+          </ErrorBoundary>
         ) : (
           <section class="cluster-list" aria-label={texts.seats} tabIndex={0}>
             <h2 class="frame-label">{texts.seats}</h2>
-            <Seating session={session} lobby={lobby} />
+            <ErrorBoundary>
+              <Seating session={session} lobby={lobby} />
+            </ErrorBoundary>
           </section>
         )}
         <section class="on-projector" aria-label={texts.onProjector}>
@@ -60,20 +66,38 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
             <p class="frame-label" role="status">
               {lobby.shown?.isBlanked === true ? texts.isBlanked : texts.onProjector}
             </p>
-            <PageLink {...props} played={played} selected={selected} />
+            <ErrorBoundary>
+              <PageLink {...props} played={played} selected={selected} />
+            </ErrorBoundary>
           </header>
-          {preview === null ? <div class="preview" /> : <preview.ProjectorPreview session={session} />}
-          {notes && <notes.ReadAloud lobby={lobby} played={played} />}
+          {preview === null ? (
+            <div class="preview" />
+          ) : (
+            <ErrorBoundary>
+              <preview.ProjectorPreview session={session} />
+            </ErrorBoundary>
+          )}
+          {notes && (
+            <ErrorBoundary>
+              <notes.ReadAloud lobby={lobby} played={played} />
+            </ErrorBoundary>
+          )}
         </section>
         <section class="frame-panel notes" key={lobby.shown?.sinceMs} aria-label={texts.notes} tabIndex={0}>
           {selected !== null && selected !== currentResultSlide(lobby)?.subject && (
-            <ClusterSummary
-              session={session}
-              cluster={selected}
-              showStory={clusterStoryAction({ ...props, played }, selected)}
-            />
+            <ErrorBoundary resetKey={selected}>
+              <ClusterSummary
+                session={session}
+                cluster={selected}
+                showStory={clusterStoryAction({ ...props, played }, selected)}
+              />
+            </ErrorBoundary>
           )}
-          {notes && <notes.Notes {...props} played={played} skip={skip} />}
+          {notes && (
+            <ErrorBoundary>
+              <notes.Notes {...props} played={played} skip={skip} />
+            </ErrorBoundary>
+          )}
         </section>
       </main>
       {isDebrief && session.runningPlan.value === null && session.links.value !== null && (

@@ -10,6 +10,7 @@ import { runningStepName } from '../session/names.ts'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 /** One sentence for the instructor to say or ask, or a note on what to do. */
 export interface Prompt {
@@ -30,7 +31,9 @@ export interface BottomBarProps extends SessionProps {
 export function BottomBar({ session, lobby, prompt, action, back = null, previewedPlan = null }: BottomBarProps) {
   return (
     <footer class="frame-bottom">
-      <CurrentStep session={session} lobby={lobby} previewedPlan={previewedPlan} />
+      <ErrorBoundary>
+        <CurrentStep session={session} lobby={lobby} previewedPlan={previewedPlan} />
+      </ErrorBoundary>
       <p class="frame-prompt">
         {prompt !== null && prompt.text !== '' && (
           <>

@@ -8,6 +8,7 @@ import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
 import { BottomBar } from './bottom-bar.tsx'
 import type { BottomBarProps } from './bottom-bar.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './frame.css'
 
 interface FrameProps extends BottomBarProps {
@@ -32,15 +33,15 @@ export function InstructorFrame({ topLeft, topRight, advanced, children, ...bott
         left={topLeft ?? <ClassSummary session={session} lobby={lobby} />}
         right={
           <>
-            {topRight}
+            <ErrorBoundary>{topRight}</ErrorBoundary>
             <AdvancedSwitch />
           </>
         }
       />
-      {children}
+      <ErrorBoundary>{children}</ErrorBoundary>
       {isAdvanced.value && advanced !== undefined && (
         <section class="frame-drawer" aria-label={texts.advanced}>
-          {advanced}
+          <ErrorBoundary>{advanced}</ErrorBoundary>
         </section>
       )}
       <BottomBar {...bottomBar} />

@@ -27,6 +27,7 @@ import { EndLessonButton, requestedPage } from './home-switch.tsx'
 import { MistakeTable } from './mistake-table.tsx'
 import { PastLessons } from './past-lessons.tsx'
 import { WorkSummary } from './work-summary.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './home.css'
 
 const POLL_INTERVAL_MS = 30_000
@@ -68,14 +69,30 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
         <h1 class="sr-only">{frameTexts.home}</h1>
         <div>
           <section class="home-next">
-            {lobby === null ? children : <NextStep session={session} lobby={lobby} lessons={lessons} />}
+            {lobby === null ? (
+              children
+            ) : (
+              <ErrorBoundary>
+                <NextStep session={session} lobby={lobby} lessons={lessons} />
+              </ErrorBoundary>
+            )}
           </section>
           {history.errorText !== null && <Notice kind="error">{history.errorText}</Notice>}
-          {lessons !== null && <PastLessons lessons={lessons} />}
-          {history.value !== null && <MistakeTable classCode={session.code} rounds={history.value.rounds} />}
+          {lessons !== null && (
+            <ErrorBoundary>
+              <PastLessons lessons={lessons} />
+            </ErrorBoundary>
+          )}
+          {history.value !== null && (
+            <ErrorBoundary>
+              <MistakeTable classCode={session.code} rounds={history.value.rounds} />
+            </ErrorBoundary>
+          )}
         </div>
         <div class="home-side">
-          <WorkSummary access={access} />
+          <ErrorBoundary>
+            <WorkSummary access={access} />
+          </ErrorBoundary>
           {lobby === null && <RetentionControls session={session} />}
         </div>
       </main>

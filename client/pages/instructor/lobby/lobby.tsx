@@ -18,6 +18,7 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { ActivityPanel, RunningPlanPanel } from './activity-panel.tsx'
 import { chosenPlan } from './activity.ts'
 import { Seating } from './seating.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './lobby.css'
 
 /** Maximum number of alternative addresses listed, in case the first is unreachable. */
@@ -42,10 +43,16 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       <main class="instructor-lobby">
         <h1 class="sr-only">{texts.lobby.title}</h1>
         <div class="lobby-class">
-          <JoinPanel session={session} />
-          <Roster {...props} />
+          <ErrorBoundary>
+            <JoinPanel session={session} />
+          </ErrorBoundary>
+          <ErrorBoundary>
+            <Roster {...props} />
+          </ErrorBoundary>
         </div>
-        {running === null ? <ActivityPanel {...props} /> : <RunningPlanPanel {...props} running={running} />}
+        <ErrorBoundary>
+          {running === null ? <ActivityPanel {...props} /> : <RunningPlanPanel {...props} running={running} />}
+        </ErrorBoundary>
       </main>
       {session.links.value !== null && <ClassLinkReminder session={session} when="has-work" />}
     </InstructorFrame>

@@ -17,6 +17,7 @@ import { MetricsPanel } from './metrics-panel.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
 import { witnessFactNumbers } from './witness.tsx'
 import type { ClusterViolation } from './witness.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
@@ -68,7 +69,9 @@ export function RoundAdvanced(props: RoundAdvancedProps) {
         aria-label={texts.advanced.sections[section]}
         tabIndex={0}
       >
-        <SectionContent section={section} {...props} />
+        <ErrorBoundary>
+          <SectionContent section={section} {...props} />
+        </ErrorBoundary>
       </div>
     </section>
   )

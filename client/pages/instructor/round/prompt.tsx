@@ -18,16 +18,23 @@ import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { isWaitingToRun, pauseAction } from './time-controls.tsx'
 import { texts as stageTexts } from '#text/stages'
+import { tryOrReport } from '../../../link/page/report-errors.ts'
 
 /** A question is due this long after its runbook entry, so that the students have met the situation. Simulated ms. */
 const QUESTION_DELAY_MS = 15_000
 /** A session's question stays due until it is asked, or its runbook entry is this old. Simulated ms. */
 const PLANNED_QUESTION_AGE_MS_MAX = 180_000
 
-/** Returns the sentence and the action of the bottom bar. */
-export function useRoundPrompt({ session, lobby }: SessionProps): Pick<BottomBarProps, 'prompt' | 'action'> {
-  subscribeToTicks(session)
+type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action'>
+
+/** Returns the sentence and the action of the bottom bar. If they cannot be computed, it still pauses and resumes. */
+export function useRoundPrompt(props: SessionProps): RoundPrompt {
+  subscribeToTicks(props.session)
   const [askedTexts] = useState(() => new Set<string>())
+  return tryOrReport(() => choosePrompt(props, askedTexts)) ?? { prompt: null, action: pauseAction(props) }
+}
+
+function choosePrompt({ session, lobby }: SessionProps, askedTexts: Set<string>): RoundPrompt {
   const question = session.question.value
   const pause = pauseAction({ session, lobby })
   const mission = session.mission()

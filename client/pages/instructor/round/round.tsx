@@ -26,6 +26,8 @@ import { useRoundShortcuts } from './shortcuts.ts'
 import { extendRound, stepToNextEvent, TimeControls } from './time-controls.tsx'
 import { WitnessPanel } from './witness.tsx'
 import type { ClusterViolation } from './witness.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { tryOrReport } from '../../../link/page/report-errors.ts'
 
 /** What the instructor has opened. Only one tool is open at a time, and Escape closes it. */
 type Tool =
@@ -93,7 +95,9 @@ export function RoundView({ session, lobby }: SessionProps) {
             ? texts.bar.practice
             : texts.bar.round({ mission: mission?.title ?? '', round: lobby.roundNumber })}
         </h1>
-        <LiveClusterList session={session} lobby={lobby} orderRef={order} onSelect={select} />
+        <ErrorBoundary>
+          <LiveClusterList session={session} lobby={lobby} orderRef={order} onSelect={select} />
+        </ErrorBoundary>
         {props && <CentreColumn {...props} />}
         {props && hasSide && <SideColumn {...props} />}
       </main>
@@ -111,7 +115,7 @@ function RoundFrame({ followsViolations, ...props }: RoundFrameProps) {
   const { session, lobby } = props
   const bottomBar = useRoundPrompt({ session, lobby })
   useViolationSound(session)
-  const [alert] = followsViolations ? currentAlerts(props) : []
+  const [alert] = followsViolations ? (tryOrReport(() => currentAlerts(props)) ?? []) : []
   const violatedCluster = alert?.kind === 'violation' ? alert.cluster : null
   useEffect(() => {
     if (violatedCluster !== null) selectCluster(session, violatedCluster)
@@ -144,37 +148,51 @@ function CentreColumn(props: ToolProps) {
   return (
     <div class="round-centre">
       {tool?.kind === 'node-view' ? (
-        <NodeView {...props} node={tool.node} />
+        <ErrorBoundary>
+          <NodeView {...props} node={tool.node} />
+        </ErrorBoundary>
       ) : (
         <>
-          <Headline session={session} lobby={lobby} />
-          <ClusterStage
+          <ErrorBoundary>
+            <Headline session={session} lobby={lobby} />
+          </ErrorBoundary>
+          <ErrorBoundary>
+            <ClusterStage
+              session={session}
+              lobby={lobby}
+              mission={mission}
+              cluster={cluster}
+              isCovered={isListingFaults || isVoting}
+              tool={isStageTool ? tool : null}
+              setTool={setTool}
+              onViewNode={node => setTool({ kind: 'node-view', node })}
+            />
+          </ErrorBoundary>
+        </>
+      )}
+      {isVoting && (
+        <ErrorBoundary>
+          <RoundVote session={session} question={question} />
+        </ErrorBoundary>
+      )}
+      <ErrorBoundary>
+        <FaultBar
+          session={session}
+          lobby={lobby}
+          cluster={cluster}
+          isExpanded={isListingFaults || tool?.kind === 'fault-form'}
+          onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
+        />
+      </ErrorBoundary>
+      {isListingFaults && (
+        <ErrorBoundary>
+          <MoreFaults
             session={session}
             lobby={lobby}
             mission={mission}
-            cluster={cluster}
-            isCovered={isListingFaults || isVoting}
-            tool={isStageTool ? tool : null}
-            setTool={setTool}
-            onViewNode={node => setTool({ kind: 'node-view', node })}
+            onChoose={type => setTool({ kind: 'fault-form', type })}
           />
-        </>
-      )}
-      {isVoting && <RoundVote session={session} question={question} />}
-      <FaultBar
-        session={session}
-        lobby={lobby}
-        cluster={cluster}
-        isExpanded={isListingFaults || tool?.kind === 'fault-form'}
-        onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
-      />
-      {isListingFaults && (
-        <MoreFaults
-          session={session}
-          lobby={lobby}
-          mission={mission}
-          onChoose={type => setTool({ kind: 'fault-form', type })}
-        />
+        </ErrorBoundary>
       )}
     </div>
   )
@@ -187,24 +205,30 @@ function SideColumn({ tool, setTool, ...props }: ToolProps) {
   const Panel = isAdvanced.value ? RoundAdvanced : SafetyPanel
   return (
     <div class="round-side">
-      <Panel {...props} isCovered={tool?.kind === 'witness' || tool?.kind === 'fault-form'} />
+      <ErrorBoundary resetKey={Panel}>
+        <Panel {...props} isCovered={tool?.kind === 'witness' || tool?.kind === 'fault-form'} />
+      </ErrorBoundary>
       {tool?.kind === 'witness' && (
-        <WitnessPanel
-          key={`${tool.item.cluster} ${tool.item.violation.n}`}
-          session={session}
-          item={tool.item}
-          onClose={close}
-        />
+        <ErrorBoundary>
+          <WitnessPanel
+            key={`${tool.item.cluster} ${tool.item.violation.n}`}
+            session={session}
+            item={tool.item}
+            onClose={close}
+          />
+        </ErrorBoundary>
       )}
       {tool?.kind === 'fault-form' && (
-        <FaultForm
-          session={session}
-          type={tool.type}
-          mission={mission}
-          cluster={cluster}
-          onBack={() => setTool({ kind: 'more-faults' })}
-          onDone={close}
-        />
+        <ErrorBoundary>
+          <FaultForm
+            session={session}
+            type={tool.type}
+            mission={mission}
+            cluster={cluster}
+            onBack={() => setTool({ kind: 'more-faults' })}
+            onDone={close}
+          />
+        </ErrorBoundary>
       )}
     </div>
   )

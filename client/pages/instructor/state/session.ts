@@ -1,4 +1,4 @@
-import { effect, signal } from '@preact/signals'
+import { signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
@@ -18,6 +18,7 @@ import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '#text/instructor'
 import { formatReason } from '../../../link/format-reason.ts'
 import { storeSecret } from './class-secret.ts'
+import { guardedEffect } from '../../../link/page/report-errors.ts'
 
 /**
  * Minimum interval between full resyncs. A resync is triggered by a gap in the received facts (the round's event log).
@@ -185,11 +186,11 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     }, NOTICE_MS)
   }
 
-  const stop = effect(() => {
+  const stop = guardedEffect(() => {
     const currentSpeed = speed()
     classView.peek()?.setSpeed(currentSpeed, performance.now())
   })
-  const stopWatching = effect(() => {
+  const stopWatching = guardedEffect(() => {
     if (classView.value !== null) link.watchCluster(selected.value)
   })
   const tickTimer = setInterval(() => {

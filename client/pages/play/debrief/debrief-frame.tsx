@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { texts } from '#text/student-debrief'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 interface FrameProps {
   topBar: ComponentChildren
@@ -10,7 +11,9 @@ interface FrameProps {
 export const DebriefFrame = ({ topBar, children }: FrameProps) => (
   <div class="play debrief">
     {topBar}
-    <main>{children}</main>
+    <main>
+      <ErrorBoundary>{children}</ErrorBoundary>
+    </main>
   </div>
 )
 

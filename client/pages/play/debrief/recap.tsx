@@ -5,6 +5,7 @@ import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { readKey } from '../../../model/read-key.ts'
 import { isStageLoaded, preloadRecap, recapModule } from './load-recap.ts'
 import type { RecapProps } from './recap-player.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 /** The debrief goes on without a recap whose code takes longer than this to arrive. */
 const LOAD_MS_MAX = 4_000
@@ -34,7 +35,9 @@ export function Recap(props: RecapProps) {
           <h2>{texts.waiting}</h2>
         </div>
       ) : (
-        <module.RecapPlayer {...props} hasStage={isStageLoaded.value} />
+        <ErrorBoundary>
+          <module.RecapPlayer {...props} hasStage={isStageLoaded.value} />
+        </ErrorBoundary>
       )}
       <footer class="debrief-footer">
         <div class="debrief-buttons">

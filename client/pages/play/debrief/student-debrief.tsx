@@ -43,6 +43,7 @@ import { Retry } from './retry.tsx'
 import { RoundDetails } from './round-details.tsx'
 import { ChallengeReview } from './challenge-review.tsx'
 import { texts as stageTexts } from '#text/stages'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 /** The replay starts while the card is still open. Any earlier, it could tell the story of the decision before. */
 const REPLAY_LEAD_IN_MS = 1
@@ -154,58 +155,63 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   return (
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
-        {step === 'review' && (
-          <ResultBand
-            mission={mission}
-            debrief={debrief}
-            reviewed={review?.decision.mistake ?? null}
-            previousStars={props.previousStars}
-          />
-        )}
-        {isAnswerHidden && (
-          <section class="debrief-story debrief-offer">
-            <RetryOffer mission={mission} review={review} names={names} />
-          </section>
-        )}
-        {isReviewShown && (
-          <section key={reviewIndex} class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}>
-            {review === undefined ? (
-              <MetricsReview mission={mission} debrief={debrief} names={names} />
-            ) : (
-              <DecisionReview
+        <ErrorBoundary resetKey={`${reviewIndex} ${isAnswerHidden}`}>
+          {step === 'review' && (
+            <ResultBand
+              mission={mission}
+              debrief={debrief}
+              reviewed={review?.decision.mistake ?? null}
+              previousStars={props.previousStars}
+            />
+          )}
+          {isAnswerHidden && (
+            <section class="debrief-story debrief-offer">
+              <RetryOffer mission={mission} review={review} names={names} />
+            </section>
+          )}
+          {isReviewShown && (
+            <section
+              key={reviewIndex}
+              class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}
+            >
+              {review === undefined ? (
+                <MetricsReview mission={mission} debrief={debrief} names={names} />
+              ) : (
+                <DecisionReview
+                  mission={mission}
+                  review={review}
+                  names={names}
+                  panelIndex={panelIndex}
+                  onSelectPanel={setPanelIndex}
+                />
+              )}
+              {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
+              {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
+              <BrokenAssumption
                 mission={mission}
-                review={review}
-                names={names}
-                panelIndex={panelIndex}
-                onSelectPanel={setPanelIndex}
+                causes={debrief.causes}
+                isReviewed={review?.rank === 'broken-assumption'}
               />
-            )}
-            {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
-            {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
-            <BrokenAssumption
-              mission={mission}
-              causes={debrief.causes}
-              isReviewed={review?.rank === 'broken-assumption'}
-            />
-            {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
-          </section>
-        )}
-        {step === 'challenge' && challenge !== undefined && (
-          <>
-            <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
-            <ChallengeReview
-              mission={mission}
-              outcome={challenge}
-              finalSelf={debrief.level === 'L3' ? debrief.finalSelf : null}
-            />
-          </>
-        )}
-        {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
-        {step === 'position' && position !== undefined && (
-          <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
-        )}
-        {step === 'bets' && <BetsScreen bets={debrief.bets} />}
-        {step === 'closing' && <ClosingCard closing={play.closing} round={recording.header} />}
+              {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
+            </section>
+          )}
+          {step === 'challenge' && challenge !== undefined && (
+            <>
+              <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
+              <ChallengeReview
+                mission={mission}
+                outcome={challenge}
+                finalSelf={debrief.level === 'L3' ? debrief.finalSelf : null}
+              />
+            </>
+          )}
+          {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
+          {step === 'position' && position !== undefined && (
+            <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
+          )}
+          {step === 'bets' && <BetsScreen bets={debrief.bets} />}
+          {step === 'closing' && <ClosingCard closing={play.closing} round={recording.header} />}
+        </ErrorBoundary>
         <footer class="debrief-footer">
           <div class="debrief-buttons">
             {tryAgain !== undefined && (

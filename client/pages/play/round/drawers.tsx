@@ -18,6 +18,7 @@ import { packetAppearance } from '../../../model/packet-appearance.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { RuleList } from './rule-card.tsx'
 import { briefingOf } from '../../../components/mission-stage/stage-briefing.tsx'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 export interface DrawerSpec {
   id: string
@@ -39,7 +40,7 @@ export function Drawer({ drawer: { id, title, content }, onClose }: { drawer: Dr
         </button>
       </header>
       <div class="drawer-body" ref={body} tabIndex={0} role="group" aria-label={title}>
-        {content}
+        <ErrorBoundary>{content}</ErrorBoundary>
       </div>
     </aside>
   )

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { Wordmark } from '../../../components/stage/brand.tsx'
 import { readableArea } from '../../../stage/board/fit.ts'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 export interface PlayLayoutProps {
   /** The mission's title. Only the part before a colon is shown. */
@@ -44,17 +45,33 @@ export function PlayLayout(props: PlayLayoutProps) {
         <div class="play-bar-centre">{props.centre}</div>
         <div class="play-bar-tools">{props.tools}</div>
       </header>
-      {props.strip !== undefined && <aside>{props.strip}</aside>}
+      {props.strip !== undefined && (
+        <aside>
+          <ErrorBoundary>{props.strip}</ErrorBoundary>
+        </aside>
+      )}
       <main class="play-main">
         <div class="play-board">
-          <div class="play-board-content">{props.board}</div>
-          {props.overlay}
+          <div class="play-board-content">
+            <ErrorBoundary>{props.board}</ErrorBoundary>
+          </div>
+          <ErrorBoundary>{props.overlay}</ErrorBoundary>
         </div>
         <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
           {props.remark}
-          {hasSides && <div class="play-dock-left">{props.left}</div>}
-          <div class="play-dock-card">{props.card}</div>
-          {hasSides && <div class="play-dock-right">{props.right}</div>}
+          {hasSides && (
+            <div class="play-dock-left">
+              <ErrorBoundary>{props.left}</ErrorBoundary>
+            </div>
+          )}
+          <div class="play-dock-card">
+            <ErrorBoundary>{props.card}</ErrorBoundary>
+          </div>
+          {hasSides && (
+            <div class="play-dock-right">
+              <ErrorBoundary>{props.right}</ErrorBoundary>
+            </div>
+          )}
         </div>
       </main>
     </div>

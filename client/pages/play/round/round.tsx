@@ -44,6 +44,7 @@ import { SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { ChallengeGoal } from '../../../components/mission-stage/challenge-goal.tsx'
 import { optionOfKey } from '../../../model/vote-keys.ts'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 const REFRESH_MS = 200
 /** A situation plays one warning sound when it has less time left than this. */
@@ -291,8 +292,14 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
       overlay={
         <>
           <p class="sr-only">{texts.youAre({ node: self.id })}</p>
-          {isFrozen && question === null && <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />}
-          <ComplaintStrip seat={seat} complaints={student.tally.value.complaints} isReadOnly={isReadOnly} />
+          {isFrozen && question === null && (
+            <ErrorBoundary>
+              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />
+            </ErrorBoundary>
+          )}
+          <ErrorBoundary>
+            <ComplaintStrip seat={seat} complaints={student.tally.value.complaints} isReadOnly={isReadOnly} />
+          </ErrorBoundary>
           <div class="play-notices">
             <DisconnectedBanner game={game} />
             <Announcement game={game} />

@@ -1,9 +1,9 @@
-import { effect } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { createClassPublisher } from '../../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../../link/page/class-tab.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
+import { guardedEffect } from '../../../link/page/report-errors.ts'
 
 /** Returns null if this tab is no longer in a class. */
 function computeClassStatus({ link, student }: StudentSession): ClassStatus | null {
@@ -23,7 +23,7 @@ function computeClassStatus({ link, student }: StudentSession): ClassStatus | nu
 export function SheetNotifier({ game, code }: { game: StudentSession; code: string }): null {
   useEffect(() => {
     const broadcaster = createClassPublisher(code)
-    const dispose = effect(() => broadcaster.publish(computeClassStatus(game)))
+    const dispose = guardedEffect(() => broadcaster.publish(computeClassStatus(game)))
     const leave = (): void => broadcaster.publish(null)
     addEventListener('pagehide', leave)
     return () => {

@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 /**
  * Lazily loads the slide overlay when the instructor first shows a slide, and the worksheet notifier once a worksheet
@@ -19,7 +20,9 @@ export function SlideLoader({ game }: { game: StudentSession }) {
   return (
     <>
       {overlayModule && lobby && activeSlide && (
-        <overlayModule.SlideOverlay game={game} lobby={lobby} activeSlide={activeSlide} />
+        <ErrorBoundary resetKey={activeSlide.sinceMs}>
+          <overlayModule.SlideOverlay game={game} lobby={lobby} activeSlide={activeSlide} />
+        </ErrorBoundary>
       )}
       {notifierModule && lobby && <notifierModule.SheetNotifier game={game} code={lobby.code} />}
     </>

@@ -14,7 +14,6 @@ import { factsAround } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import '../../play/style/index.css'
 import { FigureMenu } from '../figure-menu.tsx'
-import { Guard } from '../guard.tsx'
 import type { MomentsState } from '../use-moments.ts'
 import { ClusterStage } from './cluster-stage.tsx'
 import { PagedDiagram } from './diagram.tsx'
@@ -23,6 +22,7 @@ import { Playback } from './playback.tsx'
 import { StudentScreen } from './student-screen.tsx'
 import { usePageCursor } from './use-cursor.ts'
 import type { CursorViewProps } from './use-cursor.ts'
+import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './explore.css'
 
 const texts = all.explore
@@ -94,7 +94,7 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
         {view === 'diagram' && <FigureMenu name={name} showsText={showsText} />}
       </div>
       <div class="explore">
-        <Guard key={view}>
+        <ErrorBoundary key={view}>
           {view === 'diagram' && <PagedDiagram {...props} ownNode={start.ownNode} showsText={showsText.value} />}
           {view === 'cluster' && (
             <ClusterStage {...props} badges={state.badges} onPick={id => setNode(id === node ? null : id)} />
@@ -106,10 +106,14 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
               isStudent={state.students[nodes.indexOf(screenNode)] === true}
             />
           )}
-        </Guard>
+        </ErrorBoundary>
         <div class="explore-side" role="group" tabIndex={0} aria-label={texts.details}>
-          <Events {...props} />
-          <NodeStatePanel round={round} node={screenNode} state={state} nowMs={cursor.nowMs} />
+          <ErrorBoundary>
+            <Events {...props} />
+          </ErrorBoundary>
+          <ErrorBoundary>
+            <NodeStatePanel round={round} node={screenNode} state={state} nowMs={cursor.nowMs} />
+          </ErrorBoundary>
         </div>
       </div>
       <Playback round={round} cursor={cursor} moments={moments} />
