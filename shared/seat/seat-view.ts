@@ -228,7 +228,7 @@ export class SeatView {
       true,
       ALWAYS_MIN_RNG,
     )
-    return { ...self, memory: withoutHiddenFields(cloneJson(memory), this.#cluster.mission.protocol.hiddenFields) }
+    return withoutHiddenFields({ ...self, memory: cloneJson(memory) }, this.#cluster.mission.protocol.hiddenFields)
   }
 
   /** Returns the time until the last fault that keeps the node down ends, or null if one of them has no fixed end. */

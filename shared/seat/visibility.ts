@@ -1,9 +1,9 @@
 import { clockAt } from '../sim/engine/clock.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { HiddenField, Mission } from '../sim/model/mission.ts'
 import type { ActiveFault, Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes } from '../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes, Self } from '../sim/model/types.ts'
 
 /**
  * A fact as one student may see it. This module alone decides what that is: only facts of the student's own node, with
@@ -30,7 +30,7 @@ export type VisibleFact = { atMs: ClockMs } & (
 
 /** The reader of a fact: a student, or someone who may see everything (the instructor, or a replay). */
 export type Viewer =
-  | { kind: 'student'; node: NodeId; clock: Clock; hiddenFields?: readonly string[] | undefined }
+  | { kind: 'student'; node: NodeId; clock: Clock; hiddenFields?: readonly HiddenField[] | undefined }
   | { kind: 'all' }
 
 /** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
@@ -67,27 +67,56 @@ export function publicFaults(
   return running.map(({ type, params, phase }) => ({ type, params, phase }))
 }
 
-/** Results of `withoutHiddenFields`, so that a value that is shared between snapshots is still shared afterwards. */
-const strippedValues = new WeakMap<object, unknown>()
-
-function strip(value: unknown, names: readonly string[]): unknown {
-  if (typeof value !== 'object' || value === null) return value
-  const known = strippedValues.get(value)
-  if (known !== undefined) return known
-  const entries: [string, unknown][] = Object.entries(value)
-  const kept = entries
-    .filter(([name]) => !names.includes(name))
-    .map(([name, item]) => [name, strip(item, names)] as const)
-  const isSame = kept.length === entries.length && kept.every(([, item], index) => item === entries[index]?.[1])
-  const stripped = isSame ? value : Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept)
-  strippedValues.set(value, stripped)
-  return stripped
+/** Where a mission's types occur in a visible fact and in `Self`, unless that is only under their own name. */
+const LOCATIONS: { readonly [type: string]: readonly string[] } = {
+  message: ['body', 'inbox.*.body'],
+  operation: ['operation', 'requests.*.operation'],
 }
 
-/** Removes a mission's `hiddenFields` at any depth. `value` is not modified, and must not be modified later. */
-export function withoutHiddenFields<T>(value: T, hiddenFields: readonly string[] | undefined): T {
+type Filter = (value: unknown) => unknown
+
+/** Returns a function that omits the fields at `paths`. It copies only the objects that lead to such a field. */
+function createFilter(paths: readonly (readonly string[])[]): Filter {
+  /** The filter for each key that a path names, or null if the key itself is hidden. */
+  const children = new Map<string | undefined, Filter | null>()
+  for (const key of new Set(paths.map(([first]) => first))) {
+    const rests = paths.filter(([first]) => first === key || first === '*').map(path => path.slice(1))
+    children.set(key, rests.some(rest => rest.length === 0) ? null : createFilter(rests))
+  }
+  // A value that is shared between snapshots must still be shared afterwards, so that the diff can skip it.
+  const results = new WeakMap<object, unknown>()
+  return value => {
+    if (typeof value !== 'object' || value === null) return value
+    if (results.has(value)) return results.get(value)
+    const entries: [string, unknown][] = Object.entries(value)
+    const visible = entries.flatMap(([key, item]) => {
+      const child = children.get(children.has(key) ? key : '*')
+      return child === null ? [] : [[key, child === undefined ? item : child(item)] as const]
+    })
+    const isSame = visible.length === entries.length && visible.every(([, item], index) => item === entries[index]?.[1])
+    const result = isSame ? value : Array.isArray(value) ? visible.map(([, item]) => item) : Object.fromEntries(visible)
+    results.set(value, result)
+    return result
+  }
+}
+
+function pathsOf(field: HiddenField): string[][] {
+  const [type = '', ...keys] = field.split('.')
+  return (LOCATIONS[type] ?? [type]).map(location => [...location.split('.'), ...keys])
+}
+
+const cachedFilters = new WeakMap<readonly HiddenField[], Filter>()
+
+/** Omits a mission's `hiddenFields` from a fact or a state. `value` is not modified, and must not be modified later. */
+export function withoutHiddenFields<T extends VisibleFact | Self | null>(
+  value: T,
+  hiddenFields: readonly HiddenField[] | undefined,
+): T {
+  if (hiddenFields === undefined) return value
+  const filter = cachedFilters.get(hiddenFields) ?? createFilter(hiddenFields.flatMap(pathsOf))
+  cachedFilters.set(hiddenFields, filter)
   // The cast is safe because nothing that runs on a student's page reads a hidden field.
-  return hiddenFields === undefined ? value : (strip(value, hiddenFields) as T)
+  return filter(value) as T
 }
 
 function localFactOf(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null {

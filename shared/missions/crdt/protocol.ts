@@ -353,7 +353,12 @@ const misconceptions: ProtocolDefinition<CrdtTypes>['misconceptions'] = {
 
 export const protocol: ProtocolDefinition<CrdtTypes, Mistake> = {
   messages: { state: { family: 'order', subject: ({ item }) => item } },
-  hiddenFields: ['observedByRemoves'],
+  hiddenFields: [
+    'disk.items.*.observedByRemoves',
+    'memory.queue.*.state.observedByRemoves',
+    'message.state.observedByRemoves',
+    'reply.state.observedByRemoves',
+  ],
   initialState,
   onDelivery,
   timers,

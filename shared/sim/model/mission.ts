@@ -168,6 +168,9 @@ export interface MessageSpec<M> extends MessageDefinition<M> {
   hollowLabel?: string | undefined
 }
 
+/** The path of a field in one of a mission's types, such as `disk.ledger.*.purchase`. `*` matches any index or key. */
+export type HiddenField = `${'disk' | 'memory' | 'message' | 'action' | 'operation' | 'reply'}.${string}`
+
 /**
  * The faults that random plans may use in a mission, by fault type, with bounds on their durations and parameters.
  * Where no bound is given, the fault's own limits apply.
@@ -274,10 +277,10 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
    */
   immutableLists?: readonly string[]
   /**
-   * The names of fields that exist only for the invariants, the metrics or the debrief. They are removed, at any depth,
-   * from all messages, requests, actions and state that a student's page receives. Rules and views must not read them.
+   * The fields that exist only for the invariants, the metrics or the debrief. They are removed from the facts and the
+   * state that a student's page receives. Rules and views must not read them.
    */
-  hiddenFields?: readonly string[]
+  hiddenFields?: readonly HiddenField[]
   messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
   /**
    * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
