@@ -346,8 +346,9 @@ export class ClassSession implements CommandContext {
     this.seats.sendSnapshot(id)
     if (this.record.question !== undefined) this.questions.enter(id)
     this.survey.enter(page, token)
-    this.scores.resendTo(id)
+    // In a debrief, the recordings tell the page to which round the scores belong.
     this.#rounds.sendRecordings(page)
+    this.scores.resendTo(id)
     this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
     this.autoResume.check()

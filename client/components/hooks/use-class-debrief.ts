@@ -19,9 +19,9 @@ function useClassDebrief<Value>(
     if (mission === undefined || recordings.ids.length === 0) return null
     // Imported on demand, because it needs the simulation.
     const { loadClassDebrief } = await import('../../model/class-debrief.ts')
-    return { key, value: await select(loadClassDebrief(mission, recordings)) }
+    return { value: await select(loadClassDebrief(mission, recordings)) }
   }, [mission, key])
-  return loaded?.key === key ? loaded.value : 'pending'
+  return loaded === null ? 'pending' : loaded.value
 }
 
 /** Returns the cause to vote on, or null if there is none. */

@@ -1,13 +1,15 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 
-/** Returns the result of `load`, and reloads when `inputs` change. Returns null while loading and after a failure. */
+/**
+ * Returns the result of `load`, and reloads when `inputs` change. Returns null while loading and after a failure, and
+ * never the result for earlier inputs.
+ */
 export function useLoaded<T>(load: () => Promise<T> | undefined, inputs: readonly unknown[]): T | null {
-  const [loaded, setLoaded] = useState<T | null>(null)
+  const request = useMemo(() => new AbortController(), inputs)
+  const [loaded, setLoaded] = useState<{ request: AbortController; value: T } | null>(null)
   useEffect(() => {
-    const controller = new AbortController()
-    setLoaded(null)
-    load()?.then(value => controller.signal.aborted || setLoaded(value), console.error)
-    return () => controller.abort()
-  }, inputs)
-  return loaded
+    load()?.then(value => request.signal.aborted || setLoaded({ request, value }), console.error)
+    return () => request.abort()
+  }, [request])
+  return loaded?.request === request ? loaded.value : null
 }

@@ -99,6 +99,8 @@ export interface DecisionCardDependencies {
   actions: Pick<ActionQueue, 'perform' | 'queuedActions' | 'queued'>
   /** Called for a press that sends no action, such as one that opens a form. */
   onActivity(): void
+  /** How often the student has acted under each rule, by its text. The count may go on from earlier rounds. */
+  ruleUses?: Map<string, number>
 }
 
 /** Further options or a form. `rootId` is the option that led there, or null for a shortcut on the board. */
@@ -118,11 +120,12 @@ interface Press {
 
 const waitIdOf = (situation: Situation): Json | undefined => waitActionFor(situation)['situation']
 
-/** Creates the controller of one student's card. */
+/** Creates the controller of one student's card, for one round. */
 export function createDecisionCardController({
   now,
   actions,
   onActivity,
+  ruleUses = new Map(),
 }: DecisionCardDependencies): DecisionCardController {
   /** Re-renders the card after a press. */
   const version = signal(0)
@@ -145,7 +148,6 @@ export function createDecisionCardController({
   const keyOrders = new Map<string, string[]>()
   /** The option that the student chose last in each pending situation. */
   const chosenIds = new Map<string, string>()
-  const ruleUses = new Map<string, number>()
   /** An option that was chosen and then left the current card. It keeps its slot, so that the others keep theirs. */
   let vanished: { option: DecisionOption; index: number; slotCount: number } | null = null
 
@@ -366,7 +368,7 @@ export function createDecisionCardController({
     update(next, isCrashed = false) {
       // Reading the signals subscribes the component that is rendering.
       void [version.value, actions.queued.value]
-      if (isCrashed || next.round !== seat?.round || next.self.id !== seat.self.id) current = detour = lastPress = null
+      if (isCrashed) current = detour = lastPress = null
       seat = next
       situations = isCrashed ? [] : situationsOf(next.mission, next.level, next.self)
       const isDeciding = current !== null && !isWaitedOn(current) && pressWithin(FEEDBACK_MS) === null

@@ -28,7 +28,7 @@ import type { ActionQueue } from './action-queue.ts'
 import { createDecisionCardController } from './card-controller.ts'
 import type { DecisionCardController } from './card-controller.ts'
 import { createStudentModel } from './student.ts'
-import type { StudentModel } from './student-types.ts'
+import type { StudentModel, StudentRound } from './student-types.ts'
 import { texts } from '#text/play'
 import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
 import { deleteStudentWork } from '../../link/storage/student-data.ts'
@@ -47,6 +47,7 @@ export interface StudentSession {
   readonly code: string
   readonly link: RoomConnection
   readonly student: StudentModel
+  /** Like `cards` and `sliders`, it is replaced together with `student.round`. */
   readonly actions: ActionQueue
   readonly cards: DecisionCardController
   readonly sliders: SliderController
@@ -110,22 +111,15 @@ export function createStudentSession({
       onWelcome(welcomeToken, isOnList)
     },
     outcome => {
+      const { actions, cards } = controls.peek()
       actions.handleOutcome(outcome)
       cards.handleOutcome(outcome)
     },
     missionOf,
   )
   const link = connectLink(student.handlers)
-  const isLive = (): boolean => link.state.value === 'live'
-  const warn = (text: string): void => student.notify(text, 'warning')
-  const actions: ActionQueue = createActionQueue({ isLive, warn, act: action => link.request('act', { action }) })
-  // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
-  const cards: DecisionCardController = createDecisionCardController({
-    now,
-    actions,
-    onActivity: () => void link.request('play', {}),
-  })
-  const sliders = createSliderController({ actions, isLive, warn, metrics: () => student.recentMetrics.value })
+  const ruleUses = new Map<string, number>()
+  const controls = computed(() => createControls(student.round.value))
   const theme = signal(loadTheme())
   const seating = computed<OwnSeating | null>(() => {
     const id = student.studentId.value
@@ -155,13 +149,34 @@ export function createStudentSession({
     link
       .request('answer', { question, option, confidence })
       .then(result => (result.ok ? null : describeRequestFailure(result.reason)))
+
+  function createControls(round: StudentRound): Pick<StudentSession, 'actions' | 'cards' | 'sliders'> {
+    // A debounced slider must not act in the next round.
+    const isLive = (): boolean => link.state.value === 'live' && student.round.peek() === round
+    const warn = (text: string): void => round.notify(text, 'warning')
+    const actions = createActionQueue({ isLive, warn, act: action => link.request('act', { action }) })
+    // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
+    const onActivity = (): void => void link.request('play', {})
+    return {
+      actions,
+      cards: createDecisionCardController({ now, actions, onActivity, ruleUses }),
+      sliders: createSliderController({ actions, isLive, warn, metrics: () => round.recentMetrics.value }),
+    }
+  }
+
   return {
     code,
     link,
     student,
-    actions,
-    cards,
-    sliders,
+    get actions() {
+      return controls.value.actions
+    },
+    get cards() {
+      return controls.value.cards
+    },
+    get sliders() {
+      return controls.value.sliders
+    },
     answer,
     theme,
     name,

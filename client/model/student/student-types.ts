@@ -47,8 +47,8 @@ export type ActionOutcome =
   | 'nothing left'
   | { waiting: readonly MissionTypes['action'][] }
 
-/** Everything that a student's page has received. */
-export interface StudentModel {
+/** What a student's page knows about one round. */
+interface RoundState {
   readonly seat: ReadonlySignal<SeatState | null>
   readonly outcomes: ReadonlySignal<readonly RequestOutcome[]>
   /** What has become of the node's clients since the round began. */
@@ -61,14 +61,9 @@ export interface StudentModel {
   /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
   readonly lastResume: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
   readonly crash: ReadonlySignal<CrashState | null>
-  readonly recording: ReadonlySignal<{ round: number; mission: string; name: string; id: string } | null>
+  readonly recording: ReadonlySignal<{ name: string; id: string } | null>
   /** The latest transient notice. */
   readonly notice: ReadonlySignal<StudentNotice | null>
-  /** The instructor's announcement, until it is dismissed. */
-  readonly announcement: Signal<{ key: number; text: string } | null>
-  readonly question: ReadonlySignal<QuestionView | null>
-  /** The pre- or post-course survey, if there is one to answer or view. */
-  readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
   /** The cluster's result, if the student may see it. */
   readonly result: ReadonlySignal<RoundResult | null>
   /** The cluster's mission metrics over the last few minutes, shown at help level L3. */
@@ -77,26 +72,6 @@ export interface StudentModel {
   readonly standing: ReadonlySignal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>
   /** Data for the mission's chart at help level L3. */
   readonly chart: ReadonlySignal<MetricsUpdate['chart']>
-  readonly studentId: ReadonlySignal<string | null>
-  /** Handlers for server messages. */
-  readonly handlers: {
-    [
-      K in
-        | 'welcome'
-        | 'self'
-        | 'step'
-        | 'frozen'
-        | 'crashed'
-        | 'recordings'
-        | 'notice'
-        | 'question'
-        | 'survey'
-        | 'result'
-        | 'metrics'
-    ]: (message: MessagesToClient[K]) => void
-  }
-  /** Shows another moment of a finished round. */
-  showMoment(moment: PageState): void
   /** Sets the simulation speed; 0 while the round is paused. */
   setSpeed(speed: number): void
   notify(text: string, kind: StudentNotice['kind']): void
@@ -107,4 +82,32 @@ export interface StudentModel {
   pausedForMs(): number | null
   /** Returns the packets for the stage, timed by `displayTimeMs`. */
   packets(): StagePacket[]
+}
+
+type Handlers<Name extends keyof MessagesToClient> = { [K in Name]: (message: MessagesToClient[K]) => void }
+type RoundMessage = 'step' | 'frozen' | 'crashed' | 'recordings' | 'result' | 'metrics'
+
+/** Owns a round's mission and all state that depends on it. The next round gets a new object. */
+export interface StudentRound extends RoundState {
+  readonly number: number
+  readonly missionId: string
+  readonly handlers: Handlers<RoundMessage>
+  /** Replaces the node's state. `mission` is the one with `missionId`, which may have had to load first. */
+  applySnapshot(mission: Mission, moment: PageState): void
+}
+
+/** Everything that a student's page has received. The members of `RoundState` only forward to `round`. */
+export interface StudentModel extends RoundState {
+  /** The latest round that a message has named, or an empty one with the number 0. */
+  readonly round: ReadonlySignal<StudentRound>
+  /** The instructor's announcement, until it is dismissed. */
+  readonly announcement: Signal<{ key: number; text: string } | null>
+  readonly question: ReadonlySignal<QuestionView | null>
+  /** The pre- or post-course survey, if there is one to answer or view. */
+  readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
+  readonly studentId: ReadonlySignal<string | null>
+  /** Handlers for server messages. */
+  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'survey'>
+  /** Shows another moment of a finished round. */
+  showMoment(moment: PageState): void
 }

@@ -67,7 +67,7 @@ export function App() {
 
 /** Returns true while the mission that the class has selected is still being loaded. */
 const isLoadingMission = (session: InstructorSession, lobby: LobbyView): boolean =>
-  lobby.phase !== 'closed' && findCourseEntry(lobby.missionId) !== undefined && session.mission() === null
+  lobby.phase !== 'closed' && findCourseEntry(lobby.missionId) !== undefined && session.selectedMission() === null
 
 function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<InstructorSession | null>(null)
@@ -133,9 +133,13 @@ function PhasePage(props: SessionProps) {
   })
   if (showsHome) return <LazyHome {...props} />
   if (isOneScreen) return oneScreen && <oneScreen.OneScreenView {...props} />
-  if (lobby.phase === 'round') return <RoundView {...props} />
+  if (lobby.phase === 'round') return <RoundView key={lobby.round} {...props} />
   const isJoining = lobby.shown === undefined ? lobby.phase === 'lobby' : lobby.shown.slide.kind === 'code'
-  return isJoining && session.question.value === null ? <LobbyPage {...props} /> : <BetweenRoundsPage {...props} />
+  return isJoining && session.question.value === null ? (
+    <LobbyPage {...props} />
+  ) : (
+    <BetweenRoundsPage key={lobby.round} {...props} />
+  )
 }
 
 function LazyHome(props: ComponentProps<typeof ClassHome>) {

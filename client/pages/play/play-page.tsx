@@ -171,7 +171,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
         <Waiting game={game} text={texts.loadingMission} />
       )
     case 'debrief':
-      return <ClassDebrief game={game} lobby={lobby} />
+      return <ClassDebrief key={lobby.round} game={game} lobby={lobby} />
     case 'closed':
       return <ClassEnded game={game} />
   }

@@ -74,7 +74,7 @@ export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
   return (
     <>
       <ErrorBoundary resetKey={[view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()}>
-        <PhaseView view={view} link={link} hasKeys={hasKeys} />
+        <PhaseView key={`${view.round} ${view.mission}`} view={view} link={link} hasKeys={hasKeys} />
       </ErrorBoundary>
       {state !== 'live' && (
         <p class="projector-lost" role="status">
@@ -125,16 +125,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
-  return (
-    <ProjectorDebrief
-      key={view.round}
-      view={view}
-      recordingIds={recordingIds}
-      slide={slide}
-      cause={cause}
-      hasKeys={hasKeys}
-    />
-  )
+  return <ProjectorDebrief view={view} recordingIds={recordingIds} slide={slide} cause={cause} hasKeys={hasKeys} />
 }
 
 function LazyPuzzle(props: { view: ProjectorView; puzzleId: string }) {

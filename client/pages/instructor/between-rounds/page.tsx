@@ -25,10 +25,10 @@ import './between-rounds.css'
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   const props = { session, lobby }
   const { next, back, skip, played } = useNavigation(props)
-  const [selection, setSelection] = useState<{ round: number; cluster: number } | null>(null)
+  const [selection, setSelection] = useState<number | null>(null)
   const isDebrief = lobby.phase === 'debrief'
-  const selected = isDebrief && selection?.round === lobby.round ? selection.cluster : null
-  const select = (cluster: number): void => setSelection(cluster === selected ? null : { round: lobby.round, cluster })
+  const selected = isDebrief ? selection : null
+  const select = (cluster: number): void => setSelection(cluster === selected ? null : cluster)
   // Loaded on demand, to keep the projector view, the cards and all missions out of the initial bundle.
   const preview = useLoaded(() => import('./preview.tsx'), [])
   const notes = useLoaded(() => import('./notes.tsx'), [])

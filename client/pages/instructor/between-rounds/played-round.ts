@@ -6,7 +6,6 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { useChosenCause, useStoryFrames } from '../../../components/hooks/use-class-debrief.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import type { SessionProps } from '../state/session.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
@@ -41,14 +40,11 @@ export function currentResultSlide({ phase, shown }: LobbyView): ResultSlide | n
 export const projectedStory = (played: PlayedRound | null): ProjectedStory | null =>
   played === null || played.story === 'pending' ? null : played.story
 
-/**
- * Returns the round under debrief, or null outside a debrief and while its recordings are being saved. It reads the
- * recordings' mission, because the lobby names the next mission as soon as that is chosen.
- */
+/** Returns the round under debrief, or null outside a debrief and while its recordings are being saved. */
 export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | null {
-  const latest = session.recordings.value
-  const saved = lobby.phase === 'debrief' && latest?.round === lobby.round ? latest : null
-  const mission = saved && getMissionIfLoaded(saved.mission)
+  const current = lobby.phase === 'debrief' ? session.round.value : null
+  const saved = current?.recordings.value
+  const mission = current?.mission ?? null
   const position = findStartPosition(mission, saved?.position)
   const ids = saved?.recordings.map(({ id }) => id) ?? []
   const slide = currentResultSlide(lobby)

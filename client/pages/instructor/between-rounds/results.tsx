@@ -29,7 +29,7 @@ export const clustersByStars = (session: InstructorSession): ObservedCluster[] =
 
 /** Returns the id of a cluster's recording, or undefined while it is being saved. */
 export const recordingIdOf = (session: InstructorSession, cluster: number): string | undefined =>
-  session.recordings.value?.recordings.find(item => item.cluster === cluster)?.id
+  session.round.value?.recordings.value?.recordings.find(item => item.cluster === cluster)?.id
 
 interface ResultListProps extends SessionProps {
   selected: number | null

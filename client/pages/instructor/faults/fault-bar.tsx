@@ -88,7 +88,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
 
 function NextPresetFault({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
   subscribeToTicks(session)
-  const next = upcomingSteps(cluster, lobby.durationMs).find(({ step }) => step.do === 'fault')
+  const next = upcomingSteps(session, cluster, lobby.durationMs).find(({ step }) => step.do === 'fault')
   if (next?.step.do !== 'fault') return null
   const remainingMs = next.atMs - cluster.clock.at(performance.now())
   const { type, when } = next.step

@@ -13,14 +13,13 @@ import {
   presetsFor,
   formatFaultDuration,
 } from '../../../model/faults/form.ts'
-import type { FormValues } from '../../../model/faults/form.ts'
 import { previewFault, faultRefusalText } from '../../../model/faults/preview.ts'
 import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
 import { stageHighlight, describeTarget, faults, resolveParams, startFault } from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
-import { subscribeToTicks } from '../state/session.ts'
+import { requireRound, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
@@ -31,8 +30,6 @@ import { formatDuration } from '#shared/i18n/format.ts'
 /** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
 const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
 const startDelayMs = signal(0)
-/** The settings last chosen, by fault type. A null duration means until healed. */
-const settings = signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>({})
 
 interface FaultFormProps {
   session: InstructorSession
@@ -51,6 +48,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
   subscribeToTicks(session)
   const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
+  const settings = requireRound(session).faultSettings
   const current = settings.value[type] ?? { values: defaultFormValues(fault), durationMs: fault.defaultDurationMs }
   const { values, durationMs } = current
   const change = (changes: Partial<typeof current>): void => {

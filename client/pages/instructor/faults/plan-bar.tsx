@@ -4,9 +4,10 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
-import { canUndo, selectedStep, upcomingSteps, clearUndo, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
+import { canUndo, upcomingSteps, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { requireRound } from '../state/session.ts'
 
 const t = texts.plans.edit
 
@@ -24,11 +25,12 @@ export function PlanBar({
   nameOf: (type: string) => string
   focusStep: (stepIndex: number) => void
 }) {
+  const { selectedStep, undoStack } = requireRound(session)
   const stepIndex = selectedStep.value
-  const upcoming = stepIndex === null ? undefined : upcomingSteps(cluster, lobby.durationMs)[stepIndex]
+  const upcoming = stepIndex === null ? undefined : upcomingSteps(session, cluster, lobby.durationMs)[stepIndex]
   const close = (): void => {
     selectedStep.value = null
-    clearUndo()
+    undoStack.value = []
     focusStep(stepIndex ?? 0)
   }
   return (
@@ -78,7 +80,7 @@ export function PlanBar({
           </Button>
         </>
       )}
-      {canUndo(cluster) && (
+      {canUndo(session, cluster) && (
         <Button
           icon="undo"
           onClick={() => {

@@ -1,6 +1,5 @@
 // Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
 
-import { signal } from '@preact/signals'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
@@ -14,40 +13,25 @@ import {
 } from '../../../model/faults/plan-edit.ts'
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import type { ActivePlan } from '#shared/wire/messages.ts'
 import { texts } from '#text/instructor'
 import { targetOf } from './fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
+import type { PlanDraft } from '../state/round.ts'
+import { requireRound } from '../state/session.ts'
 
 /** Edits within this wall-clock interval are sent as one change. */
 const DEBOUNCE_MS = 450
 const UNDO_DEPTH_MAX = 20
 
-interface Draft {
-  cluster: number
-  upcoming: readonly PendingStep[]
-  /** Round time of the change. */
-  atMs: number
-  /**
-   * The server's fault plans when the draft was made or acknowledged. Once the server has acknowledged the draft, it is
-   * ignored as soon as these plans change.
-   */
-  basePlans: readonly ActivePlan[]
-  /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
-  isPending: boolean
-}
-const draft = signal<Draft | null>(null)
-/** The upcoming steps before each edit. */
-const undoStack = signal<readonly { cluster: number; upcoming: readonly PendingStep[]; atMs: number }[]>([])
-/** Index of the selected step among the upcoming steps. */
-export const selectedStep = signal<number | null>(null)
-let sendTimer: ReturnType<typeof setTimeout> | undefined
-
 const nowOf = (cluster: ObservedCluster): number => cluster.clock.at(performance.now())
 
 /** Returns the steps that have not yet started in a cluster, including pending edits. */
-export function upcomingSteps(cluster: ObservedCluster, endMs: number): readonly PendingStep[] {
-  const ownDraft = draft.value
+export function upcomingSteps(
+  session: InstructorSession,
+  cluster: ObservedCluster,
+  endMs: number,
+): readonly PendingStep[] {
+  const ownDraft = requireRound(session).planDraft.value
   const nowMs = nowOf(cluster)
   return ownDraft !== null &&
     ownDraft.cluster === cluster.cluster &&
@@ -56,11 +40,8 @@ export function upcomingSteps(cluster: ObservedCluster, endMs: number): readonly
     : pendingSteps(cluster.plans, cluster.observer.faults, nowMs, endMs)
 }
 
-export const canUndo = (cluster: ObservedCluster): boolean =>
-  undoStack.value.some(entry => entry.cluster === cluster.cluster)
-export const clearUndo = (): void => {
-  undoStack.value = []
-}
+export const canUndo = (session: InstructorSession, cluster: ObservedCluster): boolean =>
+  requireRound(session).undoStack.value.some(entry => entry.cluster === cluster.cluster)
 
 function applyDraft(
   session: InstructorSession,
@@ -68,16 +49,18 @@ function applyDraft(
   cluster: ObservedCluster,
   next: readonly PendingStep[],
 ): void {
-  const ownDraft: Draft = {
+  const ownDraft: PlanDraft = {
     cluster: cluster.cluster,
     upcoming: next,
     atMs: nowOf(cluster),
     basePlans: cluster.plans,
     isPending: true,
   }
+  const draft = requireRound(session).planDraft
   draft.value = ownDraft
-  clearTimeout(sendTimer)
-  sendTimer = setTimeout(() => {
+  setTimeout(() => {
+    // A later edit or the next round has replaced the draft.
+    if (session.round.value?.planDraft.value !== ownDraft) return
     const plan = pendingStepsToPlan(
       texts.plans.savedTitle({ title: lobby.title, round: lobby.roundNumber, cluster: cluster.name }),
       dropStartedSteps(next, cluster.observer.faults, ownDraft.atMs),
@@ -97,9 +80,10 @@ function applyWithUndo(
   cluster: ObservedCluster,
   next: readonly PendingStep[],
 ): void {
+  const { undoStack } = requireRound(session)
   undoStack.value = [
     ...undoStack.value,
-    { cluster: cluster.cluster, upcoming: upcomingSteps(cluster, lobby.durationMs), atMs: nowOf(cluster) },
+    { cluster: cluster.cluster, upcoming: upcomingSteps(session, cluster, lobby.durationMs), atMs: nowOf(cluster) },
   ].slice(-UNDO_DEPTH_MAX)
   applyDraft(session, lobby, cluster, next)
 }
@@ -112,7 +96,7 @@ export function moveStep(
   stepIndex: number,
   deltaMs: number,
 ): number {
-  const upcoming = upcomingSteps(cluster, lobby.durationMs)
+  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
   const key = upcoming[stepIndex]?.key ?? ''
   const next = withStepMoved(upcoming, key, deltaMs, nowOf(cluster), lobby.durationMs)
   applyWithUndo(session, lobby, cluster, next)
@@ -128,10 +112,10 @@ export function removeStep(
   cluster: ObservedCluster,
   stepIndex: number,
 ): void {
-  const upcoming = upcomingSteps(cluster, lobby.durationMs)
+  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
   const key = upcoming[stepIndex]?.key
   if (key !== undefined) applyWithUndo(session, lobby, cluster, withoutStep(upcoming, key))
-  selectedStep.value = null
+  requireRound(session).selectedStep.value = null
 }
 
 /** Adds a fault to the plan, to start after `delayMs`. */
@@ -146,12 +130,13 @@ export function scheduleFault(
     session,
     lobby,
     cluster,
-    addStep(upcomingSteps(cluster, lobby.durationMs), fault, nowOf(cluster) + delayMs),
+    addStep(upcomingSteps(session, cluster, lobby.durationMs), fault, nowOf(cluster) + delayMs),
   )
 }
 
 /** Reverts the last edit of this cluster's plan. Steps that have started since are not affected. */
 export function undoPlanEdit(session: InstructorSession, lobby: LobbyView, cluster: ObservedCluster): void {
+  const { undoStack, selectedStep } = requireRound(session)
   const last = undoStack.value.findLast(entry => entry.cluster === cluster.cluster)
   if (last === undefined) return
   undoStack.value = undoStack.value.filter(entry => entry !== last)

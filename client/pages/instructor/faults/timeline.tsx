@@ -15,13 +15,13 @@ import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcomi
 import { texts } from '#text/instructor'
 import { describeTarget, targetOf, faults } from './fault-commands.ts'
 import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { requireRound, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { texts as common } from '#text/common'
 import { getPublicUrl } from '../../../link/api/origins.ts'
 import { encodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { PlanBar } from './plan-bar.tsx'
-import { canUndo, selectedStep, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
+import { canUndo, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
@@ -51,13 +51,13 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   const nowMs = cluster.clock.at(performance.now())
   const { plans } = cluster
   const pending = loadedPlan.value
-  const mission = session.mission()
+  const { mission, selectedStep } = requireRound(session)
   const sectionRef = useRef<HTMLElement>(null)
   const [link, setLink] = useState<string | null>(null)
   const currentPlan = (): FaultPlan =>
     buildPlanFromRound(
       texts.plans.savedTitle({ title: lobby.title, round: lobby.roundNumber, cluster: cluster.name }),
-      lobby.missionId,
+      mission.id,
       cluster.observer.faults,
       plans,
       nowMs,
@@ -75,7 +75,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   }
   const load = async (file: File): Promise<void> => {
     loadedPlan.value = await readPlanFile(file, {
-      ...(mission === null ? {} : { mission }),
+      mission,
       nodes: cluster.nodes.length,
     })
   }
@@ -100,8 +100,8 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
     setLink(`${getPublicUrl()}/instructor${fragment}`)
   }
   const intervalMs = tickIntervalMs(lobby.durationMs)
-  const upcoming = upcomingSteps(cluster, lobby.durationMs)
-  const editing = selectedStep.value !== null || canUndo(cluster)
+  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
+  const editing = selectedStep.value !== null || canUndo(session, cluster)
   // Focus the band at this index, else the previous band, else any remaining button, so that the focus is never lost.
   const focusStep = (index: number): void => {
     setTimeout(

@@ -87,7 +87,7 @@ function PresetFaults({ title, steps }: { title: string; steps: readonly { step:
  * the mission, fitted to the stage's fault plan. The mission's runbook does not apply to its challenge.
  */
 function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const lobby = session.link.lobby.value
   if (mission === null || lobby === null) return []
   const position = findStartPosition(mission, lobby.position)
@@ -103,7 +103,7 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
   const runbook = runbookOf(session)
   const nowMs = elapsedMsAt(lobby, performance.now())
   const faults = cluster?.observer.faults ?? []
-  const upcoming = cluster === null ? [] : upcomingSteps(cluster, lobby.durationMs)
+  const upcoming = cluster === null ? [] : upcomingSteps(session, cluster, lobby.durationMs)
   const findCause = (entry: RunbookEntry): RunbookEntryStatus | null =>
     runbookEntryStatus(runbook, entry, faults, upcoming, nowMs)
   const scheduled = scheduleRunbook(runbook, lobby.durationMs, faults, upcoming, nowMs)
@@ -150,7 +150,7 @@ export function RunbookPanel({
   if (hasOtherFaultPlan(session) && cluster !== null)
     return (
       <div class="runbook">
-        <PresetFaults title={texts.nextPresetFaults} steps={upcomingSteps(cluster, lobby.durationMs)} />
+        <PresetFaults title={texts.nextPresetFaults} steps={upcomingSteps(session, cluster, lobby.durationMs)} />
       </div>
     )
   const { nowMs, entry, next, findCause } = currentRunbookState(session, lobby, cluster)
@@ -196,7 +196,7 @@ export function RunbookPanel({
 
 /** Lists the whole runbook for reading before the round, noting what the fault plan will do automatically. */
 export function RunbookList({ session }: { session: InstructorSession }) {
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const runbook = runbookOf(session)
   const lobby = session.link.lobby.value
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.

@@ -73,7 +73,7 @@ export function LiveClusterList(props: LiveClusterListProps) {
       title={texts.count({ count: clusters.length })}
       ranked={[...new Set(byUrgency.map(({ cluster }) => cluster))]}
       rowsMax={ROWS_MAX}
-      selected={session.selected.value}
+      selected={session.round.value?.selected.value ?? null}
       needsHelp={cluster => lacksStudent(cluster) || (alerts.has(cluster.cluster) && needOf(cluster) !== null)}
       renderStatus={cluster => (
         <span class="cluster-status">

@@ -21,7 +21,7 @@ export const isAway = ({ student, here }: { student: string; here: boolean }): b
 
 /** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
 export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[] {
-  const mission = session.mission()
+  const mission = session.round.value?.mission ?? null
   const clusters = session.classView.value?.clusters ?? []
   const awayCounts = lobby.clusters.map(
     ({ seats }) => seats.filter(seat => isAway(seat) && seat.playedBy === 'bot').length,
@@ -51,7 +51,7 @@ export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): stri
 export function Headline({ session, lobby }: SessionProps) {
   subscribeToTicks(session)
   subscribeToFacts(session)
-  const mission = session.mission()
+  const mission = session.round.value?.mission ?? null
   if (mission === null) return null
   const [first, ...others] = isWaitingToRun(lobby) ? [] : currentAlerts({ session, lobby })
   // The safety panel already shows the cause in the selected cluster.

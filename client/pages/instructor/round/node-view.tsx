@@ -51,10 +51,9 @@ export function NodeScreen({ session, lobby, mission, cluster: { cluster, nodes 
       game.close()
     }
   }, [game])
-  const inspected = session.inspectedNode.value
+  const inspected = session.round.value?.inspectedNode.value
   useEffect(() => {
-    if (inspected?.cluster === cluster && inspected.seat === seat && inspected.snapshot.round === lobby.round)
-      game.student.handlers.self(inspected.snapshot)
+    if (inspected?.cluster === cluster && inspected.seat === seat) game.student.handlers.self(inspected.snapshot)
   }, [game, inspected])
   return <ScaledScreen game={game} lobby={lobby} theme={theme.value} />
 }

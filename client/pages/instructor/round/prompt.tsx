@@ -37,7 +37,7 @@ export function useRoundPrompt(props: SessionProps): RoundPrompt {
 function choosePrompt({ session, lobby }: SessionProps, askedTexts: Set<string>): RoundPrompt {
   const question = session.question.value
   const pause = pauseAction({ session, lobby })
-  const mission = session.mission()
+  const mission = session.round.value?.mission ?? null
   const running = session.runningPlan.value
   const plannedQuestion = running && mission && hasPausedVote(running) ? pausedVoteOf(mission)?.question : undefined
   if (question !== null) {

@@ -49,13 +49,14 @@ interface ToolProps extends SessionProps {
 export function RoundView({ session, lobby }: SessionProps) {
   const [tool, setTool] = useState<Tool | null>(null)
   const [hasSelected, setHasSelected] = useState(false)
-  const mission = session.mission()
+  const round = session.round.value
+  const mission = round?.mission
   const order = useRef<ClusterOrder>({ ranked: [], listed: [] })
   const cluster = selectedCluster(session)
   const viewedNode = tool?.kind === 'node-view' ? tool.node : null
   const select = (index: number | undefined): void => {
-    if (index === undefined) return
-    session.selected.value = index
+    if (index === undefined || round === null) return
+    round.selected.value = index
     setHasSelected(true)
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
   }
@@ -70,7 +71,7 @@ export function RoundView({ session, lobby }: SessionProps) {
     },
     extend: () => extendRound(session),
     select: row => select(order.current.listed[row]),
-    cycleCluster: direction => select(adjacentCluster(order.current, session.selected.value, direction)),
+    cycleCluster: direction => select(adjacentCluster(order.current, round?.selected.value ?? 0, direction)),
     openRoster: () => (session.sheet.value = 'people'),
     openPoll: () => (session.sheet.value = 'ask'),
     togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
@@ -125,7 +126,9 @@ function RoundFrame({ followsViolations, ...props }: RoundFrameProps) {
 }
 
 function selectCluster(session: InstructorSession, id: number): void {
-  session.selected.value = session.classView.peek()?.clusters.findIndex(({ cluster }) => cluster === id) ?? 0
+  const round = session.round.peek()
+  if (round !== null)
+    round.selected.value = round.classView.peek()?.clusters.findIndex(({ cluster }) => cluster === id) ?? 0
 }
 
 /** Plays a sound when any cluster has a new violation. */

@@ -11,6 +11,7 @@ import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { arrowDirectionOf, readKey } from '../../../model/read-key.ts'
+import { requireRound } from '../state/session.ts'
 
 const texts = all.checker
 const CURRENT_FACT = '[aria-current] button'
@@ -36,10 +37,10 @@ export function WitnessPanel({
   onClose: () => void
 }) {
   const cluster = session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)
-  const mission = session.mission()
+  const { mission } = requireRound(session)
   const { violation, cause } = item
-  const invariant = mission?.scoring.invariants[violation.invariant]
-  const chain = cause === undefined || mission === null ? [] : describeChain(cause, mission)
+  const invariant = mission.scoring.invariants[violation.invariant]
+  const chain = cause === undefined ? [] : describeChain(cause, mission)
   const chainFacts = chain.flatMap(({ fact }) => fact ?? [])
   const factNumbers = [...new Set([...witnessFactNumbers(violation), ...chainFacts])].toSorted((a, b) => a - b)
   const list = useRef<HTMLOListElement>(null)
@@ -79,7 +80,7 @@ export function WitnessPanel({
         </button>
       </header>
       <div class="witness-scroll">
-        <p>{mission !== null && describeViolation(violation, mission)}</p>
+        <p>{describeViolation(violation, mission)}</p>
         <p class="quiet">
           {texts.walk} {texts.pausedHint}
         </p>
@@ -89,7 +90,7 @@ export function WitnessPanel({
             return (
               <li key={n} aria-current={index === currentIndex ? 'step' : undefined}>
                 <button type="button" tabIndex={index === currentIndex ? 0 : -1} onClick={() => setCurrentIndex(index)}>
-                  {fact === null || mission === null ? (
+                  {fact === null ? (
                     texts.factEvicted
                   ) : (
                     <>

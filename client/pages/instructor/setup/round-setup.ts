@@ -82,7 +82,7 @@ export function selectMission(props: SessionProps, missionId: string, position?:
 /** Selects a stage of the current mission. A challenge also selects the mission's own faults. */
 export function selectStage(props: SessionProps, stage: Stage): void {
   const { session } = props
-  const mission = session.mission()
+  const mission = session.selectedMission()
   if (mission === null) return
   updateSetup(props, presetOf(props, mission, stage))
   if (stage !== 'challenge') return

@@ -31,7 +31,7 @@ const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 6
 
 /** Form for the next round: stage, start position, help level, cluster size, length and source of faults. */
 export function SetupForm({ session, lobby }: SessionProps) {
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const speed = mission?.setup.speed(lobby.level) ?? 1
   const update = (change: Partial<RoundSetup>): void => updateSetup({ session, lobby }, change)
   // A lesson would override these settings.
@@ -140,7 +140,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
  */
 function FaultSourceField({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const applyPlan = async (plan: FaultPlan | null): Promise<void> => {
     switchToSingleRound({ session, lobby })
     if (await session.command({ kind: 'plan', plan })) setAutoRunPlan(true)
@@ -244,7 +244,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
 /** Returns a sentence about the faults that the next round will inject automatically. */
 export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
   const plan = session.plan.value
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const durationMs = mission === null ? 0 : minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
     mission === null

@@ -20,7 +20,7 @@ export function StageField({ session, lobby }: SessionProps) {
           selectStage({ session, lobby }, next)
         }}
       />
-      <small>{stage === 'challenge' ? session.mission()?.stages.challenge.title : texts.notes[stage]}</small>
+      <small>{stage === 'challenge' ? session.selectedMission()?.stages.challenge.title : texts.notes[stage]}</small>
     </div>
   )
 }

@@ -36,13 +36,15 @@ const DiscussionQuestions = ({ mission }: { mission: Mission }) => (
  * The class page after a round. A question from the instructor takes the place of the debrief, until it is put aside.
  */
 export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
-  const seat = game.student.seat.value
-  const recording = game.student.recording.value
-  const result = game.student.result.value
+  // The lobby and a round's messages arrive in either order.
+  const round = game.student.round.value.number === lobby.round ? game.student.round.value : null
+  const seat = round?.seat.value ?? null
+  const recording = round?.recording.value ?? null
+  const result = round?.result.value ?? null
   const place = game.seating.value
-  const hasPlayed = seat?.round === lobby.round
+  const hasPlayed = seat !== null
   // `lobby` names the next mission as soon as the instructor selects one.
-  const missionId = hasPlayed ? seat.mission.id : (recording?.mission ?? lobby.missionId)
+  const missionId = round?.missionId ?? lobby.missionId
   const mission = getMissionIfLoaded(missionId)
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = hasPlayed ? seat.self.id : place?.node

@@ -141,7 +141,12 @@ const playerNames = ({ seating, isSolo }: StudentSession): BoardContext['names']
   )
 
 /** Shows a round as one node sees it: the mission's board, and one decision at a time on the card below. */
-export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
+export function RoundScreen(props: RoundProps) {
+  // The key discards the state of all components together with their round.
+  return <RoundPanels key={props.game.student.round.value} {...props} />
+}
+
+function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
   useTick(REFRESH_MS)
   const { student, cards } = game
   const seat = { ...lastStep, self: { ...lastStep.self, clockMs: student.clockMs() } }

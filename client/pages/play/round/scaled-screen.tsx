@@ -29,7 +29,7 @@ export function ScaledScreen({ game, lobby, theme }: { game: StudentSession; lob
             transform: `translateX(${(width - page.width * scale) / 2}px) scale(${scale})`,
           }}
         >
-          <RoundScreen key={seat.self.id} game={game} lobby={lobby} seat={seat} isReadOnly />
+          <RoundScreen game={game} lobby={lobby} seat={seat} isReadOnly />
         </div>
       )}
     </div>

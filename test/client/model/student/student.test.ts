@@ -1,13 +1,14 @@
 import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { ANIMATED_PACKETS_MAX } from '#client/model/student/packet-animations.ts'
-import { REQUEST_OUTCOMES_MAX, createStudentModel } from '#client/model/student/student.ts'
+import { createStudentModel } from '#client/model/student/student.ts'
 import type { ActionOutcome, StudentModel } from '#client/model/student/student-types.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
+import { REQUEST_OUTCOMES_MAX } from '#client/model/student/student-round.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {

@@ -26,7 +26,7 @@ export function askQuestion(session: InstructorSession, { text, options, correct
 
 /** Returns the questions that the instructor prepared for the running lesson, followed by the mission's. */
 function preparedQuestions(session: InstructorSession): PreparedQuestion[] {
-  const mission = session.mission()
+  const mission = session.selectedMission()
   const running = session.runningPlan.value
   const own = (running === null ? [] : ownMaterialOf(running.plan))
     .filter(cue => cue.kind === 'question')

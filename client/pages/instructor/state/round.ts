@@ -1,0 +1,145 @@
+// What the instructor page knows about one round. The lobby and a round's messages arrive independently, in either
+// order, and the messages may wait for their mission to load. So a round is visible only while the lobby names it.
+
+import { batch, computed, signal } from '@preact/signals'
+import type { ReadonlySignal, Signal } from '@preact/signals'
+import type { PendingStep } from '../../../model/faults/plan-edit.ts'
+import type { ActivePlan, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { guardedEffect } from '../../../link/page/report-errors.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.ts'
+import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
+import type { InstructorModel } from '../../../model/cluster/instructor-model.ts'
+import type { FormValues } from '../../../model/faults/form.ts'
+
+/** The steps of a cluster's fault plan that had not started at the round time `atMs`. */
+interface PlanVersion {
+  cluster: number
+  upcoming: readonly PendingStep[]
+  atMs: number
+}
+
+/** An edit of a fault plan, which the page shows before the server has applied it. */
+export interface PlanDraft extends PlanVersion {
+  /**
+   * The server's fault plans when the draft was made or acknowledged. Once the server has acknowledged the draft, it is
+   * ignored as soon as these plans change.
+   */
+  basePlans: readonly ActivePlan[]
+  /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
+  isPending: boolean
+}
+
+/** Owns a round's mission and all state that depends on it. The next round gets a new object. */
+export interface InstructorRound {
+  readonly number: number
+  readonly mission: Mission
+  /** The clusters. Null while the server does not have the round in memory. */
+  readonly classView: Signal<InstructorModel | null>
+  /** Null until the round is over. */
+  readonly recordings: Signal<MessagesToClient['recordings'] | null>
+  /** The state of the node last requested with `link.inspectNode`. */
+  readonly inspectedNode: Signal<MessagesToClient['looked'] | null>
+  /** Students who are leaving messages or requests unhandled. */
+  readonly idle: Signal<readonly IdleSeat[]>
+  /** Index of the selected cluster. */
+  readonly selected: Signal<number>
+  /** The settings last chosen in the fault form, by fault type. A null duration means until healed. */
+  readonly faultSettings: Signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>
+  readonly planDraft: Signal<PlanDraft | null>
+  /** The fault plan before each edit. */
+  readonly undoStack: Signal<readonly PlanVersion[]>
+  /** Index of the selected step among the upcoming steps. */
+  readonly selectedStep: Signal<number | null>
+}
+
+const createRound = (number: number, mission: Mission): InstructorRound => ({
+  number,
+  mission,
+  classView: signal(null),
+  recordings: signal(null),
+  inspectedNode: signal(null),
+  idle: signal([]),
+  selected: signal(0),
+  faultSettings: signal({}),
+  planDraft: signal(null),
+  undoStack: signal([]),
+  selectedStep: signal(null),
+})
+
+type RoundLabel = Pick<MessagesToClient['instructorView' | 'recordings'], 'round' | 'mission'>
+
+/** The prerequisite of `RoundTracker.handlers`: a message that names a mission waits until that has loaded. */
+export const waitForRoundMission = (name: string, message: unknown): Promise<unknown> | null =>
+  name === 'instructorView' || name === 'recordings' ? waitForMission((message as RoundLabel).mission) : null
+
+interface RoundTracker {
+  /** The running or last round of the class, or null until its first message has been handled. */
+  readonly round: ReadonlySignal<InstructorRound | null>
+  readonly handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void }
+  /** Keeps the clusters' clocks at the lobby's speed, until the returned function is called. */
+  start(): () => void
+}
+
+/** Builds the rounds of a class from its messages. `resync` requests a new snapshot. */
+export function createRoundTracker(
+  getLobby: () => Pick<LobbyView, 'round' | 'phase' | 'paused' | 'speed'> | null,
+  resync: () => void,
+): RoundTracker {
+  /** The round to which the arriving messages belong. */
+  const latest = signal<InstructorRound | null>(null)
+
+  function updateRound(label: RoundLabel, update: (round: InstructorRound) => void): void {
+    const mission = getMissionIfLoaded(label.mission)
+    batch(() => {
+      if (latest.value?.number !== label.round || latest.value.mission !== mission)
+        latest.value = mission && createRound(label.round, mission)
+      if (latest.value !== null) update(latest.value)
+    })
+  }
+
+  function updateView(update: (view: InstructorModel) => void): void {
+    const view = latest.value?.classView.value
+    if (view) update(view)
+    else resync()
+  }
+
+  return {
+    round: computed(() => (latest.value?.number === getLobby()?.round ? latest.value : null)),
+    handlers: {
+      instructorView: message =>
+        updateRound(message, ({ mission, classView }) => {
+          const view = createInstructorModel(mission, message.level)
+          view.applySnapshot(message, performance.now())
+          classView.value = view
+        }),
+      recordings: message => updateRound(message, ({ recordings }) => (recordings.value = message)),
+      facts: message =>
+        updateView(view => {
+          if (view.applyFacts(message, performance.now()) === 'gap') resync()
+        }),
+      plans: message => updateView(view => view.plans(message)),
+      marks: message => updateView(view => view.bookmarks(message)),
+      clusterResult: message => updateView(view => view.applyResult(message)),
+      times: message => latest.value?.classView.value?.applyTimes(message, performance.now()),
+      looked: message => {
+        if (latest.value?.number === message.snapshot.round) latest.value.inspectedNode.value = message
+      },
+      idle: message => {
+        if (latest.value !== null) latest.value.idle.value = message.seats
+      },
+    },
+    start() {
+      const stop = guardedEffect(() => {
+        const lobby = getLobby()
+        const speed = lobby?.phase === 'round' && !lobby.paused ? lobby.speed : 0
+        latest.value?.classView.value?.setSpeed(speed, performance.now())
+      })
+      return () => {
+        stop()
+        latest.peek()?.classView.peek()?.close()
+      }
+    },
+  }
+}
