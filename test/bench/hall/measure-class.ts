@@ -17,7 +17,8 @@ import { joinAsInstructor } from '../delay/load-instructor.ts'
 import { matchDeliveries } from '../delay/match.ts'
 import { heapMb, launchBrowser, measureFrameRate, openPage } from '../page/browser.ts'
 import { nextMessage, percentile, requestUsage, sleep } from '../server-process.ts'
-import { CardStudent } from '../../server/harness/card-student.ts'
+import { joinLoadStudent } from './load-student.ts'
+import type { LoadStudent } from './load-student.ts'
 
 export const SHOTS_FOLDER = join('.cache', 'shots')
 /** The students arrive evenly over this time. */
@@ -119,11 +120,11 @@ async function playClass(
   const classUrl = `${url}/api/classes/${code}`
   const debriefDownloads = new Map<number, Promise<boolean[]>>()
   let pressCount = 0
-  const arrive = async (number: number): Promise<CardStudent> => {
+  const arrive = async (number: number): Promise<LoadStudent> => {
     await sleep((number / size) * ARRIVALS_MS)
     if (number % TYPO_EVERY === 0) await download([classUrl.replace(/.$/, last => (last === 'A' ? 'B' : 'A'))])
     if (!(await download(pageFiles))) throw new Error('a file of the page did not arrive')
-    const joined: CardStudent = await CardStudent.join(url, code, `Student ${number}`, {
+    const joined: LoadStudent = await joinLoadStudent(url, code, `Student ${number}`, {
       strategy: answerCarelessly(MISTAKE_PERCENT),
       onMessage({ type, body }, frame) {
         frameLog.add(number, frame)

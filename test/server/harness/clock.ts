@@ -13,17 +13,21 @@ export class TestClock extends ManualClock {
   readonly #pending = new Set<Promise<unknown>>()
 
   /** Keeps the clock from advancing until `work` has settled, so that the work takes no time. */
-  waitFor<T>(work: Promise<T>): Promise<T> {
+  waitFor(work: Promise<unknown>): void {
     const forget = (): void => void this.#pending.delete(work)
     this.#pending.add(work)
     work.then(forget, forget)
-    return work
   }
 
   /** Makes the writes to a store's log take no time. A round would otherwise fall behind while it waits for them. */
   waitForWrites(store: Store): Store {
     const append = store.append.bind(store)
-    return Object.assign(store, { append: (...args: Parameters<Store['append']>) => this.waitFor(append(...args)) })
+    store.append = (...args) => {
+      const written = append(...args)
+      this.waitFor(written)
+      return written
+    }
+    return store
   }
 
   override async settle(): Promise<void> {
