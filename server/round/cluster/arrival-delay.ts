@@ -50,7 +50,7 @@ export class ArrivalDelays {
   }
 
   /** Returns the earliest wall time at which the simulation may reach `atMs`. */
-  projectorAt(atMs: SimMs, pace: SimClock): number {
+  wallTimeAt(atMs: SimMs, pace: SimClock): number {
     let wallMs = pace.wallTimeAt(atMs)
     for (const delay of this.#delays) {
       if (delay.atMs > atMs) break

@@ -382,7 +382,7 @@ export class Cluster {
     )
     const next = nextEventMs <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? nextEventMs : Infinity
     const soonest = first?.durable === true ? Math.min(next, first.input.atMs) : next
-    return soonest === Infinity ? Infinity : this.#delays.projectorAt(soonest, this.pace)
+    return soonest === Infinity ? Infinity : this.#delays.wallTimeAt(soonest, this.pace)
   }
 
   /**
