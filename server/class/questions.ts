@@ -17,6 +17,7 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { ChangeResult } from './record-store.ts'
+import { NotStoredError } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { IdempotencyKey, ClusterLog } from '../round/round-log.ts'
 
@@ -107,11 +108,12 @@ export class Questions {
     return this.#broadcastUnlessRefused(await applyChangeSilently(this.#context, commandId, dismissQuestion))
   }
 
-  /** Dismisses the current question, if any. Called before the round resumes. */
+  /** Dismisses the current question, if any. Called before the round resumes. Rejects with `NotStoredError`. */
   async clear(): Promise<void> {
     if (this.#context.record.question === undefined) return
     const result = await this.#context.recordStore.change(dismissQuestion)
-    if (result.ok) this.sendToAll()
+    if (!result.ok) throw new NotStoredError(result.reason)
+    this.sendToAll()
   }
 
   #broadcastUnlessRefused(refusal: ServerError | null): ServerError | null {
