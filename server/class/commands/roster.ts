@@ -56,6 +56,10 @@ export async function cleanUpRemoved(context: RosterContext, removed: readonly R
     context.disconnectStudent(id)
     context.seats.standIns.delete(id)
   }
+  await reassignSeats(context, removed).finally(() => deleteOrphanedWork(context))
+}
+
+async function reassignSeats(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
   for (const { place } of removed) {
     const { round } = context
     if (place === null || round === null || context.record.phase !== 'round') continue
@@ -65,6 +69,9 @@ export async function cleanUpRemoved(context: RosterContext, removed: readonly R
     await context.seats.syncPlayer(place)
   }
   await context.seats.seatWaitingStudents()
+}
+
+async function deleteOrphanedWork(context: RosterContext): Promise<void> {
   try {
     await context.recordStore.deleteOrphanedWork()
   } catch (error) {
