@@ -326,7 +326,7 @@ export class Round {
     this.#stopTicks = null
   }
 
-  /** Call after a restore. Logs the end of clusters that had already ended, and reports if the round is over. */
+  /** Logs the end of clusters that had already ended, as before a restore, and reports if the round is over. */
   closeEnded(): void {
     for (const cluster of this.clusters) if (cluster.ended) this.#close(cluster)
     if (this.#closed === this.clusters.length) this.#ports.over()

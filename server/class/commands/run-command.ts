@@ -184,10 +184,18 @@ export async function runCommand(
       return null
     }
     default:
+      if (command.kind === 'end' && hasMissedDebrief(context)) {
+        context.round?.closeEnded()
+        return null
+      }
       if (context.roundLoader.refusal === null) return runRoundCommand(context, commandId, command)
       return command.kind === 'end' ? context.roundLoader.end() : context.roundLoader.refusal
   }
 }
+
+/** Returns whether the round has ended, but the write that starts its debrief has failed. */
+const hasMissedDebrief = ({ record, round, roundLoader }: CommandContext): boolean =>
+  record.phase === 'round' && round?.number === record.round && round.over && !roundLoader.isClosing
 
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
 async function setPlan(
