@@ -261,7 +261,7 @@ export interface MessagesToClient extends SeatMessages {
   /**
    * To a student: the mission's metrics for their cluster. If the whole cluster plays at L3, it is sent about twice a
    * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
-   * only tune parameters and watch the effect. At other levels it is sent once, after the round.
+   * only tune parameters and watch the effect. At other levels it is sent only during a challenge.
    */
   metrics: MetricsUpdate
   /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */
