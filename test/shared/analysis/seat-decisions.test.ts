@@ -1,0 +1,368 @@
+import { describe, expect, test } from 'vitest'
+import { summarizeQuality, sumMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { partial } from '../../partial.ts'
+import { pingOf } from './tiny-mission.ts'
+import { TinyRound } from './tiny-round.ts'
+
+const ACCEPT = { kind: 'accept', request: 1 }
+const REFUSE = { kind: 'refuse', request: 1 }
+const NONE = { right: 0, wrong: 0, late: 0 }
+
+function withCard(isReady = true, settings: ConstructorParameters<typeof TinyRound>[0] = {}): TinyRound {
+  const round = new TinyRound(settings)
+  round.self.memory.isReady = isReady
+  round.request()
+  return round
+}
+
+const excusedIn = ({ watcher }: TinyRound) => watcher.quality.excusedMistakes().map(({ mistake }) => mistake?.code)
+const metIn = ({ watcher }: TinyRound) => watcher.quality.studentMistakes()[0]?.met.toSorted()
+
+describe('an answer', () => {
+  test('is recorded with its card, its button and the rules that would have acted', () => {
+    const round = withCard()
+    const { n } = round.press(ACCEPT)
+    expect(round.watcher.quality.decisions()).toEqual([
+      {
+        kind: 'move',
+        atMs: 0,
+        fact: n,
+        node: 'A',
+        about: 'request',
+        choice: 'accept',
+        mistake: null,
+        applicableRules: ['accept'],
+        isCounted: true,
+        card: { key: 'request 1', facts: 'A request.' },
+        label: 'Accept it',
+      },
+    ])
+  })
+
+  test.each([
+    ['a right press that is repeated counts once', [ACCEPT, ACCEPT], 1, 0],
+    ['a wrong press that is repeated counts once', [REFUSE, REFUSE], 0, 1],
+    ['a right press after a wrong one does not count', [REFUSE, ACCEPT], 0, 1],
+    ['a wrong press after a right one counts', [ACCEPT, REFUSE], 1, 1],
+  ])('%s', (_title, presses, right, wrong) => {
+    const round = withCard()
+    for (const action of presses) round.press(action)
+    expect(round.moves).toEqual({ ...NONE, right, wrong })
+  })
+
+  test('is asked for anew by a new revision of its card', () => {
+    const round = withCard()
+    round.press(ACCEPT)
+    round.learn(true)
+    round.press(ACCEPT)
+    expect(round.moves.right).toBe(2)
+  })
+
+  test('does not count again if it repeats an optional move', () => {
+    const round = withCard()
+    const { protocol } = round.mission
+    round.mission.protocol = {
+      ...protocol,
+      judge: (self, event, action) => (action === 'nothing' ? null : protocol.judge(self, event, action)),
+    }
+    round.press(ACCEPT)
+    round.learn(true)
+    round.press(ACCEPT)
+    expect(round.moves.right).toBe(1)
+  })
+
+  test('does not count on a card without a wrong option', () => {
+    const round = new TinyRound({ level: 'L0' })
+    round.self.inbox.push({ ...pingOf(1), handled: true })
+    round.press({ kind: 'pong', message: 1 })
+    expect(round.watcher.quality.decisions()).toMatchObject([{ card: { facts: 'A ping.' }, isCounted: false }])
+  })
+
+  test('is never the action of a rule', () => {
+    const round = withCard()
+    round.press(ACCEPT, { rule: 'accept' })
+    expect(round.moves).toEqual(NONE)
+  })
+
+  test('is not expected of a secret adversary', () => {
+    const round = withCard()
+    round.mission.setup.secretRoles = partial({ adversaries: ['traitor'] })
+    round.self.secretRole = 'traitor'
+    round.advance(20_000)
+    round.press(REFUSE)
+    expect(round.moves).toEqual(NONE)
+  })
+})
+
+describe('a Wait', () => {
+  test('is wrong on a new revision, although it was right on the previous one a moment ago', () => {
+    const round = withCard(false)
+    round.wait()
+    round.advance(100)
+    round.learn(true)
+    round.wait()
+    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+  })
+
+  test('keeps its card from becoming late', () => {
+    const round = withCard()
+    round.wait()
+    round.advance(20_000)
+    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+  })
+})
+
+describe('a warned press', () => {
+  test('counts once if it is repeated and then confirmed', () => {
+    const round = withCard(false)
+    round.meetWarning()
+    round.meetWarning()
+    round.press(ACCEPT)
+    expect(round.watcher.quality.decisions().filter(({ isCounted }) => isCounted)).toMatchObject([{ kind: 'move' }])
+  })
+
+  test('is not confirmed by another wrong button', () => {
+    const round = withCard(false)
+    round.meetWarning()
+    round.press(REFUSE)
+    expect(round.watcher.quality.studentMistakes()[0]?.made).toEqual(['early'])
+  })
+
+  test('is ignored if the move was right', () => {
+    const round = withCard()
+    round.meetWarning()
+    expect(round.watcher.quality.decisions()).toEqual([])
+  })
+})
+
+describe('an excused mistake', () => {
+  test.each([
+    [2_000, { right: 1 }, ['early']],
+    [2_001, { wrong: 1 }, []],
+  ])('a move that was right until %i ms ago counts as %o', (agoMs, moves, excused) => {
+    const round = withCard()
+    round.advance(500)
+    round.learn(false)
+    round.advance(agoMs)
+    round.press(ACCEPT)
+    expect([round.moves, excusedIn(round)]).toEqual([{ ...NONE, ...moves }, excused])
+  })
+
+  test('is not one that was right only before a restart', () => {
+    const round = withCard()
+    round.advance(500)
+    round.learn(false)
+    round.emit('restarted')
+    round.press(ACCEPT)
+    expect(round.moves.wrong).toBe(1)
+  })
+
+  test('is any that a slow node performs', () => {
+    const round = withCard(false)
+    round.node.processingMs = 1
+    round.press(ACCEPT)
+    expect([round.moves, excusedIn(round), metIn(round)]).toEqual([NONE, ['early'], []])
+  })
+
+  test.each([
+    [0, 0],
+    [1, 1],
+  ])('a wrong move %i ms after a pause has ended counts %i times', (afterMs, wrong) => {
+    const round = withCard(false)
+    round.node.pausedAtMs = 0
+    round.advance(100)
+    round.node.pausedAtMs = null
+    round.advance(100)
+    round.advance(afterMs)
+    round.press(ACCEPT)
+    expect(round.moves.wrong).toBe(wrong)
+  })
+
+  test('is a wasteful move in a challenge, but not an unsafe one', () => {
+    const round = withCard(false, { stage: 'challenge' })
+    round.answer('refuse')
+    round.answer('accept')
+    expect([round.moves, excusedIn(round)]).toEqual([{ ...NONE, wrong: 1 }, ['needless']])
+  })
+
+  test.each([
+    ['accept', ['early']],
+    ['pong', []],
+  ])("is a bot's only if its misconception replaced the rule: %s", (rule, codes) => {
+    const round = withCard(false)
+    round.handOver('bot')
+    round.node.misconception = 'hasty'
+    round.press(ACCEPT, { rule })
+    expect([round.moves, excusedIn(round)]).toEqual([NONE, codes])
+  })
+})
+
+describe('a card that is left alone', () => {
+  test.each([
+    [10_000, 0],
+    [10_001, 1],
+    [50_000, 1],
+  ])('for %i ms is late %i times', (ms, late) => {
+    const round = withCard()
+    round.advance(ms)
+    expect(round.moves).toEqual({ ...NONE, late })
+  })
+
+  test('is excused while it waits behind another', () => {
+    const round = withCard()
+    round.request()
+    round.advance(20_000)
+    expect([round.moves.late, excusedIn(round)]).toEqual([1, ['delay']])
+  })
+
+  test.each([
+    [false, 0],
+    [true, 1],
+  ])('starts its time anew with a revision only if no answer was due (due: %s)', (wasDue, late) => {
+    const round = withCard(wasDue)
+    round.advance(8_000)
+    round.learn(true)
+    round.advance(8_000)
+    expect(round.moves.late).toBe(late)
+  })
+
+  test.each([{ pausedAtMs: 0 }, { isUp: false }, { playedBy: 'bot' }, { backlog: [{ kind: 'act' }] }])(
+    'is not late at a node with %j',
+    state => {
+      const round = withCard()
+      Object.assign(round.node, state)
+      round.advance(0)
+      round.advance(20_000)
+      expect(round.moves).toEqual(NONE)
+    },
+  )
+
+  test.each([
+    [5_000, ['delay', 'needless']],
+    [6_000, ['delay', 'early', 'needless']],
+  ])('rightly for %i ms lets a student who presses later meet %j', (ms, codes) => {
+    const round = withCard(false)
+    round.advance(ms)
+    expect(metIn(round)).toEqual([])
+    round.learn(true)
+    round.press(ACCEPT)
+    expect(metIn(round)).toEqual(codes)
+  })
+
+  test('was no choice if the student is late afterwards', () => {
+    const round = withCard(false)
+    round.advance(6_000)
+    round.learn(true)
+    round.advance(11_000)
+    round.press(ACCEPT)
+    expect(metIn(round)).toEqual(['delay', 'needless'])
+  })
+})
+
+describe('a move that no card offered', () => {
+  test.each([
+    ['poke', 0],
+    ['refuse', 1],
+  ])('counts only if it is wrong: %s', (kind, wrong) => {
+    const round = new TinyRound()
+    round.press({ kind })
+    expect(round.moves).toEqual({ ...NONE, wrong })
+  })
+
+  test("is not judged if it is a rule's action without an event of that rule", () => {
+    const round = withCard(false)
+    round.press({ kind: 'accept', request: 7 })
+    expect(round.moves).toEqual(NONE)
+  })
+
+  test('cancels one right answer for each of its targets', () => {
+    const round = new TinyRound()
+    for (const peer of ['B', 'B', 'C']) round.press({ kind: 'poke', peer })
+    for (let count = 0; count < 3; count++) round.answer('accept')
+    expect(round.moves.right).toBe(1)
+  })
+
+  test.each([
+    ['accept', 0],
+    ['refuse', 1],
+  ] as const)('provokes cards on which only a wrong answer counts: %s', (kind, wrong) => {
+    const round = new TinyRound()
+    round.press({ kind: 'tune', value: 5 })
+    round.emit('redirected', { request: 'provoked' })
+    round.answer(kind, 'provoked')
+    expect(round.moves).toEqual({ ...NONE, wrong })
+  })
+})
+
+describe('a setting', () => {
+  test.each([
+    [9_999, 0, ['zero']],
+    [10_000, 1, []],
+  ])('that is corrected after %i ms is wrong %i times', (ms, wrong, excused) => {
+    const round = new TinyRound()
+    round.press({ kind: 'tune', value: 0 })
+    round.advance(ms)
+    round.press({ kind: 'tune', value: 5 })
+    expect([round.moves, excusedIn(round)]).toEqual([{ ...NONE, wrong }, excused])
+  })
+
+  test('lets the student meet the mistakes at its limits', () => {
+    const round = new TinyRound()
+    round.press({ kind: 'tune', value: 5 })
+    expect(round.watcher.quality.studentMistakes()).toEqual([{ met: ['zero'], made: [] }])
+  })
+
+  test('counts as tuned from its first change, while the student plays', () => {
+    const round = new TinyRound()
+    for (const value of [4, 5]) {
+      round.advance(1_000)
+      round.press({ kind: 'tune', value })
+    }
+    round.handOver('bot', 'idle')
+    round.advance(500)
+    expect(round.watcher.quality.attendance()?.tunedMs).toBe(1_000)
+  })
+})
+
+describe('a seat', () => {
+  test.each([
+    ['absent', 5_000, 4_000],
+    ['idle', 5_000, 4_000],
+    [undefined, 1_000, 0],
+  ] as const)(
+    'that a bot takes for the reason %s has its student seated for %i ms and away for %i ms',
+    (reason, seatedMs, awayMs) => {
+      const round = new TinyRound()
+      round.advance(1_000)
+      round.handOver('bot', reason)
+      round.advance(4_000)
+      expect(round.watcher.quality.attendance()).toEqual({ seatedMs, awayMs, tunedMs: 0 })
+    },
+  )
+
+  test.each([
+    ['latecomer', 100],
+    [undefined, 50],
+  ] as const)('starts a new score only for a latecomer (reason: %s)', (reason, percent) => {
+    const round = new TinyRound()
+    round.answer('refuse')
+    round.handOver('student', reason)
+    round.answer('accept')
+    expect([round.watcher.studentScore(0)?.percent, round.moves]).toEqual([percent, { ...NONE, right: 1, wrong: 1 }])
+  })
+
+  test('has a summary without the text of cards and buttons', () => {
+    const round = withCard()
+    round.press(REFUSE)
+    expect(JSON.stringify(round.watcher.quality.result().map(summarizeQuality))).not.toMatch(/A request|Refuse it/)
+  })
+})
+
+test('sumMoves adds up each count', () => {
+  expect(
+    sumMoves([
+      { right: 1, wrong: 2, late: 3 },
+      { right: 10, wrong: 20, late: 30 },
+    ]),
+  ).toEqual({ right: 11, wrong: 22, late: 33 })
+})
