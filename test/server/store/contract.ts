@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
+import { isolationContract } from './isolation-contract.ts'
+import { operatorContract } from './operator-contract.ts'
 import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
@@ -436,6 +438,10 @@ export function storeContract(
 
     retentionContract(contractTest, () => store)
     workContract(contractTest, () => store)
+    if (expectedFailures.length === 0) {
+      isolationContract(() => store)
+      operatorContract(() => store)
+    }
 
     contractTest('deletes a class of any size in batches without affecting other classes', async () => {
       for (const classId of ['C', 'D']) {
