@@ -1,0 +1,163 @@
+import { gunzipSync } from 'node:zlib'
+import { describe, expect, test, vi } from 'vitest'
+import { ClusterMetrics, LiveMetrics } from '#server/class/live-metrics.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import { partial } from '../../partial.ts'
+import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
+import { holdNext } from '../store/hold.ts'
+import { noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
+
+const LIVE = { kind: 'scores', live: true } as const
+
+describe("a cluster's result", () => {
+  test.each([
+    ['shows only availability by default', {}, false, true, false],
+    ['is public with live scores', {}, true, true, true],
+    ['is never live in the second stage', { stage: 'unguided' }, true, true, false],
+    ['shows nothing while roles are secret', { missionId: 'byzantine', clusterSize: 4 }, true, false, false],
+  ] as const)('%s, and is public in the debrief', async (_title, setup, live, hasAvailability, isPublic) => {
+    const { session, ada, run, end } = await openSmallClass('round', { setup })
+    const visible = () => {
+      const { availability, result } = session.scores.projectorView(0)
+      return [availability !== null, result !== null, ada.received.result !== undefined]
+    }
+    await run({ kind: 'scores', live })
+    await ada.rejoin()
+    expect(visible()).toEqual([hasAvailability, isPublic, isPublic])
+    await end()
+    expect(visible()).toEqual([true, true, true])
+  })
+
+  test('is never live in a practice round', async () => {
+    const { session, ada, run } = await openSmallClass('round')
+    await session.recordStore.change(record => acceptChange({ ...record, practiceRounds: [1] }))
+    await run(LIVE)
+    expect(ada.received.result).toBeUndefined()
+  })
+
+  test('is gone in the next briefing', async () => {
+    const { session, run } = await openSmallClass('debrief')
+    await run(LIVE, { kind: 'brief' })
+    expect(session.scores.projectorView(0)).toEqual({ availability: null, result: null })
+  })
+
+  test('is sent unchanged only to a new page or for a new round', async () => {
+    const { session, ada, ben, run, end } = await openSmallClass('debrief')
+    session.scores.sendToAll()
+    await ada.rejoin()
+    await run({ kind: 'brief' }, { kind: 'start', chaos: false })
+    await end()
+    expect([ada, ben].map(({ received }) => received.result?.length)).toEqual([3, 2])
+  })
+
+  test('goes to its own students, at most once a second', async () => {
+    const { session, clock, students, run } = await openSmallClass('round', { studentCount: 4 })
+    await run(LIVE)
+    session.scores.sendLive(clock.now())
+    vi.spyOn(session.round!.clusters[1]!, 'summary').mockReturnValue({ result: INITIAL_RESULT, causes: [] })
+    const updatedAfter = (ms: number) => {
+      session.scores.sendLive(clock.now() + ms)
+      return students
+        .filter(({ received }) => received.result?.at(-1) === INITIAL_RESULT)
+        .map(({ id }) => seatOf(session.record, id)?.cluster)
+    }
+    expect([updatedAfter(999), updatedAfter(1_000)]).toEqual([[], [1, 1]])
+  })
+
+  test("counts the instructor's faults only once the round is over", async () => {
+    const { session, run, end } = await openSmallClass('round')
+    await run(
+      { kind: 'pause' },
+      { kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 9_000 },
+    )
+    expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 0 }])
+    await end()
+    expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 1 }])
+  })
+})
+
+describe('live metrics', () => {
+  test.each([
+    ['L2', undefined],
+    ['L3', 2],
+  ] as const)('at %s are sent %s times for a start, a rejoin, and a rejoin in the debrief', async (level, count) => {
+    const { session, ada, end } = await openSmallClass('round', { setup: { level } })
+    session.scores.sendToAll()
+    await ada.rejoin()
+    expect(ada.received.metrics?.length).toBe(count)
+    await end()
+    ada.received.metrics = []
+    await ada.rejoin()
+    expect(ada.received.metrics).toEqual([])
+  })
+
+  test('are hidden if one node of the cluster has cards', async () => {
+    const cluster = (await openSmallClass('round', { setup: { level: 'L3' } })).session.round!.clusters[0]!
+    cluster.sim.world.nodes[1]!.level = 'L2'
+    expect(new ClusterMetrics(cluster).areVisibleLive).toBe(false)
+  })
+
+  test.each([
+    [true, [0, 400]],
+    [false, [0, 399, 400]],
+  ])("of a student's own cluster are throttled only while the round runs (%s)", (running, sentAtMs) => {
+    const page = spyPage()
+    const metrics = new LiveMetrics(
+      partial({
+        record: { phase: 'round', clusters: [{ seats: ['ben'] }, { seats: ['ada'] }] },
+        round: { running, share: { run: task => task() } },
+        connections: {
+          students: new Map([
+            ['ben', spyPage()],
+            ['ada', page],
+          ]),
+        },
+      }),
+    )
+    let nowMs = 0
+    metrics.follow(
+      [0, 1].map(cluster =>
+        partial<ClusterMetrics>({ areVisibleLive: true, current: () => ({ recent: { cluster, nowMs } }) }),
+      ),
+    )
+    for (nowMs of [0, 399, 400]) metrics.sendThrottled(nowMs)
+    expect(page.sent('metrics')).toEqual(sentAtMs.map(ms => ({ recent: { cluster: 1, nowMs: ms } })))
+  })
+})
+
+describe('the end of a round', () => {
+  test("sends each student only their own cluster's recording, and none before", async () => {
+    const { session, instructor, ada, students, end } = await openSmallClass('round', { studentCount: 4 })
+    await ada.rejoin()
+    await end()
+    await session.join({ role: 'student', name: 'Cy' }, spyPage())
+    expect(instructor.received.recordings).toMatchObject([{ recordings: [{ cluster: 0 }, { cluster: 1 }] }])
+    for (const { id, received } of students)
+      expect(received.recordings).toMatchObject([{ recordings: [{ cluster: seatOf(session.record, id)?.cluster }] }])
+  })
+
+  test.each([
+    ['severe', { cluster: 1, atMs: 5, fact: 5, invariant: 'one-vote' }],
+    ['liveness', undefined],
+  ] as const)('stores the first violation of any cluster only if it cost a star (%s)', async (severity, first) => {
+    const { session, end } = await openSmallClass('round', { studentCount: 4 })
+    for (const { index, results } of session.round!.clusters)
+      vi.spyOn(results, 'causes').mockReturnValue([causeAt(6 - index, severity)])
+    await end()
+    expect(session.record.summaries?.map(({ firstViolation }) => firstViolation)).toEqual([first])
+  })
+
+  test('caches all facts of a cluster, although those of another could not be stored', async () => {
+    const { session, store, instructor, run, end } = await openSmallClass('round', { studentCount: 4 })
+    await run({ kind: 'pause' })
+    const { sim, facts } = session.round!.clusters[1]!
+    while (facts.length <= 400)
+      sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: facts.length % 2 === 0 ? 'L0' : 'L1' })
+    holdNext(store, 'saveFacts').release(OVERLOADED)
+    await end()
+    const stored = await store.readFacts(session.record.playing!.clusters[1]!.recordingId)
+    expect(JSON.parse(gunzipSync(stored!).toString())).toHaveLength(facts.length)
+    expect(noticesOf(instructor)).toEqual([])
+  })
+})

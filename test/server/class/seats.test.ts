@@ -1,0 +1,188 @@
+import { describe, expect, test, vi } from 'vitest'
+import { IdleStudents } from '#server/class/attendance/idle-students.ts'
+import type { NodeWorld } from '#shared/sim/model/world.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
+import { partial } from '../../partial.ts'
+import { createTinyMission, requestOf, selfOf } from '../../shared/analysis/tiny-mission.ts'
+import { CODE, FakePage } from '../harness/session.ts'
+import { holdNext } from '../store/hold.ts'
+import { aPiece } from '../store/work-contract.ts'
+import { noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
+
+const TO_BOT = { playedBy: 'bot' }
+const TO_STUDENT = { playedBy: 'student' }
+
+describe('the handover of a seat', () => {
+  test('follows the grace period, and says that the student is absent', async () => {
+    const { clock, ada, logged } = await openSmallClass('round')
+    ada.leave()
+    await clock.advance(999)
+    expect(await logged('seat')).toEqual([])
+    await clock.advance(1)
+    expect(await logged('seat')).toMatchObject([{ ...TO_BOT, reason: 'absent' }])
+  })
+
+  async function whileHandingToBot() {
+    const room = await openSmallClass('round')
+    await room.run({ kind: 'pause' })
+    const write = holdNext(room.store, 'append')
+    room.ada.leave()
+    await room.clock.tick(1_000)
+    return { ...room, write }
+  }
+
+  test('is undone if the student returns while it is being written', async () => {
+    const { ada, write, logged } = await whileHandingToBot()
+    await ada.rejoin()
+    write.release()
+    expect(await logged('seat')).toMatchObject([TO_BOT, TO_STUDENT])
+  })
+
+  test('is retried after another grace period if it was not stored', async () => {
+    const { clock, write, logged } = await whileHandingToBot()
+    write.release(OVERLOADED)
+    expect(await logged('seat')).toEqual([])
+    await clock.tick(1_000)
+    expect(await logged('seat')).toMatchObject([TO_BOT])
+  })
+
+  test('to a student who has left for a whole grace period meanwhile is undone', async () => {
+    const { store, clock, ada, write, logged } = await whileHandingToBot()
+    write.release()
+    await clock.settle()
+    const back = holdNext(store, 'append')
+    await ada.rejoin()
+    ada.leave()
+    await clock.tick(1_000)
+    back.release()
+    await clock.advance(1_000)
+    expect(await logged('seat')).toMatchObject([TO_BOT, TO_STUDENT, TO_BOT])
+  })
+
+  test('does not make a latecomer of a student who returns', async () => {
+    const { clock, ada, write, logged } = await whileHandingToBot()
+    write.release()
+    await clock.settle()
+    await ada.rejoin()
+    expect((await logged('seat')).at(-1)).not.toHaveProperty('reason')
+  })
+
+  test('to a stand-in is forgotten if it was not stored, so that the next check retries it', async () => {
+    const { session, store, clock, ada } = await openSmallClass('round')
+    holdNext(store, 'append').release(OVERLOADED)
+    session.seats.startStandIn(ada.id)
+    await clock.settle()
+    expect(session.seats.standIns.size).toBe(0)
+  })
+
+  test('to a stand-in outlasts a reload', async () => {
+    const { clock, ada, run, logged } = await openSmallClass('round')
+    await run({ kind: 'bot', student: ada.id, on: true })
+    await clock.advance(50)
+    await ada.rejoin()
+    expect(await logged('seat')).toMatchObject([TO_BOT])
+  })
+
+  test("to a waiting student starts a new score, even before the removed student's bot has taken over", async () => {
+    const { session, ada, run, logged } = await openSmallClass('round', { studentCount: 3 })
+    const waiting = await FakePage.student(session, 'Cy')
+    await run({ kind: 'remove', student: ada.id })
+    expect(await logged('seat')).toMatchObject([TO_BOT, { ...TO_STUDENT, reason: 'latecomer' }])
+    expect(waiting.received.self).toHaveLength(1)
+  })
+})
+
+describe('removing students', () => {
+  test('disconnects all of them, even if the handover of a seat fails', async () => {
+    const { store, ada, ben, command } = await openSmallClass('round')
+    holdNext(store, 'append').release(OVERLOADED)
+    await command({ kind: 'remove', student: ada.id, alike: true })
+    expect([ada.closed, ben.closed]).toEqual([CLOSE_CODES.removed, CLOSE_CODES.removed])
+  })
+
+  test('deletes their work, even if the handover of a seat fails', async () => {
+    const { store, ada, command } = await openSmallClass('round')
+    await store.putWork(CODE, 1, aPiece(ada.id), 1)
+    holdNext(store, 'append').release(OVERLOADED)
+    await command({ kind: 'remove', student: ada.id })
+    expect(await store.listWork(CODE, null)).toEqual([])
+  })
+
+  test('disconnects nobody if the removal is not stored', async () => {
+    const { store, ada, command } = await openSmallClass('lobby')
+    holdNext(store, 'updateBody').release(OVERLOADED)
+    expect([await command({ kind: 'remove', student: ada.id }), ada.closed]).toEqual(['write-failed', null])
+  })
+
+  test('warns the instructor if their work could not be deleted', async () => {
+    const { store, instructor, ada, run } = await openSmallClass('lobby')
+    holdNext(store, 'trimWork').release(OVERLOADED)
+    await run({ kind: 'remove', student: ada.id })
+    expect(noticesOf(instructor)).toEqual(['work-not-deleted'])
+  })
+})
+
+describe('IdleStudents', () => {
+  /** Watches one student, whose node has a request that needs an answer. */
+  function setUp() {
+    const self = selfOf({ requests: [requestOf(1)] })
+    const node = partial<NodeWorld>({ isUp: true, pausedAtMs: null, level: 'L2' })
+    const students = new Map([['ada', spyPage()]])
+    const [startStandIn, sendToInstructors] = [vi.fn(), vi.fn()]
+    const idle = new IdleStudents(
+      partial({
+        record: { phase: 'round', clusters: [{ seats: ['ada'] }] },
+        round: {
+          running: true,
+          share: { run: task => task() },
+          clusters: [{ mission: createTinyMission(), plans: [], sim: { world: { nodes: [node] }, self: () => self } }],
+        },
+        connections: { students, sendToInstructors },
+        seats: { standIns: new Map(), startStandIn },
+      }),
+    )
+    let nowMs = 0
+    /** Runs some checks, and returns the reported idle time. */
+    function check(count: number, gapMs = 1_000) {
+      for (let n = 0; n < count; n++) idle.check((nowMs += gapMs))
+      return idle.report.seats[0]?.idleMs
+    }
+    return { self, node, students, check, startStandIn, sendToInstructors }
+  }
+
+  test('reports a student after ten seconds, in steps of five, and sends only changes', () => {
+    const { check, sendToInstructors } = setUp()
+    expect([check(9), check(1), check(4), check(1)]).toEqual([undefined, 10_000, 10_000, 15_000])
+    expect(sendToInstructors).toHaveBeenCalledTimes(3)
+  })
+
+  test('counts a stall of the server as two seconds', () => expect(setUp().check(5, 60_000)).toBe(10_000))
+
+  test('loses no time between frequent checks', () => expect(setUp().check(20, 500)).toBe(10_000))
+
+  test('starts a stand-in after exactly 30 seconds', () => {
+    const { check, startStandIn } = setUp()
+    check(30)
+    expect(startStandIn).toHaveBeenCalledOnce()
+  })
+
+  test('keeps a student listed for 20 seconds once nothing is pending', () => {
+    const { check, self } = setUp()
+    check(10)
+    self.requests = []
+    expect([check(20), check(1)]).toEqual([10_000, undefined])
+  })
+
+  test('counts no time while the node is down', () => {
+    const { check, node } = setUp()
+    node.isUp = false
+    expect(check(10)).toBeUndefined()
+  })
+
+  test('forgets a student who has left', () => {
+    const { check, students } = setUp()
+    check(10)
+    students.clear()
+    expect(check(1)).toBeUndefined()
+  })
+})

@@ -1,0 +1,208 @@
+import { describe, expect, test, vi } from 'vitest'
+import { wasRunning } from '#server/class/auto-resume.ts'
+import { lobbyFields } from '#server/class/lobby.ts'
+import type { ClusterLog } from '#server/round/round-log.ts'
+import { onTick } from '#server/round/shared-tick.ts'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import { partial } from '../../partial.ts'
+import { noticesOf, openSmallClass, OVERLOADED, spyPage } from '../class/small-class.ts'
+import { TestClock } from '../harness/clock.ts'
+import { CODE, FakePage } from '../harness/session.ts'
+import { holdNext } from '../store/hold.ts'
+
+async function setUp() {
+  const room = await openSmallClass('round', { studentCount: 4 })
+  return { ...room, round: room.session.round! }
+}
+
+describe('a round whose write fails', () => {
+  test('pauses all the same', async () => {
+    const { round, store, command } = await setUp()
+    holdNext(store, 'append').release(OVERLOADED)
+    expect([await command({ kind: 'pause' }), round.running]).toEqual(['storage-overloaded', false])
+  })
+
+  test.each([
+    { kind: 'resume' },
+    { kind: 'speed', speed: 2 },
+    { kind: 'step', cluster: null },
+    { kind: 'end' },
+  ] as const)('is not changed by $kind', async body => {
+    const { round, store, command, run } = await setUp()
+    await run({ kind: 'pause' })
+    const stateOf = () => [round.running, round.speed, round.elapsedMs, round.over]
+    const before = stateOf()
+    holdNext(store, 'append').release(OVERLOADED)
+    expect([await command(body), stateOf()]).toEqual(['storage-overloaded', before])
+  })
+
+  test('retries a planned input after 250 ms', async () => {
+    const { store, clock, run, logged } = await setUp()
+    await run({ kind: 'pause' })
+    const plan = holdNext(store, 'append')
+    const started = run({
+      kind: 'run-plan',
+      cluster: 0,
+      plan: { format: PLAN_FORMAT, title: 'Halt', missionId: null, seed: null, steps: [{ do: 'halt', atMs: 0 }] },
+    })
+    await plan.reached
+    holdNext(store, 'append').release(OVERLOADED)
+    plan.release()
+    await started
+    await clock.advance(249)
+    expect(await logged('halt')).toEqual([])
+    await clock.advance(1)
+    expect(await logged('halt')).toHaveLength(1)
+  })
+
+  test('reaches its debrief after a restart, without closing a cluster twice', async () => {
+    const { session, store, run, restart } = await setUp()
+    const write = holdNext(store, 'updateBody')
+    await run({ kind: 'pause' }, { kind: 'end' })
+    await write.reached
+    write.release(OVERLOADED)
+    const restored = await restart()
+    expect(restored.record.phase).toBe('round')
+    await FakePage.instructor(restored)
+    await expect.poll(() => restored.record.phase, { interval: 1 }).toBe('debrief')
+    expect(await store.lastSeq(CODE)).toBe(session.log.lastSeq)
+  })
+
+  test('reaches its debrief when the instructor ends it again', async () => {
+    const { session, store, run, end } = await setUp()
+    const write = holdNext(store, 'updateBody')
+    await run({ kind: 'pause' }, { kind: 'end' })
+    await write.reached
+    write.release(OVERLOADED)
+    await expect.poll(() => session.roundLoader.isClosing, { interval: 1 }).toBe(false)
+    await end()
+    expect(session.record).toMatchObject({ phase: 'debrief', summaries: [{}] })
+  })
+})
+
+describe('a round', () => {
+  test('that is still starting is not ended with the results of the previous one', async () => {
+    const { store, command, run } = await openSmallClass('debrief')
+    const write = holdNext(store, 'createRecording')
+    const started = run({ kind: 'brief' }, { kind: 'start', chaos: false })
+    await write.reached
+    const reply = await command({ kind: 'end' })
+    write.release()
+    await started
+    expect(reply).toBe('round-over')
+  })
+
+  test('goes on until its last cluster has ended, and gives the others no more inputs', async () => {
+    const { session, round, run, logged } = await setUp()
+    await run({ kind: 'pause' })
+    const first = round.clusters.slice(0, 1)
+    await round.submit(first, atMs => ({ kind: 'end', atMs }), null)
+    await expect(round.halt(first, null)).rejects.toThrow('round-over')
+    await round.halt(round.clusters, null)
+    expect([(await logged('halt')).length, round.over, session.record.phase]).toEqual([1, false, 'round'])
+  })
+
+  test('logs the digest and the number of facts of each cluster at its end', async () => {
+    const { round, store, end } = await setUp()
+    await end()
+    expect((await store.read(CODE)).slice(-2)).toMatchObject(
+      round.clusters.map(({ index, facts, sim }) => ({
+        cluster: index,
+        body: { t: 'closed', facts: facts.length, digest: sim.digest() },
+      })),
+    )
+  })
+
+  test('is not advanced by a write that completes after it was disposed', async () => {
+    const { round, run } = await setUp()
+    const bookmarked = run({ kind: 'bookmark' })
+    round.dispose()
+    await bookmarked
+    expect(round.clusters[0]?.bookmarks).toEqual([])
+  })
+
+  test('reports a bug in a cluster once, and can then only be ended', async () => {
+    const { round, instructor, command, run, end } = await setUp()
+    for (const cluster of round.clusters)
+      vi.spyOn(cluster, 'advance').mockImplementation(() => {
+        throw new Error('bug')
+      })
+    await run({ kind: 'bookmark' })
+    expect([noticesOf(instructor), await command({ kind: 'resume' })]).toEqual([
+      ['paused-by-cluster-bug'],
+      'cluster-failed',
+    ])
+    await end()
+  })
+
+  test('is paused by a bug in an unawaited write', async () => {
+    const { session, round, clock } = await setUp()
+    session.failures.watchWrite(Promise.reject(new Error('bug')))
+    await clock.settle()
+    expect(round.pauseReason).toEqual({ code: 'paused-by-bug' })
+  })
+
+  test('stays paused if the instructor pauses it during a storage failure', async () => {
+    const { session, round, clock } = await setUp()
+    session.failures.diskFailed('gone', false)
+    await round.pause(null)
+    session.failures.diskRecovered(false)
+    await clock.settle()
+    expect(round.pauseReason).toEqual({ code: 'disk-recovered' })
+  })
+
+  test('has the time of its foremost cluster, which the lobby shows in whole seconds', async () => {
+    const { session, round } = await setUp()
+    round.clusters[1]?.sim.runUntil(1_999)
+    expect([round.elapsedMs, lobbyFields(session).elapsedMs]).toEqual([1_999, 1_000])
+  })
+
+  test("was running if any cluster's log ends neither in a pause nor in its end", () => {
+    const logOf = (...inputs: Input[]) =>
+      partial<ClusterLog>({
+        entries: [{ kind: 'phase', phase: 'running' } as const, ...inputs].map(input => ({ t: 'input', input })),
+      })
+    const stopped = [logOf({ kind: 'end', atMs: 0 }), logOf({ kind: 'phase', atMs: 0, phase: 'paused' })]
+    expect([wasRunning(stopped), wasRunning([...stopped, logOf({ kind: 'halt', atMs: 0 })])]).toEqual([false, true])
+  })
+})
+
+describe('an instructor view', () => {
+  test('gets the history in messages of at most 400 facts, and the badges with the last', async () => {
+    const { round, clock, run } = await setUp()
+    await run({ kind: 'pause' })
+    const { sim, facts } = round.clusters[0]!
+    while (facts.length < 601)
+      sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: facts.length % 2 === 0 ? 'L0' : 'L1' })
+    const page = spyPage()
+    round.subscribeInstructor(page)
+    await clock.advanceUntil('the history', () => !round.hasUnsentFacts)
+    expect(page.sent('instructorView')[0]?.clusters[0]?.facts).toHaveLength(200)
+    expect(page.sent('facts').map(update => [update.facts.length, Object.keys(update.badges)])).toEqual([
+      [400, []],
+      [1, ['C']],
+    ])
+  })
+
+  test('gets each change of the bookmarks once, and students get none', async () => {
+    const { clock, instructor, ada, run } = await setUp()
+    await run({ kind: 'bookmark' })
+    await clock.advance(700)
+    expect([instructor.received.marks, ada.received.marks]).toMatchObject([[{ cluster: 0 }, { cluster: 1 }], undefined])
+  })
+})
+
+test('rounds share one tick, which outlives all but the last of them', async () => {
+  const clock = new TestClock()
+  const calls: string[] = []
+  const stopFirst = onTick(clock, () => calls.push('first'))
+  await clock.tick(50)
+  const stopSecond = onTick(clock, () => calls.push('second'))
+  await clock.tick(50)
+  for (const stop of [stopFirst, stopSecond]) {
+    stop()
+    await clock.tick(100)
+  }
+  expect(calls).toEqual(['first', 'second', 'second'])
+})
