@@ -21,6 +21,7 @@ import { ClassTransport } from './socket/transport.ts'
 import { ReplayPool } from './work/replay/pool.ts'
 import { systemClock } from './infra/clock.ts'
 import type { Clock } from './infra/clock.ts'
+import { ResultBackfill } from './work/result-backfill.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
 const GRACE_PERIOD_MS = 10_000
@@ -92,6 +93,8 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   })
   const trust = parseTrustedProxies(options.trustedProxies)
   const wallClock = new WallClock(store, options.wallMs)
+  const replays = new ReplayPool()
+  const backfill = new ResultBackfill(store, replays)
   const classes = new ClassRegistry(store, {
     clock: options.clock ?? systemClock,
     gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
@@ -99,6 +102,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     retentionDays: options.retentionDays,
     wallClock,
     cluster,
+    onResultsMissing: classId => void backfill.fillClass(classId),
     mayClaim: () => lock?.isHeld ?? true,
   })
   const server = defineServer({
@@ -121,13 +125,13 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     http.prependListener(event, (request: IncomingMessage) => {
       for (const prefix of prefixes) stripBasePath(request, prefix)
     })
-  const replays = new ReplayPool()
   const stopTimers: (() => void)[] = []
   const close = async (): Promise<void> => {
     for (const stop of stopTimers) stop()
     cluster?.stop()
     classes.dispose()
     endPreflight()
+    backfill.stop()
     await replays.close()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
@@ -148,6 +152,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
         classes,
         store,
         replays,
+        backfill,
         dist: options.dist ?? DIST,
         basePath,
         host: options.host,
@@ -161,7 +166,8 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     await matchMaker.accept()
     const restored = classes.loaded.length
     if (options.store === undefined) stopTimers.push(watchStore(classes, store, cluster))
-    stopTimers.push(startSweeping(classes, store, cluster))
+    // A sweep may close a class in the middle of a round, which ends that round.
+    stopTimers.push(startSweeping(classes, store, cluster, () => void backfill.fillAll()))
     const clockWarning = wallClock.doubt === null ? null : formatClockWarning(wallClock.doubt)
     return { port, restored, stored, isStoreNew, clockWarning, close }
   } catch (error) {

@@ -7,7 +7,6 @@ import { inPageLanguage } from '../link/loader/page-files.ts'
 
 const PROGRAMS = {
   futures: () => import('./futures-worker.ts'),
-  term: () => import('./term-worker.ts'),
   // oxlint-disable-next-line no-restricted-imports -- The demo class runs the server's own code.
   demo: () => import('#server/demo/run-tour.ts'),
 }

@@ -68,6 +68,8 @@ export interface ClassSessionOptions {
   newSeed?: () => Seed
   /** The clock used for retention, in ms since 1970. Defaults to `Date.now`. */
   wallMs?: () => number
+  /** Called when a round of the class has ended without its results being stored. */
+  onResultsMissing?: (classId: string) => void
 }
 
 /** Callbacks to the Colyseus room that holds the class's connections. */
@@ -178,12 +180,18 @@ export class ClassSession implements CommandContext {
   get isEmpty(): boolean {
     return this.connections.isEmpty
   }
+  get studentResultsStored(): Promise<void> {
+    return this.#rounds.studentResultsStored
+  }
   get factsCached(): Promise<void> {
     return this.#rounds.factsCached
   }
   changed(when?: 'soon'): void {
     this.#sessionNotifier.sendIfChanged()
     this.events.changed(when)
+  }
+  requestBackfill(): void {
+    this.#config.onResultsMissing?.(this.id)
   }
   newSeed(): Seed {
     return (this.#config.newSeed ?? newSeed)()

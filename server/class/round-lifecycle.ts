@@ -10,7 +10,7 @@ import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
 import type { Page } from '../round/page.ts'
-import { createRecordings, cacheFacts } from '../round/recordings.ts'
+import { createRecordings, cacheFacts, storeResults } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundDependencies } from '../round/round.ts'
@@ -30,6 +30,7 @@ interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly scores: Scores
   readonly idle: IdleStudents
   readonly seats: Seats
+  requestBackfill(): void
 }
 
 function findFirstViolation(round: Round | null): FirstViolation | undefined {
@@ -47,7 +48,9 @@ export class RoundLifecycle {
   current: Round | null = null
   /** Called when a round has ended and its results are in the class record. */
   onResultsStored = (): void => {}
-  /** Resolves once the facts of all finished rounds are stored, or have failed to be. */
+  /** Resolves once the students' results of the last finished round are stored, or have failed to be. */
+  studentResultsStored: Promise<void> = Promise.resolve()
+  /** Resolves once the results and facts of all finished rounds are stored, or have failed to be. */
   factsCached: Promise<void> = Promise.resolve()
   readonly #class: Dependencies
   readonly #clock: Clock
@@ -188,8 +191,14 @@ export class RoundLifecycle {
       startDebrief(withResults(withShortlist(record, shortlist), results, details)),
     )
     this.onResultsStored()
+    const clusters = round?.clusters ?? []
+    this.studentResultsStored = storeResults(this.#class.store, playing, clusters)
+      .then(isComplete => (isComplete ? undefined : this.#class.requestBackfill()))
+      .catch((error: unknown) => this.#class.failures.reportBug('The round', error))
     // Storing the facts of a large class takes seconds, and no debrief needs them.
-    const caching = this.factsCached.then(() => cacheFacts(this.#class.store, playing, round?.clusters ?? []))
+    const caching = Promise.all([this.factsCached, this.studentResultsStored]).then(() =>
+      cacheFacts(this.#class.store, playing, clusters),
+    )
     this.factsCached = caching.catch((error: unknown) => this.#class.failures.reportBug('The round', error))
     this.#class.changed()
     // A practice round returns to its briefing, which does not form the clusters again.
@@ -205,8 +214,9 @@ export class RoundLifecycle {
     await this.factsCached
   }
 
-  /** Notifies all pages that the round was ended while it was not in memory. */
+  /** Notifies all pages that the round was ended while it was not in memory, and has it scored from its log. */
   notifyEnded(): void {
+    this.#class.requestBackfill()
     this.#class.failures.watchWrite(this.#class.seats.seatWaitingStudents())
     this.sendRecordings()
     this.#class.questions.sendToAll()

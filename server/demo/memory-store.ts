@@ -45,10 +45,11 @@ export class MemoryStore implements ClassStore {
     return { header: row.header as RecordingHeader, entries: entriesOf(this.#records, row.round, row.cluster) }
   }
 
-  // The class is never restored and accepts no worksheets, so nobody would read what these calls write.
+  // The class is never restored and has no worksheets or term table, so nobody would read what these calls write.
 
   async updateBody(): Promise<void> {}
   async closeClass(): Promise<void> {}
+  async saveResult(): Promise<void> {}
   async saveFacts(): Promise<void> {}
   async countHandedIn(): Promise<number> {
     return 0

@@ -5,7 +5,7 @@ import { parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addresses.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
-import { roundRoutes } from './class-rounds.ts'
+import { resultUploadRoute, roundRoutes } from './class-rounds.ts'
 import { summarizeSurveys } from '#shared/lesson/survey/lifecycle.ts'
 import { recordOf } from '../class/record-store.ts'
 import { RecordingFinder } from './recording-access.ts'
@@ -27,6 +27,7 @@ import { securityHeaders } from './site/security-headers.ts'
 import { shareRoutes } from './shares.ts'
 import { workRoutes } from './work/routes.ts'
 import type { ReplayPool } from '../work/replay/pool.ts'
+import type { ResultBackfill } from '../work/result-backfill.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
@@ -56,6 +57,7 @@ export interface AppOptions {
   classes: ClassRegistry
   store: Store
   replays: ReplayPool
+  backfill: Pick<ResultBackfill, 'fillClass'>
   /** Directory of the built pages. */
   dist: string
   /**
@@ -137,7 +139,8 @@ export function createApp(settings: AppOptions): Express {
   const dependencies = { classes, store, access, recordings: new RecordingFinder(store), json, wallMs }
   joinRoutes(router, dependencies, basePath)
   recordingRoutes(router, dependencies)
-  roundRoutes(router, dependencies)
+  roundRoutes(router, dependencies, settings.backfill)
+  resultUploadRoute(router, dependencies)
   surveyRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)

@@ -26,8 +26,13 @@ const CLASS_LIFE_MS = 36 * 3_600_000
 /** Minimum time since its last use before an empty class is closed automatically. */
 const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
-/** Sweeps now and then every hour. Returns a function that stops it. */
-export function startSweeping(classes: ClassRegistry, store: Store, cluster: ServerCluster | null): () => void {
+/** Sweeps now and then every hour, and calls `afterSweep` each time. Returns a function that stops it. */
+export function startSweeping(
+  classes: ClassRegistry,
+  store: Store,
+  cluster: ServerCluster | null,
+  afterSweep: () => void,
+): () => void {
   const { wallClock, retentionDays } = classes
 
   async function shouldClose(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
@@ -74,7 +79,9 @@ export function startSweeping(classes: ClassRegistry, store: Store, cluster: Ser
   }
 
   const run = (): void => {
-    sweep().catch((error: unknown) => logger.warn({ err: error }, 'Failed to delete expired classes and links.'))
+    void sweep()
+      .catch((error: unknown) => logger.warn({ err: error }, 'Failed to delete expired classes and links.'))
+      .then(afterSweep)
   }
   const timer = setInterval(run, SWEEP_MS).unref()
   run()

@@ -1,4 +1,4 @@
-// Stores what a round needs besides the class's log: a recording row for each cluster, and the cached facts.
+// Stores what a round needs besides the class's log: a recording row for each cluster, its results and its facts.
 
 import { gzip, logger, nextTurn, missions } from '#platform'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
@@ -88,6 +88,30 @@ export async function createRecordings(
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     logger.warn({ class: id }, `Failed to register a recording: ${error.message}`)
+  }
+}
+
+/**
+ * Stores the results of a finished round, one cluster per iteration of the event loop. Returns false if some are
+ * missing, because the store failed or a cluster did not reach its end.
+ */
+export async function storeResults(
+  store: ClassStore,
+  playing: RoundRecord | null,
+  clusters: readonly Cluster[],
+): Promise<boolean> {
+  try {
+    for (const cluster of clusters) {
+      const recordingId = playing?.clusters[cluster.index]?.recordingId
+      if (recordingId === undefined || !cluster.ended) return false
+      await nextTurn()
+      await store.saveResult({ recordingId, body: JSON.stringify(cluster.finalMetrics()) }, true)
+    }
+    return true
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    logger.warn({ err: error }, 'Failed to store the results of a round.')
+    return false
   }
 }
 

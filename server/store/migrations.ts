@@ -66,6 +66,10 @@ const migrations: readonly Migration[] = [
   `DROP TABLE servers;
    UPDATE classes SET server_id = NULL WHERE server_id IS NOT NULL;
    ALTER TABLE records ADD COLUMN stored_at_ms INTEGER;`,
+  // A recording without a row has yet to be scored. One with `is_scored` = 0 could not be.
+  `CREATE TABLE results (
+     recording_id TEXT PRIMARY KEY REFERENCES recordings ON DELETE CASCADE, is_scored INTEGER NOT NULL, body TEXT NOT NULL
+   ) STRICT;`,
 ]
 
 /**

@@ -1,6 +1,6 @@
 // The storage interface, which the SQLite and PostgreSQL backends implement. A store holds classes, their logs of
-// records, recordings, share links and students' work. The bodies of classes and records are opaque to it. Both
-// backends must pass the contract tests in test/server/store/contract.ts.
+// records, recordings, results, share links and students' work. The bodies of classes and records are opaque to it.
+// Both backends must pass the contract tests in test/server/store/contract.ts.
 
 import type { WorkStore } from './work/types.ts'
 
@@ -228,6 +228,30 @@ export interface RetentionStore {
   repairDates(nowMs: number): Promise<string[]>
 }
 
+/** The results of a recording, as JSON text. */
+export interface ResultRow {
+  readonly recordingId: string
+  readonly body: string
+}
+
+/**
+ * The store's calls for the results of finished rounds, which are deleted with their recordings. A scored result never
+ * changes. The writes take no epoch, because every server derives the same result, also for a closed class.
+ */
+export interface ResultStore {
+  /**
+   * Stores the first result of a recording, or replaces an unscored one with a scored one. Does nothing otherwise.
+   * Rejects with 'unknown-recording'.
+   */
+  saveResult(result: ResultRow, isScored: boolean): Promise<void>
+  /** Replaces an unscored result with a scored one. Returns false if the recording has no result or a scored one. */
+  replaceUnscoredResult(result: ResultRow): Promise<boolean>
+  /** Returns the results of a class, ordered by round and cluster. */
+  listResults(classId: string): Promise<ResultRow[]>
+  /** Returns the ids of the open, closed and binned classes that have a recording without a result, in order. */
+  listClassesLackingResults(): Promise<string[]>
+}
+
 /** A class as an operator sees it. Times are Unix ms. */
 export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedAtMs'> {
   readonly classId: string
@@ -271,7 +295,7 @@ export interface OperatorStore {
  * `findOwner`, `listOwned` and `ping` are exempt from that order: they may overtake other calls. Text outside JSON that
  * contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
-export interface Store extends RetentionStore, WorkStore, OperatorStore {
+export interface Store extends RetentionStore, WorkStore, ResultStore, OperatorStore {
   /**
    * Creates an open class with epoch 1, owned by `processId` if given. Rejects with 'class-taken' if a class with this
    * id exists, even a closed one.
@@ -327,7 +351,7 @@ export interface Store extends RetentionStore, WorkStore, OperatorStore {
    * closing time.
    */
   closeClass(classId: string, ownerEpoch: number, atMs: number): Promise<void>
-  /** Permanently deletes the class with its work, log, recordings and share links. */
+  /** Permanently deletes the class with its work, log, recordings, results and share links. */
   deleteClass(classId: string, ownerEpoch: number): Promise<void>
   /**
    * Atomically appends the records, numbered from `firstSeq`, which must be `lastSeq` + 1. Rejects with
@@ -402,6 +426,7 @@ export type ClassStore = Pick<
   | 'createRecording'
   | 'listRecordings'
   | 'saveFacts'
+  | 'saveResult'
   | 'countHandedIn'
   | 'trimWork'
 >

@@ -1,3 +1,4 @@
+import type { RoundMetrics } from '../analysis/stored-metrics.ts'
 import type { LessonSummary, RoundSummary } from '../classroom/history.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { Stage } from '../sim/model/types.ts'
@@ -28,17 +29,23 @@ export interface PlayedRounds {
   rounds: readonly PlayedRound[]
 }
 
-/**
- * A round with its seating. `seats` has a student id for each seat, or null for an unassigned seat. It is empty if the
- * seating is unknown. An outdated round has the `stars` that the class stored, if any.
- */
+/** A round with its seating and its results. */
 export interface SeatedRound extends PlayedRound {
-  clusters: readonly { id: string; name: string; seats: readonly (string | null)[]; stars?: number | undefined }[]
+  clusters: readonly {
+    id: string
+    name: string
+    /** A student id for each seat, or null for an unassigned seat. Empty if the seating is unknown. */
+    seats: readonly (string | null)[]
+    /** For an outdated round, the stars in the class's `RoundSummary`, if any. */
+    stars?: number | undefined
+    /** Absent until the server has computed them, and null if the recording is unreadable. */
+    metrics?: RoundMetrics | null | undefined
+  }[]
 }
 
 /**
  * The response to `GET /api/classes/CODE/seatings`, which requires an instructor's key: all finished rounds, oldest
- * first. Having a seat does not imply that a student was present; only the recording shows that.
+ * first. Having a seat does not imply that a student was present; only the metrics show that.
  */
 export interface SeatedRounds {
   rounds: readonly SeatedRound[]

@@ -1,7 +1,14 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { parseOwnRecording } from '#shared/recording/header.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { fetchRecordingText } from './recording-text.ts'
+import { download } from '../loader/download.ts'
+import { pathTo } from '../page/paths.ts'
+
+/** Fetches a recording as text, and retries transient failures. Null if the server has none or `signal` aborts. */
+async function fetchRecordingText(id: string, signal: AbortSignal): Promise<string | null> {
+  const file = await download(pathTo(`/api/recordings/${encodeURIComponent(id)}`), { signal }).catch(() => null)
+  return file?.status === 200 ? file.text : null
+}
 
 /** Fetches a class's recordings of `mission` by id, and omits those that cannot be replayed exactly. */
 export async function fetchRecordings(

@@ -1,3 +1,4 @@
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { texts } from '#text/common'
 import { fetchClassJson } from './access.ts'
@@ -21,9 +22,17 @@ export async function fetchHistory(access: ClassAccess): Promise<ApiResult<Class
   return !result.ok && result.isNotFound ? { ...result, reason: texts.rounds.deleted } : result
 }
 
-/** Fetches all finished rounds with their seat assignments. Needs an instructor key. */
+/** Fetches all finished rounds with their seat assignments and results. Needs an instructor key. */
 export const fetchSeatings = (access: ClassAccess): Promise<ApiResult<SeatedRounds>> =>
   fetchClassJson(access, '/seatings')
+
+/** Uploads a recording's result. The server stores it only in place of an unscored one. Needs an instructor key. */
+export const uploadResult = (
+  access: ClassAccess,
+  id: string,
+  body: RoundMetrics,
+): Promise<ApiResult<{ isStored: boolean }>> =>
+  fetchClassJson(access, `/results/${encodeURIComponent(id)}`, { method: 'PUT', body })
 
 /**
  * Tests whether a class has been deleted, as opposed to closed. Needs no key. Returns false if the server is

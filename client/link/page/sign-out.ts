@@ -51,6 +51,8 @@ export function warnOfUnsavedWork(isUnsaved: () => boolean, signal?: AbortSignal
 /** Tests whether an entry holds work that no server has. A draft is stored only until it has been sent. */
 function isUnsentWork(key: string): boolean {
   if (['null', '[]', '{}'].includes(localStorage.getItem(key) ?? 'null')) return false
+  // Results that an earlier version cached: see `term-cache.ts`.
+  if (key.startsWith('netsplit-term-')) return localStorage.getItem(key)?.includes('"isUploaded":true') === false
   const homework = /^(netsplit-homework-[^.]+)(\.(round|attempts|answers))?$/.exec(key)?.[1]
   return homework === undefined
     ? /^netsplit-(draft|bookmarks)-/.test(key)

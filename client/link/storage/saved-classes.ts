@@ -45,10 +45,13 @@ export function saveClass(saved: SavedClass): boolean {
 }
 
 /**
- * Returns the storage key of the data for a class's table of results over the academic term. That data is deleted with
- * the saved class.
+ * Returns the storage key of the results and the grading scale that earlier versions cached for a class. That data is
+ * deleted with the saved class.
  */
 export const termStorageKey = (code: string): string => `netsplit-term-${code}`
+
+export const hasTermData = (code: string): boolean =>
+  tryOr(() => localStorage.getItem(termStorageKey(code)) !== null, false)
 
 export function deleteTermData(code: string): void {
   tryOr(() => localStorage.removeItem(termStorageKey(code)), undefined)

@@ -7,6 +7,8 @@ import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { roundMetricsOf } from '#shared/analysis/stored-metrics.ts'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 import { LiveBets } from '#shared/debrief/live-bets.ts'
@@ -97,6 +99,8 @@ export class Cluster {
   #summarized: { factCount: number; causes: readonly RootCause[]; summary: ClusterSummary } | null = null
   /** The number of student actions, by seat. */
   readonly #actionCounts: number[]
+  /** The inputs by which students and bots took over seats, in order. */
+  readonly #seatInputs: Input[] = []
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
   #undisplayedSends: Sent[] = []
@@ -228,6 +232,11 @@ export class Cluster {
     return summary
   }
 
+  /** Returns the results to store, once the cluster has ended. */
+  finalMetrics(): RoundMetrics {
+    return roundMetricsOf({ header: this.header, inputs: this.#seatInputs, endMs: this.nowMs }, this.results)
+  }
+
   /** Returns whether this seat's actions must be refused to keep the round within the replay's limit on facts. */
   isOverBudget(seat: number): boolean {
     const leftMs = this.durationMs - this.nowMs
@@ -247,6 +256,7 @@ export class Cluster {
     this.sim.submit(input)
     this.#planned.onApplied(input)
     if (input.kind === 'act') this.#actionCounts[input.seat] = (this.#actionCounts[input.seat] ?? 0) + 1
+    if (input.kind === 'seat' && !this.ended) this.#seatInputs.push(input)
     if (input.kind === 'bookmark') this.bookmarks = [...this.bookmarks, input.atMs]
   }
 

@@ -4,6 +4,7 @@ import { storeErrors, findDuplicateInput } from '../errors.ts'
 import type { ClassOwner, KeyGuard, RawRecord } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { operatorCalls } from './operator.ts'
+import { resultCalls } from './results.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
@@ -90,6 +91,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     }
   },
   ...operatorCalls,
+  ...resultCalls,
   ...retentionCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {

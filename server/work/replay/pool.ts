@@ -1,14 +1,16 @@
 // Replays submitted homework rounds in worker threads. The work of a replay is bounded deterministically, by the limits
 // on moves and facts in `shared/lesson/homework`. The limits on CPU time and memory here are a backstop, far above what
-// any round within those limits needs.
+// any round within those limits needs. The same threads score class rounds that have no stored results.
 
 import { availableParallelism } from 'node:os'
 import { Piscina } from 'piscina'
 import { RateLimiterMemory } from 'rate-limiter-flexible'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { tooManyRequestsError, unavailableError } from '../refusal.ts'
 import { FairQueue } from './fair-queue.ts'
+import type { ScoreJob } from './score-worker.ts'
 import type { ReplayJob, ReplayVerdict } from './worker.ts'
 
 /**
@@ -30,6 +32,11 @@ const SHORT_ROUND_MS_MAX = 600_000
 const IDLE_THREAD_MS = 60_000
 /** Running classes get the CPU first. A lower priority than this would starve replays on a busy machine. */
 const NICE_INCREMENT = 5
+/** All scoring shares the turns of one network, and leaves a thread to homework. The cost is a typical round's. */
+const SCORING_TICKET = { network: 'scoring', cost: 5 * SHORT_ROUND_MS_MAX, isLong: true }
+
+const isOutOfMemory = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY'
 
 /** The sender of a replay. `signal` aborts when the sender has disconnected. */
 export interface ReplaySender {
@@ -42,7 +49,7 @@ export interface ReplaySender {
   readonly signal: AbortSignal
 }
 
-/** The server's pool of worker threads for homework. Threads start on demand and stop when they are idle. */
+/** The server's pool of worker threads for replays. Threads start on demand and stop when they are idle. */
 export class ReplayPool {
   /** One core is left to the event loop, but there are always two threads, so that one is free for short rounds. */
   readonly #threads = Math.max(2, Math.min(4, availableParallelism() - 1))
@@ -52,7 +59,7 @@ export class ReplayPool {
   /** Has an entry for each student who is waiting after a failure. */
   readonly #waits = new RateLimiterMemory({ points: 1, duration: BACKOFF.waitSMax })
   readonly #cpuMsMax: number
-  #piscina: Piscina<ReplayJob, ReplayVerdict> | null = null
+  #piscina: Piscina | null = null
 
   constructor(cpuMsMax = CPU_MS_MAX) {
     this.#cpuMsMax = cpuMsMax
@@ -96,8 +103,37 @@ export class ReplayPool {
     // Piscina would cancel by terminating the thread, and each sender who disconnects would cost the start of another.
     const cancelled = new Uint8Array(new SharedArrayBuffer(1))
     signal.addEventListener('abort', () => Atomics.store(cancelled, 0, 1), { once: true })
+    try {
+      return await this.#workers().run({ ...job, cpuMsMax: this.#cpuMsMax, cancelled } satisfies ReplayJob, {
+        filename: new URL('./worker.ts', import.meta.url).href,
+      })
+    } catch (error) {
+      signal.throwIfAborted()
+      if (isOutOfMemory(error)) return { ok: false, refusal: 'runaway' }
+      throw error
+    }
+  }
+
+  /**
+   * Computes the metrics of a recording of the class `code`. Resolves to null if it is unreadable or exceeds the memory
+   * limit. `read` is called when a thread is free, so that waiting jobs hold no recordings.
+   */
+  score(code: string, read: () => Promise<ScoreJob>): Promise<RoundMetrics | null> {
+    const { signal } = this.#closing
+    return this.#queue.run({ ...SCORING_TICKET, group: `${code} scoring` }, signal, async () => {
+      const job = await read()
+      signal.throwIfAborted()
+      try {
+        return await this.#workers().run(job, { filename: new URL('./score-worker.ts', import.meta.url).href })
+      } catch (error) {
+        if (isOutOfMemory(error)) return null
+        throw error
+      }
+    })
+  }
+
+  #workers(): Piscina {
     this.#piscina ??= new Piscina({
-      filename: new URL('./worker.ts', import.meta.url).href,
       minThreads: 0,
       maxThreads: this.#threads,
       idleTimeout: IDLE_THREAD_MS,
@@ -106,14 +142,7 @@ export class ReplayPool {
       execArgv: [],
       recordTiming: false,
     })
-    try {
-      return await this.#piscina.run({ ...job, cpuMsMax: this.#cpuMsMax, cancelled })
-    } catch (error) {
-      signal.throwIfAborted()
-      if (error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY')
-        return { ok: false, refusal: 'runaway' }
-      throw error
-    }
+    return this.#piscina
   }
 
   /** Stops the threads. Waiting and running replays reject with `WorkRefused`, after which a page retries. */

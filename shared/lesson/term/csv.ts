@@ -1,5 +1,5 @@
 // Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
-// data is an empty cell, so a column's mean excludes absent students.
+// data is an empty cell, so a column's mean excludes absent students and unscored rounds.
 
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
@@ -124,7 +124,7 @@ function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
           escapeSpreadsheetText(row.name),
           round,
           missionHeading(mission).name,
-          t.parts[part.status],
+          part.status === 'played' && part.result === null ? t.playedUnscored : t.parts[part.status],
           ...cells(columns, part.status === 'played' ? part : null),
           ...identityCells(row),
         ]

@@ -8,12 +8,8 @@ import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
-import type { RoundMetrics } from './round-metrics.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
-
-/** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
-export type ComputedRounds = ReadonlyMap<string, RoundMetrics | null>
 
 /** `played` is the percentage of the round that the student played. `result` and `stars` are the whole cluster's. */
 export interface PlayedParticipation extends CountedAnswers {
@@ -25,15 +21,18 @@ export interface PlayedParticipation extends CountedAnswers {
   played: number
   /** The student's decision quality, in percent. */
   quality: number | null
+  /** Null if the round is unscored. */
   result: RoundResult | null
   stars: number | null
+  /** The student's own stars, if they were stored. */
+  ownStars: number | null
 }
 
 /**
- * A student's participation in a round. `unknown` means that the recording is unreadable or the seating was not
- * recorded.
+ * A student's participation in a round. `unscored` means that they had a seat but the recording is unreadable, and
+ * `unknown` that the seating was not recorded.
  */
-type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unknown' }
+type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unscored' | 'unknown' }
 
 /**
  * `participations` and `pieces` (pieces of work) follow the order of the term's rounds and items. A null piece was not
@@ -56,16 +55,12 @@ export interface TermTableData {
 }
 
 /** Returns whether it is known that no student played a round, as when it was ended at 0:00. */
-const isUnplayed = ({ clusters }: SeatedRound, computed: ComputedRounds): boolean =>
-  clusters.every(({ id }) => computed.get(id)?.seats.every(({ played }) => played === 0) === true)
+const isUnplayed = ({ clusters }: SeatedRound): boolean =>
+  clusters.every(({ metrics }) => metrics?.seats.every(({ played }) => played === 0) === true)
 
 /** Builds the table, with rows in roster order, and without rounds that nobody played. `finished` is oldest first. */
-export function buildTermTable(
-  { students, pieces }: ClassWork,
-  finished: readonly SeatedRound[],
-  computed: ComputedRounds,
-): TermTableData {
-  const rounds = finished.filter(round => !isUnplayed(round, computed))
+export function buildTermTable({ students, pieces }: ClassWork, finished: readonly SeatedRound[]): TermTableData {
+  const rounds = finished.filter(round => !isUnplayed(round))
   const items = itemsOf(pieces)
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
   return {
@@ -75,7 +70,7 @@ export function buildTermTable(
       id,
       name,
       listKey,
-      participations: rounds.map(round => participationOf(id, round, computed)),
+      participations: rounds.map(round => participationOf(id, round)),
       pieces: items.map(item => byKey.get(`${id} ${itemKey(item)}`) ?? null),
     })),
   }
@@ -97,20 +92,20 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
  * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
  * longest.
  */
-function participationOf(student: string, { clusters }: SeatedRound, metrics: ComputedRounds): Participation {
+function participationOf(student: string, { clusters }: SeatedRound): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
   const seatsPlayed: Omit<PlayedParticipation, 'quality'>[] = []
-  for (const { id, name, seats, stars: storedStars = null } of clusters)
+  for (const { id, name, seats, metrics, stars: storedStars = null } of clusters)
     for (const [seat, occupant] of seats.entries()) {
       if (occupant !== student) continue
-      const round = metrics.get(id)
-      const own = round?.seats[seat]
-      if (round === undefined) return { status: 'pending' }
-      if (round === null || own === undefined) return { status: 'unknown' }
-      const { level, result } = round
+      if (metrics === undefined) return { status: 'pending' }
+      const own = metrics?.seats[seat]
+      if (metrics === null || own === undefined) return { status: 'unscored' }
+      const { level, result } = metrics
+      const ownStars = own.stars ?? null
       const stars = result?.stars ?? storedStars
       if (own.played > 0)
-        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result, stars })
+        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result, stars, ownStars })
     }
   const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }

@@ -1,10 +1,8 @@
 import type { Page } from 'playwright-core'
-import { encodeRecording } from '#shared/recording/format.ts'
-import { missions } from '#shared/missions/index.ts'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { ClassWork, WorkItem } from '#shared/wire/work.ts'
-import { play } from '../../shared/analysis/scripted-students.ts'
 import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
 
 /** Mock API data for a term with 40 students in eight clusters. */
@@ -58,40 +56,39 @@ const work: ClassWork = {
 /** Path of the gradebook, for a page mocked by `mockTermApi`. */
 export const TERM_PATH = '/grades?class=ABCDEF&tab=term#key'
 
-/**
- * Mocks the API for a term of `roundCount` rounds. Each mission is recorded twice, once with correct students and once
- * with a misconception; the clusters reuse these recordings under distinct ids. Returns a live list of the requested
- * recording ids.
- */
-export async function mockTermApi(page: Page, roundCount: number, minutes: number): Promise<string[]> {
-  const recordings = MISSIONS.map(id => {
-    const mission = missions[id]!
-    return ['good', Object.keys(mission.protocol.misconceptions)[0] ?? 'idle'].map((strategy, seed) =>
-      encodeRecording(play(mission, { seed, level: 'L1', strategy, allStudents: true, minutes }).recording),
-    )
+/** Returns the results of five students, which vary with `n`. */
+function metricsOf(n: number, isScored: boolean): RoundMetrics {
+  const result = {
+    stars: 2,
+    shortfall: 'wrong-answer',
+    availability: { served: 26, ended: 31 },
+    safety: { causes: 0, violations: 0, isExercised: true },
+    moves: { right: 42, wrong: 8, late: 2 },
+  } as const
+  const seats = ['A', 'B', 'C', 'D', 'E'].map((node, seat) => {
+    const wrong = (n + seat) % 4
+    const score = { moves: { right: 10 - wrong, wrong, late: wrong === 3 ? 2 : 0 }, percent: 100 - 10 * wrong }
+    return { node, played: 100, ...(isScored ? score : { moves: null }) }
   })
-  const texts = new Map<string, string>()
-  const requestedIds: string[] = []
+  return { level: 'L1', result: isScored ? result : null, seats }
+}
+
+/** Mocks the API for a term of `roundCount` rounds, of which the first is unscored. */
+export async function mockTermApi(page: Page, roundCount: number): Promise<void> {
   const rounds = Array.from({ length: roundCount }, (_, n): SeatedRound => ({
     round: n + 1,
     mission: MISSIONS[n % MISSIONS.length] ?? '',
     clusters: CLUSTERS.map((name, cluster) => {
       const id = `${name}-${n + 1}`
       const seated = students.slice(5 * cluster, 5 * cluster + 5)
-      texts.set(id, recordings[n % MISSIONS.length]?.[(n + cluster) % 3 === 0 ? 1 : 0] ?? '')
       return {
         id,
         name,
+        metrics: metricsOf(n + cluster, n > 0),
         seats: seated.map((student, seat) => ((5 * cluster + seat + n) % 11 === 0 ? null : student.id)),
       }
     }),
   }))
   await page.route('**/api/classes/*/work', route => route.fulfill({ json: work }))
   await page.route('**/api/classes/*/seatings', route => route.fulfill({ json: { rounds } }))
-  await page.route('**/api/recordings/*', route => {
-    const id = route.request().url().split('/').at(-1) ?? ''
-    requestedIds.push(id)
-    return route.fulfill({ contentType: 'text/plain; charset=utf-8', body: texts.get(id) ?? '' })
-  })
-  return requestedIds
 }

@@ -5,10 +5,9 @@ import { mockTermApi, MOODLE_LIST, TERM_PATH } from './long-term.ts'
 export async function tourTerm({ url, capture, visit }: TourContext): Promise<void> {
   const page = await visit('/privacy')
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
-  await mockTermApi(page, 4, 1)
+  await mockTermApi(page, 4)
   await page.goto(url + TERM_PATH)
   await page.locator('.term-round a').first().waitFor()
-  await page.locator('.term-progress').waitFor({ state: 'detached' })
   await capture('term', page, true)
   await press('Points')
   await capture('term-points', page)

@@ -258,6 +258,13 @@ export class Tab extends WithQueries {
     await this.user.click(control)
   }
 
+  /** Clicks a button, and returns the file that the page then saves. */
+  async download(name: TextMatch): Promise<File> {
+    const index = this.downloads.length
+    await this.click('button', name)
+    return this.waitFor(() => this.downloads[index] ?? Promise.reject(new Error(`Expected a file from "${name}".`)))
+  }
+
   /** Replaces the content of a field, which is given by its label or as an element. */
   async fill(label: TextMatch | HTMLElement, value: string): Promise<void> {
     const field =

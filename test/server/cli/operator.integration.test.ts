@@ -101,6 +101,7 @@ describe.for([
       const { recordings } = await instructor.first('recordings', body => body.recordings.length > 0)
       const readAll = async () => ({
         other: await (await get(`/api/classes/${other.code}`)).json(),
+        results: await (await get(`/api/classes/${access.code}/seatings`, access.key)).json(),
         pieces: (await unwrap(api.fetchClassWork(access))).pieces,
         submissions: await Promise.all(
           students.map(({ id }) => unwrap(api.fetchSubmission(access, { student: id, item: ITEM }))),
@@ -113,6 +114,7 @@ describe.for([
       await until('some facts', () => factsOf(instructor, 0).length > 10)
       const before = await readAll()
       expect(before.pieces).toMatchObject([{ grade: { level: 'excellent' } }, { grade: { level: 'excellent' } }])
+      expect(before.results).toMatchObject({ rounds: [{ clusters: [{ metrics: { level: 'L0' } }] }] })
       expect(parseRecording(before.recordings[0]!).ok).toBe(true)
       const factsBefore = factsOf(instructor, 0)
 

@@ -29,6 +29,7 @@ describe('assets', () => {
         classes: new ClassRegistry(store, { clock: { ...systemClock, now: () => 0 }, gracePeriodMs: 0 }),
         store,
         replays: new ReplayPool(),
+        backfill: { fillClass: async () => 0 },
         dist,
         host: '127.0.0.1',
         wallMs: () => 0,

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
 import { isolationContract } from './isolation-contract.ts'
 import { operatorContract } from './operator-contract.ts'
+import { resultContract } from './result-contract.ts'
 import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
@@ -436,6 +437,7 @@ export function storeContract(
       },
     )
 
+    resultContract(contractTest, () => store)
     retentionContract(contractTest, () => store)
     workContract(contractTest, () => store)
     if (expectedFailures.length === 0) {

@@ -71,16 +71,18 @@ describe('a database of schema version 6', () => {
       await until('the refusal', () => page.lobby.loadState === 'unreadable')
       expect(page.lobby).toMatchObject({ phase: 'debrief', recordedSimVersion: 6, currentSimVersion: SIM_VERSION })
       expect(await (await get(`projector/${CODE}`, KEYS.projector)).json()).toMatchObject({ simVersions })
-      expect(await (await get(`classes/${CODE}/seatings`, KEYS.instructor)).json()).toEqual({
-        rounds: [
-          {
-            round: 1,
-            mission: 'election',
-            simVersions,
-            clusters: [{ id: RECORDING_ID, name: 'Heron', seats: [STUDENT, null, null] }],
-          },
-        ],
-      })
+      await expect
+        .poll(async () => (await get(`classes/${CODE}/seatings`, KEYS.instructor)).json())
+        .toEqual({
+          rounds: [
+            {
+              round: 1,
+              mission: 'election',
+              simVersions,
+              clusters: [{ id: RECORDING_ID, name: 'Heron', seats: [STUDENT, null, null], metrics: null }],
+            },
+          ],
+        })
       const recording = await get(`recordings/${RECORDING_ID}`, KEYS.instructor)
       expect(parseRecording(await recording.text())).toMatchObject({ ok: false, simVersions })
       await expectOk(page.command({ kind: 'brief' }))

@@ -14,8 +14,8 @@ const realFetch = fetch
 
 /** Stubs `fetch` so that paths resolve against `url()`, as they would on a page of that server. */
 export function routeFetchTo(url: () => string): void {
-  vi.stubGlobal('fetch', (path: string, init?: RequestInit) =>
-    realFetch(path.startsWith('/') ? url() + path : path, init),
+  vi.stubGlobal('fetch', (path: string | URL | Request, init?: RequestInit) =>
+    realFetch(typeof path === 'string' && path.startsWith('/') ? url() + path : path, init),
   )
 }
 

@@ -57,9 +57,11 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
         const cellValue = value(row)
         if (cellValue !== null) return text(cellValue, row)
         if (!roundSummaries) return symbolWithLabel('–', texts.gradebook.nothingGraded)
-        return row.participations.some(({ status }) => status === 'pending')
-          ? pending()
-          : symbolWithLabel('–', texts.noDecisions)
+        if (row.participations.some(({ status }) => status === 'pending')) return pending()
+        const hasUnscored = row.participations.some(part =>
+          part.status === 'played' ? part.result === null : part.status === 'unscored',
+        )
+        return symbolWithLabel('–', hasUnscored ? t.parts.unscored : texts.noDecisions)
       },
     }
   }
@@ -67,7 +69,10 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
     column(
       'rounds',
       (count, { participations }) =>
-        texts.of({ count, all: participations.filter(({ status }) => status !== 'unknown').length }),
+        texts.of({
+          count,
+          all: participations.filter(({ status }) => status === 'played' || status === 'absent').length,
+        }),
       true,
     ),
     column('quality', share => `${share}%`, true),
@@ -129,7 +134,7 @@ const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipatio
 
 function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
   const value = MEASURE_GETTERS[measure](part)
-  if (value === null) return quiet(part.moves === null ? texts.notEvaluated : texts.noDecisions)
+  if (value === null) return quiet(part.moves === null ? t.parts.unscored : texts.noDecisions)
   if (measure === 'stars') return texts.of({ count: value, all: 3 })
   const late = measure === 'quality' ? (part.moves?.late ?? 0) : 0
   return (
@@ -140,11 +145,12 @@ function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): Compon
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const formatTooltip = ({ cluster, node, level, played, moves, result }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, level, played, moves, ownStars, result }: PlayedParticipation): string =>
   [
     `${texts.seat({ cluster, node })}, ${level}`,
     `${t.head.played}: ${played}%`,
     ...(moves === null ? [] : [formatMoves(moves)]),
+    ...(ownStars === null ? [] : [`${t.student}: ${resultText.stars({ stars: ownStars })}`]),
     ...(result === null
       ? []
       : [

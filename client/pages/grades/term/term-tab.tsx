@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { buildTermTable, sortedBy } from '#shared/lesson/term/table.ts'
-import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
+import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
@@ -15,7 +15,6 @@ import type { RoundMeasure, TermColumn } from './columns.tsx'
 import { GradebookDialog } from './gradebook-dialog.tsx'
 import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
-import { loadStoredTerm, storeTerm } from './term-storage.ts'
 import { useListImport } from '../students/column-picker.tsx'
 import { useGradingScale } from './use-grading-scale.ts'
 import { render } from 'preact'
@@ -23,10 +22,7 @@ import { PointsDialog } from './points-dialog.tsx'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
-import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
-import { fetchRecordingText } from '../../../link/api/recording-text.ts'
-import { startWorker } from '../../../workers/start-worker.ts'
-import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
+import { uploadCachedResults } from '../../../model/grading/term-cache.ts'
 import './term.css'
 import { classAndDate, fileStem } from '../../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../../components/hooks/use-print-title.ts'
@@ -79,87 +75,25 @@ function PrintView({ title, note, columns, rows }: PrintViewProps) {
   return <div class="term-paper" data-theme="light" ref={containerRef} />
 }
 
-// Term results are computed in the instructor's browser, in web workers. A term can have hundreds of recordings, and
-// replaying them on the server would take processor time from running rounds. Results are cached in the browser, so
-// another browser computes them again.
+/** The page polls more often while the server is scoring earlier rounds. */
+const POLL_INTERVAL_MS = { scoring: 2_000, complete: 10_000 }
+
+const metricsOf = (rounds: readonly SeatedRound[]) =>
+  rounds.flatMap(({ clusters }) => clusters.map(({ metrics }) => metrics))
 
 /**
- * At most this many workers, and one core fewer than available: the instructor's laptop may also be running the class.
+ * Returns a class's finished rounds, or null until they have loaded, and uploads the results that only this browser
+ * has. The array's identity changes only when its content does. The page shows errors above all tabs.
  */
-const WORKERS_MAX = 4
-
-/** Results by recording id, filled in as they are computed. */
-type MutableTermResults = Map<string, RoundMetrics | null>
-
-/**
- * Computes the entries that `results` lacks for these recordings, in order. Calls `onStep` after each entry, and stops
- * when `signal` aborts.
- */
-function computeTermResults(
-  ids: readonly string[],
-  results: MutableTermResults,
-  onStep: () => void,
-  signal: AbortSignal,
-): void {
-  const jobs = ids.filter(id => !results.has(id))
-  const runWorker = async (): Promise<void> => {
-    const worker = await startWorker('term')
-    if (signal.aborted) return worker.terminate()
-    signal.addEventListener('abort', () => worker.terminate())
-    for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
-      const response = await runJob(job, worker, signal)
-      if (signal.aborted) return
-      results.set(job, response)
-      onStep()
-    }
-    worker.terminate()
-  }
-  const workerCount = Math.min(jobs.length, WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1 || 1))
-  for (let n = 0; n < workerCount; n++) void runWorker()
-}
-
-/** Computes the metrics of one recording in a worker. Resolves to null if the server lacks the data for that. */
-async function runJob(id: string, worker: Worker, signal: AbortSignal): Promise<TermResponse> {
-  const text = await fetchRecordingText(id, signal)
-  if (text === null) return null
-  return new Promise(resolve => {
-    worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
-    worker.postMessage({ text } satisfies TermRequest)
-  })
-}
-
-const POLL_INTERVAL_MS = 10_000
-/** Minimum interval between re-rendering and storing the results while they are being computed. */
-const FLUSH_INTERVAL_MS = 700
-
-/**
- * Returns a class's finished rounds, or null until they have loaded. The array's identity changes only when its content
- * does. Errors are ignored here, because the page shows them above all tabs.
- */
-const useFinishedRounds = (access: ClassAccess): readonly SeatedRound[] | null =>
-  usePolled(fetchSeatings, access, POLL_INTERVAL_MS).value?.rounds ?? null
-
-/** Drops the missing results before storing, so that they are tried again on the next visit. */
-const withoutNulls = <T,>(entries: ReadonlyMap<string, T | null>): { [id: string]: T } =>
-  Object.fromEntries([...entries].flatMap(([id, value]) => (value === null ? [] : [[id, value]])))
-
-/** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
-function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
-  const results = useMemo((): MutableTermResults => new Map(Object.entries(loadStoredTerm(code).metrics)), [code])
-  const takeSnapshot = (): ComputedRounds => new Map(results)
-  const [snapshot, setSnapshot] = useState(takeSnapshot)
+function useFinishedRounds(access: ClassAccess): readonly SeatedRound[] | null {
+  const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS.complete)
+  const { value, refresh } = usePolled(fetchSeatings, access, intervalMs)
+  const state = value && (metricsOf(value.rounds).includes(undefined) ? 'scoring' : 'complete')
   useEffect(() => {
-    const controller = new AbortController()
-    let timer: number | undefined
-    const flush = (): void => {
-      timer = undefined
-      setSnapshot(takeSnapshot())
-      storeTerm(code, { metrics: withoutNulls(results) })
-    }
-    computeTermResults(ids, results, () => (timer ??= window.setTimeout(flush, FLUSH_INTERVAL_MS)), controller.signal)
-    return () => controller.abort()
-  }, [results, ids.join()])
-  return snapshot
+    if (state !== null) setIntervalMs(POLL_INTERVAL_MS[state])
+    if (state === 'complete') void uploadCachedResults(access).then(count => (count > 0 ? refresh() : undefined))
+  }, [state])
+  return value?.rounds ?? null
 }
 
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
@@ -198,12 +132,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const { scale, errorText: scaleError, setScale } = useGradingScale(props)
   const { points, thresholds } = scale
   usePrintTitle(fileStem(work.title, [code, texts.title]))
-  const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
-  const results = useTermResults(code, ids)
-  const term = useMemo(
-    () => buildTermTable(withAutomaticGrades(work, thresholds), rounds, results),
-    [work, thresholds, rounds, results],
-  )
+  const term = useMemo(() => buildTermTable(withAutomaticGrades(work, thresholds), rounds), [work, thresholds, rounds])
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
   const [measure, setMeasure] = useState<RoundMeasure>('quality')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
@@ -224,9 +153,10 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const rows = sortRows(term.rows, columns, order)
   const sorted = { ...term, rows }
   const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
-  const doneCount = ids.filter(id => results.has(id)).length
-  const roundsPendingText = doneCount < ids.length ? texts.progress({ done: doneCount, all: ids.length }) : null
-  const unreadableCount = ids.filter(id => results.get(id) === null).length
+  const metrics = metricsOf(term.rounds)
+  const progress = { done: metrics.filter(item => item !== undefined).length, all: metrics.length }
+  const roundsPendingText = progress.done < progress.all ? texts.progress(progress) : null
+  const unreadableCount = metrics.filter(item => item === null).length
   const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
   return (
     <>
@@ -262,7 +192,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
           </div>
         </div>
         {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
-        {ids.some(id => results.get(id)?.result === null) && <Notice kind="info">{texts.outdated}</Notice>}
+        {metrics.some(item => item?.result === null) && <Notice kind="info">{texts.outdated}</Notice>}
         {unreadableCount > 0 && <Notice kind="info">{texts.unreadable({ count: unreadableCount })}</Notice>}
         <div class="term-scroll">
           <TermGrid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />
@@ -274,7 +204,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
           {roundsPendingText !== null && (
             <label class="term-progress">
               <small>{roundsPendingText}</small>
-              <progress max={ids.length} value={doneCount} />
+              <progress max={progress.all} value={progress.done} />
             </label>
           )}
         </footer>

@@ -3,14 +3,8 @@ import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { saveGradingScale } from '../../../link/api/homework.ts'
 import { retryWithBackoff } from '../../../link/api/work.ts'
+import { loadCachedScale } from '../../../model/grading/term-cache.ts'
 import type { GradesTabProps } from '../tab.ts'
-import { loadStoredTerm } from './term-storage.ts'
-
-/** Returns the scale that an earlier version stored in this browser, or else the default. */
-function loadLocalScale(code: string): GradingScale {
-  const { points, thresholds } = loadStoredTerm(code)
-  return { points, thresholds }
-}
 
 /**
  * Returns the class's grading scale from the server. A change shows at once and is saved in the background. `errorText`
@@ -21,7 +15,7 @@ export function useGradingScale({ access, work, refresh }: GradesTabProps): {
   errorText: string | null
   setScale: (scale: GradingScale) => void
 } {
-  const [local] = useState(() => loadLocalScale(access.code))
+  const [local] = useState(() => loadCachedScale(access.code))
   const [pending, setPending] = useState<GradingScale | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
   const latest = useRef({ scale: local, request: Promise.resolve() }).current

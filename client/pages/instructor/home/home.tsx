@@ -1,6 +1,7 @@
 // The home of a class: its next lesson, past lessons, homework and grades. It names no student, so it can be projected.
 
 import type { ComponentChildren } from 'preact'
+import { useEffect } from 'preact/hooks'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
@@ -10,6 +11,8 @@ import { texts as voteTexts } from '#text/vote'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
+import { preload } from '../../../link/loader/lazy-import.ts'
+import { hasTermData } from '../../../link/storage/saved-classes.ts'
 import { courseEntries } from '../../../localized/course.ts'
 import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
@@ -42,6 +45,14 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
   const access = { code: session.code, key: session.secret }
   const history = usePolled(fetchHistory, access, POLL_INTERVAL_MS)
   const lessons = history.value && pastLessonsOf(history.value)
+  // The instructor may not open the term table again until this browser is gone.
+  useEffect(() => {
+    if (hasTermData(access.code))
+      void preload(async () => {
+        const { uploadCachedResults } = await import('../../../model/grading/term-cache.ts')
+        await uploadCachedResults(access)
+      })
+  }, [access.code, access.key])
   return (
     <div class="frame">
       <TopBar

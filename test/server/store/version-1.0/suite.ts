@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { fetchSeatings } from '#client/link/api/rounds.ts'
 import { createPieceWriter, fetchClassWork } from '#client/link/api/work.ts'
-import { loadStoredTerm } from '#client/pages/grades/term/term-storage.ts'
+import { uploadCachedResults } from '#client/model/grading/term-cache.ts'
 import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
 import type { StartOptions } from '#server/start.ts'
@@ -14,9 +14,7 @@ import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import { DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
-import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
-import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseOutdatedRecording } from '#shared/recording/header.ts'
@@ -44,10 +42,10 @@ const fetchRecording = async (): Promise<string> =>
   (await httpRequest(server.url, `/api/recordings/${recordingId}`)).text
 
 /** Builds the term's table up to the finished round. */
-async function buildTerm(metrics: ComputedRounds) {
+async function buildTerm() {
   const work = await unwrap(fetchClassWork(instructor))
   const { rounds } = await unwrap(fetchSeatings(instructor))
-  return { ...work, term: buildTermTable(withAutomaticGrades(work, DEFAULT_THRESHOLDS), rounds.slice(0, 1), metrics) }
+  return { ...work, term: buildTermTable(withAutomaticGrades(work, DEFAULT_THRESHOLDS), rounds.slice(0, 1)) }
 }
 
 /** Declares the tests of the class. `prepare` loads `DUMP` into a database, and returns where that is. */
@@ -64,17 +62,22 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
   })
   beforeEach(() => routeFetchTo(() => server.url))
 
-  test.each(TERM_TABLES)('exports the same rows of the table of %s', async table => {
-    vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
-    const { term, exercises } = await buildTerm(new Map(Object.entries(loadStoredTerm(instructor.code).metrics)))
-    const csv = [...termCsv(table, term, DEFAULT_POINTS, exercises, { separator: ',', decimalMark: '.' })].join('')
-    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table])
+  const untilScored = () =>
+    expect.poll(async () => (await buildTerm()).term.rows[0]?.participations[0]?.status).toBe('played')
+
+  test('has its attendance and stored stars before a browser has uploaded anything', async () => {
+    await untilScored()
+    const { term } = await buildTerm()
+    expect(term.rows[0]?.participations).toMatchObject([{ played: 100, stars: 3, result: null, quality: null }])
   })
 
-  test('has its attendance and stored stars in a browser that cached nothing', async () => {
-    const metrics = computeRoundMetrics(mission, await fetchRecording())
-    const { term } = await buildTerm(new Map([[recordingId, metrics]]))
-    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', played: 100, stars: 3, result: null }])
+  test.each(TERM_TABLES)('exports the same rows of the table of %s once the cache is uploaded', async table => {
+    await untilScored()
+    vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
+    await uploadCachedResults(instructor)
+    const { term, exercises } = await buildTerm()
+    const csv = [...termCsv(table, term, DEFAULT_POINTS, exercises, { separator: ',', decimalMark: '.' })].join('')
+    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table])
   })
 
   test('shows its round as it was played, and does not score it again', async () => {

@@ -1,5 +1,5 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
 import { parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
@@ -8,7 +8,6 @@ import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
-import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import type { ClassWork, SubmittedPiece, WorkItem, GradeLevel } from '#shared/wire/work.ts'
 
@@ -89,11 +88,6 @@ export const work: ClassWork = {
   ],
 }
 
-export const rounds: readonly SeatedRound[] = [
-  { round: 1, mission: 'election', clusters: [{ id: 'r1', name: 'Heron', seats: ['jose', 'zoe', 'jan'] }] },
-  { round: 2, mission: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
-]
-
 /** Each seat is [percentage played, right moves, all moves]. */
 const roundMetrics = (stars: 1 | 2, ...seats: [number, number, number][]): RoundMetrics => ({
   level: 'L1',
@@ -105,12 +99,27 @@ const roundMetrics = (stars: 1 | 2, ...seats: [number, number, number][]): Round
   })),
 })
 
-const computedRounds: ComputedRounds = new Map([
-  ['r1', roundMetrics(1, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
-  ['r2', roundMetrics(2, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
-])
+const [first, second] = [
+  { id: 'r1', seats: ['jose', 'zoe', 'jan'], metrics: roundMetrics(1, [100, 1, 2], [100, 0, 4], [0, 0, 0]) },
+  { id: 'r2', seats: ['zoe', 'jose', 'zoe'], metrics: roundMetrics(2, [20, 1, 1], [100, 18, 18], [70, 2, 3]) },
+]
 
-export const term = buildTermTable(work, rounds, computedRounds)
+/** Returns the two rounds with other metrics. */
+export const roundsWith = (...metrics: (RoundMetrics | null | undefined)[]): SeatedRound[] => [
+  { round: 1, mission: 'election', clusters: [{ ...first, name: 'Heron', metrics: metrics[0] }] },
+  { round: 2, mission: 'heartbeat', clusters: [{ ...second, name: 'Heron', metrics: metrics[1] }] },
+]
+
+export const term = buildTermTable(work, roundsWith(first.metrics, second.metrics))
+
+/** The same term if only the time played is known of its first round. */
+export const partlyScoredTerm = buildTermTable(
+  work,
+  roundsWith(
+    { level: 'L1', result: null, seats: first.metrics.seats.map(seat => ({ ...seat, moves: null })) },
+    second.metrics,
+  ),
+)
 
 /** Rosters in each platform's export format. */
 export const PLATFORM_EXPORTS: { readonly [P in PlatformId]: string } = {
@@ -143,11 +152,11 @@ export function rosterOf(text: string): Roster {
   return result.roster
 }
 
-export function gradebookFor(platform: PlatformId): string {
+export function gradebookFor(platform: PlatformId, table = term, roundsTitle: string | null = null): string {
   const roster = rosterOf(PLATFORM_EXPORTS[platform])
-  return gradebookCsv(term, roster, matchByKey(work.students, roster.people), {
+  return gradebookCsv(table, roster, matchByKey(work.students, roster.people), {
     points: POINTS,
     titleOf: item => fullTitle(item, exercises),
-    roundsTitle: null,
+    roundsTitle,
   })
 }

@@ -15,7 +15,18 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { homework, exercises, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
+import {
+  homework,
+  exercises,
+  gradebookFor,
+  partlyScoredTerm,
+  piece,
+  POINTS,
+  roundsWith,
+  sheet,
+  term,
+  work,
+} from './small-term.ts'
 import { replay } from '../../../recordings.ts'
 
 describe('computeRoundMetrics', () => {
@@ -39,7 +50,8 @@ describe('computeRoundMetrics', () => {
 
   test('a round that nobody played is left out of the term, but not while it is pending', () => {
     const ended = { ...metrics!, seats: metrics!.seats.map(seat => ({ ...seat, played: 0 })) }
-    const table = buildTermTable(work, rounds, new Map(rounds[0]!.clusters.map(({ id }) => [id, ended])))
+    const rounds = roundsWith(ended, undefined)
+    const table = buildTermTable(work, rounds)
     expect(table.rounds).toEqual(rounds.slice(1))
     expect(table.rows[0]?.participations).toHaveLength(rounds.length - 1)
   })
@@ -97,11 +109,16 @@ describe('the term table', () => {
     })
   })
 
-  test('distinguishes pending and unknown rounds from absence', () => {
+  test('distinguishes unscored, pending and unknown rounds from absence', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
-    const [row] = buildTermTable(work, [...rounds, unseated], new Map([['r1', null]])).rows
-    expect(row?.participations.map(({ status }) => status)).toEqual(['unknown', 'pending', 'unknown'])
+    const [row] = buildTermTable(work, [...roundsWith(null, undefined), unseated]).rows
+    expect(row?.participations.map(({ status }) => status)).toEqual(['unscored', 'pending', 'unknown'])
     expect(summarizeStudent(row!, POINTS).rounds).toBeNull()
+  })
+
+  test("gives the gradebook's point for taking part in an unscored or unreadable round", () => {
+    for (const table of [partlyScoredTerm, buildTermTable(work, roundsWith(null, null))])
+      expect(readCsv(gradebookFor('moodle', table, 'Rounds')).map(row => row.at(-1))).toEqual(['Rounds', '2', '2'])
   })
 
   test('lists in-class worksheets before homework', () => {
@@ -149,8 +166,8 @@ describe('the term table', () => {
 })
 
 describe('termCsv', () => {
-  const lines = (table: TermTable, locale: string): string[] =>
-    [...termCsv(table, term, POINTS, exercises, csvDialectFor(locale))].join('').split('\r\n')
+  const lines = (table: TermTable, locale: string, data = term): string[] =>
+    [...termCsv(table, data, POINTS, exercises, csvDialectFor(locale))].join('').split('\r\n')
 
   test('writes rectangular tables with distinct headings', () => {
     for (const table of TERM_TABLES) {
@@ -177,6 +194,15 @@ describe('termCsv', () => {
       "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,,,,,,,,,,verified,'008",
       "Zoë Müller,Homework 1,Election,not handed in,,,,,,,,,,,,,,,,verified,'008",
     ])
+  })
+
+  test('leaves an unscored round blank, and out of the average', () => {
+    expect(lines('students', 'de', partlyScoredTerm)[1]).toBe(
+      "José Ñúñez;2;100;2;2;17,5;8,75;7,5;10;;100;verified;'007",
+    )
+    expect(lines('rounds', 'en', partlyScoredTerm)[1]).toBe(
+      "José Ñúñez,1,Election,took part (unscored),Heron,A,L1,100,,,,,,,,,,,,verified,'007",
+    )
   })
 
   test('escapes only text that a spreadsheet would convert', () => {

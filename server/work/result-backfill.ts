@@ -1,0 +1,99 @@
+// Scores the finished rounds that have no stored results: those of an earlier version, those that ended while they were
+// not in memory, and those whose write was lost in a crash. Each recording is replayed in a worker thread. One that
+// cannot be replayed is stored as unscored, so none is tried twice. Servers that share a database need no coordination,
+// because they compute the same results and the first write wins.
+
+import { isUnscored } from '#shared/analysis/stored-metrics.ts'
+import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
+import { recordOf } from '../class/record-store.ts'
+import { entriesOf } from '../class/resources/round-loader.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
+import { logger } from '../infra/logger.ts'
+import { RECORDS_PER_READ } from '../store/limits.ts'
+import { readInBatches } from '../store/read-in-batches.ts'
+import type { NewRecording, Store } from '../store/types.ts'
+import type { ReplayPool } from './replay/pool.ts'
+
+const isEnd = (entry: RecordingEntry): boolean =>
+  entry.t === 'closed' || (entry.t === 'input' && entry.input.kind === 'end')
+
+/** Fills in missing results. Its methods never reject: they log a failure, and the next call tries again. */
+export class ResultBackfill {
+  readonly #store: Store
+  readonly #replays: Pick<ReplayPool, 'score'>
+  readonly #queues = new KeyedQueues()
+  /** By class, the pass that has yet to start. Further requests share it. */
+  readonly #waiting = new Map<string, Promise<number>>()
+  #isStopped = false
+
+  constructor(store: Store, replays: Pick<ReplayPool, 'score'>) {
+    this.#store = store
+    this.#replays = replays
+  }
+
+  /** Fills in all classes, one at a time. That includes closed ones, and binned ones, which may be restored. */
+  async fillAll(): Promise<void> {
+    try {
+      let count = 0
+      for (const classId of await this.#store.listClassesLackingResults()) count += await this.fillClass(classId)
+      if (count > 0 && !this.#isStopped) logger.info({}, `Finished scoring earlier rounds. Recordings: ${count}.`)
+    } catch (error) {
+      if (!this.#isStopped) logger.warn({ err: error }, 'Failed to look for rounds without results.')
+    }
+  }
+
+  /** Fills in one class without waiting for the others, and returns the number of results that it stored. */
+  fillClass(classId: string): Promise<number> {
+    const pass = this.#waiting.get(classId) ?? this.#queues.run(classId, () => this.#fill(classId))
+    this.#waiting.set(classId, pass)
+    return pass
+  }
+
+  /** Starts no further replays. Call it before closing the pool and the store. */
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  async #fill(classId: string): Promise<number> {
+    this.#waiting.delete(classId)
+    let count = 0
+    try {
+      for (const recording of await this.#listDue(classId)) {
+        if (this.#isStopped) break
+        await this.#score(recording)
+        count++
+      }
+    } catch (error) {
+      if (!this.#isStopped) logger.warn({ class: classId, err: error }, 'Failed to score earlier rounds.')
+    }
+    return count
+  }
+
+  /** Returns the recordings of a class that are finished and have no result. */
+  async #listDue(classId: string): Promise<NewRecording[]> {
+    const store = this.#store
+    const doneIds = new Set((await store.listResults(classId)).map(({ recordingId }) => recordingId))
+    const lacking = (await store.listRecordings(classId)).filter(({ recordingId }) => !doneIds.has(recordingId))
+    // The class is read after its recordings, so that a round that starts meanwhile is not taken for a finished one.
+    const row = await store.readClass(classId)
+    const record = row?.open === true ? recordOf(row) : null
+    if (record?.phase !== 'round') return lacking
+    // After a crash at the end of a round, the class stays in that round until somebody returns, but its log has ended.
+    const tail = await store.read(classId, { fromSeq: (await store.lastSeq(classId)) - RECORDS_PER_READ })
+    return lacking.filter(({ round, cluster }) => round < record.round || entriesOf(tail, round, cluster).some(isEnd))
+  }
+
+  async #score({ recordingId, classId, round, cluster, header }: NewRecording): Promise<void> {
+    const store = this.#store
+    const metrics = await this.#replays.score(classId, async () => {
+      const entries: string[] = []
+      for await (const batch of readInBatches(({ fromSeq, limit }) => store.readRecorded(recordingId, fromSeq, limit)))
+        entries.push(...batch.map(({ body }) => body))
+      // The cast is safe because the worker validates the recording.
+      return { header: header as RecordingHeader, entries }
+    })
+    if (metrics === null)
+      logger.warn({ class: classId, round, cluster }, 'A recording is unreadable and stays unscored.')
+    await store.saveResult({ recordingId, body: JSON.stringify(metrics) }, !isUnscored(metrics))
+  }
+}

@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest'
+import { texts } from '#text/term'
+import { isMissing } from '../../needs.ts'
+import { setUpApp } from '../browser.ts'
+import { mockTermApi, TERM_PATH } from './long-term.ts'
+
+describe.skipIf(isMissing('chromium'))('the term table in a browser', () => {
+  const app = setUpApp('term')
+  async function openTerm(roundCount: number) {
+    const page = await app.laptop()
+    await mockTermApi(page, roundCount)
+    await page.goto(app.served.url + TERM_PATH)
+    await page.getByRole('table').waitFor()
+    return page
+  }
+
+  test('prints all columns of 40 students and 30 rounds on five pages', async () => {
+    const page = await openTerm(30)
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+    const printed = await page.locator('.term-paper thead th:not(:first-child)').count()
+    expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([4 + 3 + 30, 5])
+  })
+
+  test("keeps a dialog open although the previous one's `close` event comes late", async () => {
+    const page = await openTerm(3)
+    await page.getByRole('button', { name: texts.points.title, exact: true }).click()
+    await page.getByRole('button', { name: texts.csv, includeHidden: true }).evaluate((csv: HTMLElement) => {
+      document.querySelector<HTMLElement>('dialog[open] .sheet-close')?.click()
+      csv.click()
+    })
+    await page.getByRole('radio', { name: '1,5' }).click()
+    expect(await page.getByRole('dialog').innerText()).toContain(texts.tables.students.note)
+  })
+})

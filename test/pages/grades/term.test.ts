@@ -1,0 +1,194 @@
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { createPieceWriter, gradeSubmission } from '#client/link/api/work.ts'
+import { termStorageKey } from '#client/link/storage/saved-classes.ts'
+import { studentIdOf } from '#server/infra/secrets.ts'
+import { withDatabase } from '#server/store/sqlite-connection.ts'
+import type { SeatedRounds } from '#shared/wire/rounds.ts'
+import { texts as common } from '#text/common'
+import { texts as termText } from '#text/lesson/term'
+import { texts as studentText } from '#text/students'
+import { texts } from '#text/term'
+import { temporaryFolder } from '../../cleanup.ts'
+import { expectOk, factsOf, joinAt } from '../../server/harness/classroom.ts'
+import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
+import { makeWorksheet } from '../../server/harness/sheet.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+
+let folder: string
+const site = setUpSite(() => ({ folder: (folder = temporaryFolder()), newSeed: () => 1 }))
+
+/** Plays a round in which Student 1 leads without votes, and Student 2 rightly votes for them. */
+async function playRound() {
+  const played = await playedClass(site.url, 2, async (instructor, [first, second]) => {
+    for (const kind of ['start-election', 'become-leader']) await expectOk(first!.act({ kind }))
+    const { inboxNumber } = await site.clock.advanceUntil('the request', () =>
+      factsOf(instructor, 0)
+        .filter(fact => fact.kind === 'delivered')
+        .find(({ node }) => node === 'B'),
+    )
+    await expectOk(second!.act({ kind: 'grant-vote', message: inboxNumber, durable: true }))
+    await site.clock.advance(100)
+    await expectOk(instructor.command({ kind: 'pause' }))
+  })
+  const { code, secret } = played.opened
+  const fetchSeatings = async () =>
+    (await httpRequest<SeatedRounds>(site.url, `/api/classes/${code}/seatings`, { keys: [secret] })).body
+  const fetchMetrics = async () => (await fetchSeatings()).rounds[0]!.clusters[0]!.metrics
+  return { ...played, code, secret, fetchSeatings, fetchMetrics, path: `/grades?class=${code}&tab=term#${secret}` }
+}
+
+/** Waits until the table has these cells after the names. */
+const expectRows = (tab: Tab, rows: string[][]) =>
+  tab.waitFor(() => {
+    const cellsOf = (row: Element) => [...row.querySelectorAll('td')].map(cell => cell.textContent)
+    expect(tab.all('.term tbody tr').map(cellsOf)).toEqual(rows)
+  })
+
+const [NONE, ONE] = [texts.of({ count: 0, all: 1 }), texts.of({ count: 1, all: 1 })]
+const SCORED = [
+  [ONE, '0%', '0%'],
+  [ONE, '100%', '100%'],
+]
+const UNSCORED = SCORED.map(() => [ONE, '–', termText.parts.unscored])
+
+describe("the term table after a mission's version is raised", () => {
+  /** Restarts the server with all rounds one version behind their mission, and runs `sql` meanwhile. */
+  const update = (sql = '') =>
+    site.restart(async () =>
+      withDatabase(join(folder, 'netsplit.sqlite'), {}, db =>
+        db.exec(
+          `UPDATE recordings SET header = json_set(header, '$.missionVersion', (header ->> 'missionVersion') - 1); ${sql}`,
+        ),
+      ),
+    )
+
+  /** Leaves the only copy of a round's results in one browser, as version 1.1.0 did. */
+  async function playCachedRound() {
+    const played = await playRound()
+    const profile = site.newProfile()
+    const cache = { counting: 5, metrics: { damaged: 7, [played.recordings[0]!]: await played.fetchMetrics() } }
+    profile.localStorage.setItem(termStorageKey(played.code), JSON.stringify(cache))
+    await expectOk(played.instructor.command({ kind: 'close' }))
+    await update(`DELETE FROM results WHERE recording_id = '${played.recordings[0]}'`)
+    await expect.poll(played.fetchMetrics).toMatchObject({ result: null })
+    return { ...played, profile, readCache: () => profile.localStorage.getItem(termStorageKey(played.code)) }
+  }
+
+  test('is whole in a new browser', async () => {
+    const { path, fetchSeatings } = await playRound()
+    await update()
+    expect((await fetchSeatings()).rounds).toMatchObject([{ isOutdated: true }])
+    const tab = await site.visit(path)
+    await expectRows(tab, SCORED)
+    await tab.click('radio', texts.measures.stars)
+    await tab.find('.term-round', texts.of({ count: 1, all: 3 }))
+    expect(tab.text()).not.toContain(texts.outdated)
+  })
+
+  test('shows a round as unscored until the browser that cached it has uploaded it', { tags: 'slow' }, async () => {
+    const { path, profile } = await playCachedRound()
+    const elsewhere = await site.visit(path)
+    await expectRows(elsewhere, UNSCORED)
+    await elsewhere.waitForText(texts.outdated)
+    await expectRows(await profile.visit(path), SCORED)
+    await elsewhere.reload()
+    await expectRows(elsewhere, SCORED)
+  })
+
+  test('keeps a cache whose upload failed, and uploads it from the class home', { tags: 'slow' }, async () => {
+    const { code, secret, path, profile, readCache } = await playCachedRound()
+    // Without its key, the upload is refused.
+    profile.intercept = ({ method, url }) => (method === 'PUT' ? fetch(url, { method }) : undefined)
+    const tab = await profile.visit(path)
+    const warnsAtSignOut = async (): Promise<boolean> => {
+      await tab.click('button', common.signOut.label)
+      return (await tab.find('dialog')).textContent.includes(common.signOut.unsentWork)
+    }
+    await expect.poll(readCache).toContain('"isUploaded":false')
+    expect(await warnsAtSignOut()).toBe(true)
+    profile.intercept = undefined
+    await tab.goto(`/instructor#${code}.${secret}`)
+    await expect.poll(readCache).toContain('"isUploaded":true')
+    expect(await warnsAtSignOut()).toBe(false)
+    await expectRows(await site.visit(path), SCORED)
+  })
+})
+
+describe('the term table', () => {
+  /** Opens the table of a class in which both students handed in a worksheet, and Student 2 has a grade. */
+  async function openGradedTerm(): Promise<Tab> {
+    const { code, secret, tokens, recordings, path } = await playRound()
+    await joinAt(site.url, code, { role: 'student', name: 'Late Lia' })
+    routeFetchTo(() => site.url)
+    for (const [n, key] of tokens.entries())
+      await unwrap(createPieceWriter({ code, key }, ITEM, 0).submit(makeWorksheet(`Answer ${n + 1}`)))
+    const piece = { student: studentIdOf(tokens[1]!), item: ITEM }
+    await unwrap(gradeSubmission({ code, key: secret }, piece, { of: 1, level: 'target', line: '' }))
+    const tab = await site.visit(path)
+    await tab.find(`a[href="/replay/${recordings[0]}"]`)
+    await tab.click('button', termText.summary.pointsMean)
+    return tab
+  }
+
+  test('sorts by a column, and opens a worksheet by keyboard', async () => {
+    const tab = await openGradedTerm()
+    await expectRows(tab, [
+      [ONE, '100%', ONE, '80', termText.levels.target, '100%'],
+      [NONE, '–', NONE, '–', '–', termText.parts.absent],
+      [ONE, '0%', ONE, '–', texts.toGrade, '0%'],
+    ])
+    await tab.find('.term tbody th', `Student 2 ${studentText.unverified}`)
+    const heading = await tab.findControl('button', termText.after({ round: 0 }))
+    heading.focus()
+    await tab.press('{ArrowDown}{Enter}')
+    await tab.waitForText('Answer 2')
+  })
+
+  test('offers no export of rounds while the server is scoring them', async () => {
+    const { path, fetchSeatings } = await playRound()
+    const pending = JSON.stringify(await fetchSeatings(), (key, value) => (key === 'metrics' ? undefined : value))
+    const profile = site.newProfile()
+    profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(pending)) : undefined)
+    const tab = await profile.visit(path)
+    await tab.waitForText(texts.progress({ done: 0, all: 1 }))
+    await tab.click('button', texts.csv)
+    await tab.find('dialog [aria-disabled="true"]', texts.tables.students.title)
+    profile.intercept = undefined
+    await tab.advance(2_000)
+    await expectRows(tab, SCORED)
+  })
+
+  test("exports the class's own points, and uploads only the people who were confirmed", async () => {
+    const tab = await openGradedTerm()
+    const { gradebook } = texts
+    const sent: string[] = []
+    tab.profile.intercept = async request => void sent.push(request.url + (await request.clone().text()))
+    const downloadRows = async (name: string) => (await (await tab.download(name)).text()).split('\r\n').slice(1)
+    await tab.click('button', texts.points.title)
+    await tab.fill(termText.levels.target, '7,5')
+    await tab.press('{Escape}')
+    await tab.click('button', texts.csv)
+    await tab.click('radio', '1,5')
+    expect((await downloadRows(texts.tables.students.title))[0]).toBe('Student 2;1;100;1;1;7,5;7,5;7,5;100;unverified;')
+    await tab.press('{Escape}')
+
+    await tab.click('button', gradebook.title)
+    const list = new File(['Student,ID,Section\n"Vance, Lia",1,A\n"Quill, Zed",2,A'], 'list.csv')
+    await tab.user.upload(await tab.find('dialog input[type="file"]'), list)
+    await tab.click('button', gradebook.useColumns)
+    await tab.select(studentText.suggestions.personFor({ name: 'Student 2' }), 'Quill, Zed (2)')
+    await tab.click('button', ': Student 2')
+    await tab.click('button', studentText.merge.yes)
+    await tab.waitForText(`${gradebook.matched({ count: 1 })} ${gradebook.leftOut({ names: 'Student 1; Late Lia' })}`)
+    expect(await downloadRows(gradebook.save({ platform: 'Canvas' }))).toEqual([
+      'Points Possible,,,100',
+      '"Quill, Zed",2,A,7.5',
+      '',
+    ])
+    expect(sent.join().match(/Quill|Vance/g)).toEqual(['Quill'])
+    expect(Object.values(tab.profile.localStorage).join()).not.toMatch(/Quill|Vance|Student 2/)
+  })
+})
