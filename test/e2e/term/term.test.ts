@@ -1,0 +1,224 @@
+// One class plays the whole course, while the instructor view, the projector view and Ana's page are never reloaded.
+// Like every browser test, this one also fails on a page error, an error banner or an unformatted text.
+
+import { readFileSync } from 'node:fs'
+import papaparse from 'papaparse'
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
+import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
+import { texts as homeTexts } from '#text/class-home'
+import { texts as homeworkTabTexts } from '#text/homework-tab'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { texts as sessionTexts } from '#text/session'
+import { texts as soloTexts } from '#text/solo'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { isMissing } from '../../needs.ts'
+import { reportedProblems } from '../../screen-problems.ts'
+import { expectOk, openClassAt, startTestServer, until } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
+import type { MessyClass } from '../../server/harness/messy-class.ts'
+import { launch, visit } from '../browser.ts'
+import { nextButton, pressSpaceFor } from '../instructor/steps.ts'
+import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
+
+const SCRIPTED_STUDENTS = 7
+/** The instructor ends each round after this time, once the overlapping faults are over. */
+const ROUND_MS = 100_000
+/** How often Ana looks at her card. A bot would stand in after 30 s. */
+const LOOK_INTERVAL_MS = 25_000
+const TERM_MS_MAX = 20 * 60_000
+
+interface Term {
+  clock: TestClock
+  scripted: MessyClass
+  instructor: Page
+  projector: Page
+  ana: Page
+  /** Returns how many of Ana's requests are on their way. */
+  countUnanswered(): number
+}
+
+/** Returns a function that counts a page's requests without a reply. A frame has its type from the third byte. */
+function watchRequests(page: Page): () => number {
+  let count = 0
+  const has = (payload: string | Buffer, type: RegExp): number =>
+    Number(type.test(payload.toString('latin1').slice(2, 6)))
+  page.on('websocket', socket => {
+    socket.on('framesent', ({ payload }) => (count += has(payload, /^(act|play)/)))
+    socket.on('framereceived', ({ payload }) => (count -= has(payload, /^n?ack/)))
+  })
+  return () => count
+}
+
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().click()
+
+async function openInNewTab(page: Page, link: string | RegExp): Promise<Page> {
+  const [tab] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: link }).click()])
+  return tab
+}
+
+/** Answers Ana's card, if she has one, without reading it: "paid" if she can, and otherwise with the first option. */
+async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): Promise<void> {
+  // Her page has handled all earlier messages once it shows this one.
+  const text = `Your turn at ${clock.now()}`
+  await expectOk(scripted.instructor.command({ kind: 'message', student: null, text }))
+  await ana.getByText(text).first().waitFor({ state: 'attached' })
+  await ana.waitForFunction(
+    async () => {
+      const find = (selector: string) => document.querySelector<HTMLElement>(`.decision-card ${selector}:enabled`)
+      const option = find('[data-option="paid"]') ?? find('[data-option]')
+      if (option === null) return true
+      if (option.closest('[data-ready]') === null) return false
+      option.click()
+      await Promise.resolve()
+      return !option.classList.contains('is-warned')
+    },
+    null,
+    { polling: 100 },
+  )
+  await until('the replies to Ana', () => countUnanswered() === 0)
+}
+
+/** Plays the guided round of the running lesson. */
+async function playRound(term: Term, entry: CourseEntry): Promise<void> {
+  const { clock, scripted, instructor, projector, ana } = term
+  const plan = lessonOfClass(entry)
+  const control = scripted.instructor
+  await control.first('session', ({ running }) => running?.plan.mission.missionId === entry.id)
+  await expectOk(
+    control.command({ kind: 'session-go', ...cuePositionsOf(plan).find(at => roundCueAt(plan, at)?.isVoted)! }),
+  )
+  await pressSpaceFor(instructor, sessionTexts.next.start)
+  await until('the round', () => control.lobby.phase === 'round' && !control.lobby.paused)
+  await scripted.addFaults()
+  await waitForRound(ana)
+  await instructor.locator('.safety-panel').waitFor()
+  await projector.getByRole('heading', { name: frameTexts.phases.round({ n: control.lobby.roundNumber }) }).waitFor()
+  for (let elapsedMs = 0; elapsedMs < ROUND_MS; elapsedMs += LOOK_INTERVAL_MS) {
+    await answerBlindly(term)
+    await clock.advance(LOOK_INTERVAL_MS)
+  }
+  if (entry.id === 'exactly-once') await ana.locator('.complaint.has-room').waitFor({ state: 'attached' })
+  await expectOk(control.command({ kind: 'end' }))
+  await clock.advance(1_000)
+}
+
+/** Goes through the chart, the vote on the cause and the whole story. */
+async function debrief({ instructor, projector, ana }: Term): Promise<void> {
+  await projector.locator('.projector-chart').waitFor()
+  await waitForDebrief(ana)
+  await pressSpaceFor(instructor, sessionTexts.results.cause)
+  await projector.locator('.projector-cause').waitFor()
+  for (const label of [sessionTexts.next.vote, sessionTexts.next.answer, sessionTexts.results.story])
+    await pressSpaceFor(instructor, label)
+  let sentences = instructor.locator('.on-projector:has(.projector-story) .read-aloud p')
+  for (;;) {
+    const sentence = await sentences.innerText()
+    await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
+    if (!(await instructor.getByRole('button', { name: sessionTexts.next.skipStory }).isVisible())) return
+    sentences = instructor.locator('.read-aloud p', { hasNotText: sentence })
+    await instructor.keyboard.press('Space')
+  }
+}
+
+async function endLesson({ instructor }: Term): Promise<void> {
+  await press(instructor, frameTexts.end.label)
+  await instructor.getByRole('dialog').getByRole('button', { name: frameTexts.end.label }).click()
+  await instructor.locator('.past-lessons').waitFor()
+}
+
+/** The instructor sets homework, and Ana hands it in. Both do so in a second tab. */
+async function doHomework({ instructor, ana }: Term): Promise<void> {
+  const grading = await openInNewTab(instructor, homeTexts.setHomework)
+  await grading.getByRole('textbox', { name: soloTexts.seed }).fill('4711')
+  await press(grading, homeworkTabTexts.form.set)
+  const homework = await openInNewTab(ana, /^Homework/)
+  await press(homework, 'Start the round')
+  await leaveBriefing(homework)
+  await chooseMenuItem(homework, 'Skip the rest')
+  await waitForDebrief(homework)
+  await press(homework, 'Continue to the worksheets')
+  await homework.locator('.ws-form textarea').first().fill('Any two majorities overlap.')
+  await press(homework, 'Hand in')
+  await homework.getByText('Handed in:').waitFor()
+  await Promise.all([grading.close(), homework.close()])
+}
+
+/** Returns the rows of the term table's export, by student. */
+async function exportGrades({ instructor }: Term): Promise<Record<string, string>[]> {
+  const table = await openInNewTab(instructor, homeTexts.term)
+  await press(table, 'CSV')
+  const [file] = await Promise.all([
+    table.waitForEvent('download'),
+    table.getByRole('dialog').getByRole('button', { name: 'Students' }).click(),
+  ])
+  return papaparse.parse<Record<string, string>>(readFileSync(await file.path(), 'utf8'), {
+    header: true,
+    skipEmptyLines: true,
+  }).data
+}
+
+function expectWholeTerm(rows: Record<string, string>[]): void {
+  const rowOf = (name: string) => rows.find(row => row['Student'] === name)
+  const qualityOf = (name: string): number => Number(rowOf(name)?.['Decision quality [%]'])
+  const roundColumns = Object.keys(missions).map((_, index) => `Round ${index + 1}: Decision quality [%]`)
+  expect(rows).toHaveLength(SCRIPTED_STUDENTS + 1)
+  expect(roundColumns.filter(column => !rows.some(row => Number(row[column]) > 0))).toEqual([])
+  expect(rowOf('Ana')).toMatchObject({ 'Rounds played': String(roundColumns.length), 'Handed in': '2' })
+  expect(qualityOf('Student 1')).toBeGreaterThan(50)
+  expect(qualityOf('Student 1')).toBeLessThan(100)
+  expect(qualityOf(IDLE_STUDENT)).toBe(0)
+}
+
+describe.skipIf(isMissing('headless'))('a messy class', () => {
+  test('plays every mission, hands in homework and is graded, without a reload', { timeout: TERM_MS_MAX }, async () => {
+    const clock = new TestClock()
+    const folder = temporaryFolder()
+    let server = await startTestServer({ clock, folder })
+    closeLater(() => server.stop())
+    // The shared browser does not optimise code, which suits only pages that live for seconds.
+    const browser = await launch()
+    closeLater(() => browser.close())
+    const { url, running } = server
+    const opened = await openClassAt(url)
+    const ana = await visit(browser, 'about:blank')
+    const countUnanswered = watchRequests(ana)
+    await ana.goto(`${url}/play?renderer=canvas&code=${opened.code}#name=Ana`)
+    await ana.getByText('meet your node').waitFor()
+    const instructor = await visit(browser, `${url}/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
+    const projector = await visit(browser, `${url}/projector#${opened.code}.${opened.secret}`)
+    const scripted = await joinMessyClass(url, opened, clock, SCRIPTED_STUDENTS)
+    const term = { clock, scripted, instructor, projector, ana, countUnanswered }
+    const loadTimes = () =>
+      Promise.all([instructor, projector, ana].map(page => page.evaluate(() => performance.timeOrigin)))
+    const loadedAt = await loadTimes()
+
+    await pressSpaceFor(instructor, sessionTexts.next.puzzle)
+    await nextButton(instructor).getByText(sessionTexts.next.predict).waitFor()
+    for (const [index, entry] of courseEntries.entries()) {
+      if (index > 0) await pressSpaceFor(instructor, homeTexts.start)
+      await playRound(term, entry)
+      await debrief(term)
+      await endLesson(term)
+      expect(reportedProblems, entry.id).toEqual([])
+    }
+
+    await doHomework(term)
+
+    await server.stop()
+    server = await startTestServer({ clock, folder, port: running.port })
+    const { instructor: control } = await scripted.rejoin()
+    await until('Ana to reconnect', () => control.lobby.here === SCRIPTED_STUDENTS + 1)
+    expectWholeTerm(await exportGrades(term))
+    const question = 'Is everybody back?'
+    await expectOk(control.command({ kind: 'ask', text: question, options: ['Yes', 'No'] }))
+    for (const page of [instructor, projector, ana]) await page.getByText(question).first().waitFor()
+    expect(await loadTimes()).toEqual(loadedAt)
+  })
+})
