@@ -44,12 +44,10 @@ jobs:
       image: node:24-bookworm
       # Reaps the processes that the crash tests kill.
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
-          # The number of commits selects the slice of the soak.
-          fetch-depth: 0
           persist-credentials: false
       - uses: oven-sh/setup-bun@v2
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
@@ -57,3 +55,9 @@ jobs:
         env:
           # Firefox refuses to run as root in a home directory that another user owns.
           HOME: /root
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: failed-pages
+          path: .cache/failures
+          include-hidden-files: true
