@@ -76,6 +76,17 @@ describe('a token', () => {
   test('signs in a listed student only if it is their personal link', () => {
     expect(outcomesFor({ ...STUDENT, listKey: 'ada' })).toEqual([ADA, 'seat-merged', 'seat-link-replaced'])
   })
+
+  test('takes the seat from another tab, except in an automatic reconnect', () => {
+    const join = { ...BEN, token: ada.token }
+    const reconnect = { ...join, isReconnect: true } as const
+    const elsewhere = { isConnectedElsewhere: () => true }
+    expect([admit(join, {}, elsewhere), admit(reconnect), admit(reconnect, {}, elsewhere)]).toEqual([
+      ADA,
+      ADA,
+      'seat-replaced',
+    ])
+  })
 })
 
 describe('a newcomer', () => {

@@ -77,6 +77,56 @@ describe('a join', () => {
       [{ error: { code: 'only-owner-ends-class' } }],
     ])
   })
+
+  test.each([
+    ['round', []],
+    ['debrief', ['recordings']],
+  ] as const)('of an instructor in the %s brings the whole state and the missed notices', async (phase, more) => {
+    const { session, instructor } = await openSmallClass(phase)
+    instructor.leave()
+    session.connections.notifyInstructors({ text: 'Missed', kind: 'info' })
+    const { received } = await FakePage.instructor(session)
+    expect(Object.keys(received)).toEqual(
+      expect.arrayContaining([
+        'instructors',
+        'plan',
+        'session',
+        'notice',
+        'instructorView',
+        'question',
+        'idle',
+        ...more,
+      ]),
+    )
+  })
+
+  test('of a student in the debrief brings their recording and the open question', async () => {
+    const { session, run } = await openSmallClass('debrief')
+    await run({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] })
+    expect((await FakePage.student(session, 'Cy')).received).toMatchObject({
+      recordings: [{}],
+      question: [{ question: { open: true } }],
+    })
+  })
+
+  test('of an instructor is refused beyond the limit on openings', async () => {
+    const { session } = await openSmallClass('lobby')
+    vi.spyOn(session.rateLimits, 'takeOpening').mockResolvedValue(false)
+    await expect(FakePage.instructor(session)).rejects.toThrow('too-many-joins')
+  })
+
+  test.each([true, false])(
+    "under an absent student's name claims to be them only if it says so (%s)",
+    async isClaim => {
+      const { session, ada } = await openSmallClass('lobby')
+      ada.leave()
+      await session.join(
+        { ...CY, name: session.record.students[0]!.name, ...(isClaim && { namesake: 'claim' }) },
+        spyPage(),
+      )
+      expect(session.record.students.at(-1)?.claims).toBe(isClaim ? ada.id : undefined)
+    },
+  )
 })
 
 describe('a page that is gone', () => {
@@ -139,6 +189,24 @@ describe('a full roster', () => {
     } = await openSmallClass('round', { studentCount: 3 })
     expect([record, fill(record)].map(one => newcomers.findDisplaceable(one))).toEqual([null, students[2]?.id])
   })
+
+  test('adds up only the time for which a student was connected', async () => {
+    const { session, clock, ada } = await openSmallClass('lobby')
+    ada.leave()
+    await clock.tick(30_000)
+    await ada.rejoin()
+    ada.leave()
+    expect(session.newcomers.hasRoom(fill(session.record))).toBe(true)
+  })
+
+  test('displaces nobody while a seat is free, and never a listed student', async () => {
+    const { session, ada } = await openSmallClass('round')
+    const records = [
+      fill(session.record),
+      { ...fill(session.record, { listKey: 'ada' }), clusters: [{ name: '', seats: [ada.id] }] },
+    ]
+    expect(records.map(record => session.newcomers.findDisplaceable(record))).toEqual([null, null])
+  })
 })
 
 test('names are alike if they came later from the same network and have not played', async () => {
@@ -189,6 +257,12 @@ describe('an action', () => {
   test('is refused after the round', async () => {
     const { ada, request } = await openSmallClass('debrief')
     expect(await request(ada, ACT)).toBe('no-round')
+  })
+
+  test('is refused with the reason while the round is not in memory', async () => {
+    const { session, ada, request } = await openSmallClass('round')
+    session.roundLoader.evict()
+    expect(await request(ada, ACT)).toBe('out-of-memory')
   })
 })
 

@@ -9,6 +9,9 @@ import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import { BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { partial } from '../../partial.ts'
+import { missions } from '#shared/missions/index.ts'
+import { setupOfStage } from '#shared/classroom/stage-setup.ts'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { holdNext } from '../store/hold.ts'
 import { openSmallClass, OVERLOADED } from './small-class.ts'
 
@@ -74,6 +77,7 @@ describe('a resent command', () => {
       await clock.settle().then(() => session.log.lastSeq),
     ]
     const [, , lastSeq] = await send()
+    expect(session.log.priorAppend('host', 50)).toBeDefined()
     expect(await send()).toEqual([null, null, lastSeq])
   })
 })
@@ -189,6 +193,19 @@ describe('the start of a round', () => {
     await end()
     expect(create.mock.calls).toMatchObject([[{ cluster: 0 }, 1]])
   })
+
+  test('lets students set the sliders of a challenge before its clock runs, but not in a later pause', async () => {
+    const mission = Object.values(missions).find(one => isSliderChallenge(setupOfStage(one, 'challenge', 5)))!
+    const { session, clock, ada, request, run } = await openSmallClass('round', {
+      setup: setupOfStage(mission, 'challenge', 5),
+    })
+    const act = (seq: number) => request(ada, { type: 'act', body: { seq, action: { kind: 'wait', situation: 0 } } })
+    expect([session.round?.running, await act(1)]).toEqual([false, null])
+    await run({ kind: 'resume' })
+    await clock.advance(50)
+    await run({ kind: 'pause' })
+    expect(await act(2)).toBe('round-paused')
+  })
 })
 
 describe('a lesson without commands', () => {
@@ -223,5 +240,24 @@ describe('a lesson without commands', () => {
     expect(session.record.phase).toBe('round')
     await session.lessonTimeout.check()
     expect(session.record).toMatchObject({ phase: 'lobby', summaries: [{ endedAtMs }] })
+  })
+
+  test('keeps its round if a command arrives just before that is ended', async () => {
+    const { session, clock, run } = await openSmallClass('round')
+    await run({ kind: 'pause' })
+    await clock.tick(ABANDONED_AFTER_MS)
+    const ending = session.lessonTimeout.check()
+    session.lessonTimeout.recordCommand()
+    await ending
+    expect(session.round?.over).toBe(false)
+  })
+
+  test('is ended by a ping, which also takes its question off the screens', async () => {
+    const { clock, ada, run, request } = await openSmallClass('lobby')
+    await run({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] })
+    await clock.tick(ABANDONED_AFTER_MS)
+    await request(ada, { type: 'ping', body: { n: 1 } })
+    await clock.settle()
+    expect(ada.received.question?.at(-1)).toEqual({ question: null })
   })
 })

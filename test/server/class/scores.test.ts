@@ -6,7 +6,7 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import { partial } from '../../partial.ts'
 import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
 import { holdNext } from '../store/hold.ts'
-import { noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
+import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
 
 const LIVE = { kind: 'scores', live: true } as const
 
@@ -71,6 +71,14 @@ describe("a cluster's result", () => {
       { kind: 'pause' },
       { kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 9_000 },
     )
+    const planned = {
+      kind: 'fault',
+      id: 'plan0',
+      type: 'partition',
+      params: { side: ['B'] },
+      durationMs: 9_000,
+    } as const
+    await session.round?.submit(session.round.clusters, atMs => ({ ...planned, atMs }), null)
     expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 0 }])
     await end()
     expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 1 }])
@@ -151,13 +159,11 @@ describe('the end of a round', () => {
   test('caches all facts of a cluster, although those of another could not be stored', async () => {
     const { session, store, instructor, run, end } = await openSmallClass('round', { studentCount: 4 })
     await run({ kind: 'pause' })
-    const { sim, facts } = session.round!.clusters[1]!
-    while (facts.length <= 400)
-      sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: facts.length % 2 === 0 ? 'L0' : 'L1' })
+    addFacts(session.round!.clusters[1]!, 401)
     holdNext(store, 'saveFacts').release(OVERLOADED)
     await end()
     const stored = await store.readFacts(session.record.playing!.clusters[1]!.recordingId)
-    expect(JSON.parse(gunzipSync(stored!).toString())).toHaveLength(facts.length)
+    expect(JSON.parse(gunzipSync(stored!).toString())).toHaveLength(session.round!.clusters[1]!.facts.length)
     expect(noticesOf(instructor)).toEqual([])
   })
 })

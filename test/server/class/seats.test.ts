@@ -90,6 +90,37 @@ describe('the handover of a seat', () => {
     expect(await logged('seat')).toMatchObject([TO_BOT, { ...TO_STUDENT, reason: 'latecomer' }])
     expect(waiting.received.self).toHaveLength(1)
   })
+
+  test('makes a latecomer of a known student who missed the briefing, and reports only that join', async () => {
+    const { clock, instructor, ada, run, logged } = await openSmallClass('lobby')
+    ada.leave()
+    await run({ kind: 'brief' }, { kind: 'start', chaos: false }, { kind: 'pause' })
+    await ada.rejoin()
+    ada.leave()
+    await clock.advance(1_000)
+    await ada.rejoin()
+    expect([await logged('seat'), noticesOf(instructor)]).toMatchObject([
+      [{ reason: 'latecomer' }, TO_BOT, TO_STUDENT],
+      ['latecomer-seated'],
+    ])
+  })
+
+  test('back from a stand-in is retried by the next press if it was not stored', async () => {
+    const { store, ada, run, logged } = await openSmallClass('round')
+    await run({ kind: 'pause' }, { kind: 'bot', student: ada.id, on: true })
+    holdNext(store, 'append').release(OVERLOADED)
+    for (const count of [1, 2, 2]) {
+      await ada.play()
+      expect(await logged('seat')).toHaveLength(count)
+    }
+  })
+
+  test('leaves the bot in a seat to which an absent student is moved', async () => {
+    const { ada, run, logged } = await openSmallClass('round')
+    ada.leave()
+    await run({ kind: 'move', student: ada.id, cluster: 0, seat: 2 })
+    expect(await logged('seat')).toMatchObject([TO_BOT])
+  })
 })
 
 describe('removing students', () => {

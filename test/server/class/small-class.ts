@@ -5,6 +5,7 @@ import type { ClassSessionOptions } from '#server/class/class-session.ts'
 import { recordOf } from '#server/class/record-store.ts'
 import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import type { Page } from '#server/round/page.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { RoundSetup } from '#shared/classroom/class-record.ts'
@@ -34,6 +35,12 @@ export function spyPage(fields: Pick<Page, 'load' | 'isClosed' | 'network'> = {}
 /** Returns the code or text of each notice that a page has received. */
 export const noticesOf = ({ received }: FakePage): string[] =>
   (received.notice ?? []).map(notice => ('text' in notice ? notice.text : notice.reason.code))
+
+/** Gives a cluster `count` facts without advancing its time, by changing the help level of node C. */
+export function addFacts({ sim, facts }: Cluster, count: number): void {
+  for (let n = 0; facts.length < count; n++)
+    sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: n % 2 === 0 ? 'L0' : 'L1' })
+}
 
 interface Options extends Partial<Pick<ClassSessionOptions, 'memory' | 'disk'>> {
   /** Default: 2, which leaves a bot in the one cluster of three. */

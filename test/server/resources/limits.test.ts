@@ -86,6 +86,16 @@ describe('the memory budget', () => {
     vi.advanceTimersByTime(250)
     expect(evicted).toEqual(expected)
   })
+
+  test('keeps checking the other rounds when one has left', () => {
+    const budget = new MemoryBudget()
+    const staying = { network: '', heapBytes: 0, isInUse: false, check: vi.fn(), evict() {} }
+    const leaving = { ...staying }
+    for (const tenant of [staying, leaving]) budget.add(tenant)
+    budget.delete(leaving)
+    vi.advanceTimersByTime(250)
+    expect(staying.check).toHaveBeenCalledOnce()
+  })
 })
 
 describe('RoundLoader', () => {
@@ -229,5 +239,36 @@ describe('RoundLoader', () => {
       'debrief',
       [notice],
     ])
+  })
+
+  test('does not reload an evicted round that nobody watches', async () => {
+    const { instructor, students, roundLoader, isLoadedAfter } = await setUp('round')
+    for (const page of [instructor, ...students]) page.leave()
+    roundLoader.evict()
+    expect(await isLoadedAfter(FINISHED_ROUND_LINGER_MS)).toBe(false)
+  })
+
+  test('does not end a round that is loading', async () => {
+    const { memory, roundLoader } = await setUp('round')
+    roundLoader.evict()
+    memory.check()
+    expect(await roundLoader.end()).toEqual({ code: 'round-loading' })
+  })
+
+  test('ends an evicted round once for two simultaneous commands', async () => {
+    const { roundLoader, command, logged } = await setUp('round')
+    roundLoader.evict()
+    await Promise.all([command({ kind: 'end' }), command({ kind: 'end' })])
+    expect(await logged('end')).toHaveLength(1)
+  })
+
+  test("loads a finished round after a restart for a student's result, and does not finish it again", async () => {
+    const { clock, ada, restart } = await setUp('debrief')
+    const restored = await restart()
+    const change = vi.spyOn(restored.recordStore, 'change')
+    await ada.rejoin(restored)
+    await restored.roundLoader.loading
+    await clock.settle()
+    expect([ada.received.result?.length, restored.round?.pauseReason, change.mock.calls]).toEqual([2, null, []])
   })
 })

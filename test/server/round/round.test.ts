@@ -6,7 +6,8 @@ import { onTick } from '#server/round/shared-tick.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { partial } from '../../partial.ts'
-import { noticesOf, openSmallClass, OVERLOADED, spyPage } from '../class/small-class.ts'
+import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
+import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from '../class/small-class.ts'
 import { TestClock } from '../harness/clock.ts'
 import { CODE, FakePage } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
@@ -166,15 +167,35 @@ describe('a round', () => {
     const stopped = [logOf({ kind: 'end', atMs: 0 }), logOf({ kind: 'phase', atMs: 0, phase: 'paused' })]
     expect([wasRunning(stopped), wasRunning([...stopped, logOf({ kind: 'halt', atMs: 0 })])]).toEqual([false, true])
   })
+
+  test('runs at its new speed, with its watermarks ahead', async () => {
+    const { round, clock, run } = await setUp()
+    await run({ kind: 'speed', speed: 0.5 })
+    await clock.advance(3_000)
+    expect(round.elapsedMs).toBe(1_500)
+  })
+
+  test('logs a digest after a thousand facts', async () => {
+    const { round, store, clock } = await setUp()
+    addFacts(round.clusters[1]!, 1_000)
+    await clock.settle()
+    expect((await store.read(CODE)).at(-1)).toMatchObject({ cluster: 1, body: { t: 'digest', fact: 999 } })
+  })
+
+  test("notifies students of a step's time jump, even if nothing happened at their node", async () => {
+    const { students, run } = await setUp()
+    await run({ kind: 'pause' })
+    for (const { received } of students) received.step = []
+    await run({ kind: 'step', cluster: 0 })
+    for (const { received } of students) expect(received.step).not.toEqual([])
+  })
 })
 
 describe('an instructor view', () => {
   test('gets the history in messages of at most 400 facts, and the badges with the last', async () => {
     const { round, clock, run } = await setUp()
     await run({ kind: 'pause' })
-    const { sim, facts } = round.clusters[0]!
-    while (facts.length < 601)
-      sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: facts.length % 2 === 0 ? 'L0' : 'L1' })
+    addFacts(round.clusters[0]!, 601)
     const page = spyPage()
     round.subscribeInstructor(page)
     await clock.advanceUntil('the history', () => !round.hasUnsentFacts)
@@ -190,6 +211,23 @@ describe('an instructor view', () => {
     await run({ kind: 'bookmark' })
     await clock.advance(700)
     expect([instructor.received.marks, ada.received.marks]).toMatchObject([[{ cluster: 0 }, { cluster: 1 }], undefined])
+  })
+
+  test('gets changed causes once, at the next tick, also after another view has left', async () => {
+    const { session, round, clock, instructor } = await setUp()
+    const other = await FakePage.instructor(session, 'phone')
+    await clock.advance(100)
+    other.leave()
+    const summary = { result: INITIAL_RESULT, causes: [causeAt(5)] }
+    vi.spyOn(round.clusters[0]!, 'summary').mockReturnValue(summary)
+    await clock.advance(1_100)
+    expect(instructor.received.clusterResult).toEqual([{ cluster: 0, ...summary }])
+  })
+
+  test('gets the times twice a second', async () => {
+    const { clock, instructor } = await setUp()
+    await clock.advance(1_000)
+    expect(instructor.received.times).toHaveLength(2)
   })
 })
 

@@ -126,6 +126,30 @@ describe('exposuresOf', () => {
     history.nowMs = atMs
     expect(faultsOf(blame(history.act('A', { message })))).toHaveLength(count)
   })
+
+  test.each([
+    ['B', true],
+    ['C', false],
+  ])('counts a pause of %s that ended before the incident only if it is cited (%s)', (node, isCited) => {
+    const pause = history.pause(node)
+    history.heal(pause)
+    history.nowMs = 1
+    const { message } = history.send('A', 'A')
+    const witness = history.act(node, { because: isCited ? [pause.n] : [] })
+    expect(faultsOf(blame(history.act('A', { message }), witness))).toEqual(isCited ? [pause] : [])
+  })
+
+  test.each([
+    ['A', true, 0],
+    ['A', false, 1],
+    ['B', true, 1],
+  ])('cites a crash of %s only if it made the deciding node lose a write (%s)', (node, lostWrite, rank) => {
+    const move = history.act('A')
+    const fault = history.pause('A')
+    history.add('crashed', { node, lostWrite, because: [fault.n] })
+    history.pause('A')
+    expect(faultsOf(blame(move)).indexOf(fault)).toBe(rank)
+  })
 })
 
 describe('findExposure', () => {
@@ -221,5 +245,28 @@ describe('a root cause', () => {
     expect(trace().causes.map(summarizeCause)).toMatchObject([
       { violations: violations.slice(0, 10), violationCount: 11 },
     ])
+  })
+
+  test('is no earlier move about another message or request', () => {
+    const other = history.act('A', { request: 'other' })
+    const move = history.act('A', { before: [other.n] })
+    const step = history.add('paused', { before: [move.n] })
+    history.violate(history.send('A', 'B', { before: [step.n] }))
+    expect(trace().causes).toMatchObject([{ decision: { move } }])
+  })
+
+  test('is separate for each node that was late', () => {
+    for (const node of ['A', 'B']) {
+      history.add('timer', { node })
+      history.add('violated', { values: { node } })
+    }
+    expect(trace().causes).toHaveLength(2)
+  })
+
+  test('does not take its effect from a later decision, even if a client saw that', () => {
+    const effect = history.violate(history.act('A'))
+    history.nowMs = 5
+    history.violate(history.act('A'), history.add('replied'))
+    expect(trace().causes).toMatchObject([{ effect }])
   })
 })

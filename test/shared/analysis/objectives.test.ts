@@ -43,6 +43,8 @@ describe('meetsObjective', () => {
       null,
     ])
   })
+
+  test('needs no upper bound', () => expect(meetsObjective({ objective: { atLeast: 2 } }, 9)).toBe(true))
 })
 
 describe('watchChallenge', () => {
@@ -139,6 +141,10 @@ describe('watchMetrics', () => {
       timeouts: 0,
     })
   })
+
+  test('follows the goal of a challenge', () => {
+    expect(after(watchMetrics(mission, CHALLENGE), timeouts(1)).valuesAt(0).challenge?.isMet).toBe(true)
+  })
 })
 
 describe('watchCoverage', () => {
@@ -159,7 +165,7 @@ describe('watchCoverage', () => {
     ['nothing', [], [], { state: 'untried' }, false],
     ['two tests', timeouts(2), [9], { state: 'kept', times: 2 }, true],
     ['a violation', [...timeouts(2), violationOf()], [], { state: 'broken', times: 1 }, true],
-    ['tests in progress', [], [9, 5], { state: 'due', atMs: 5 }, false],
+    ['tests in progress', [factOf('paused')], [9, 5], { state: 'due', atMs: 5 }, false],
     ['a test that has just ended', [factOf('paused', { atMs: 5 })], [9, 5], { state: 'kept', times: 1 }, true],
     ['a test without a known end', [], [Infinity], { state: 'due', atMs: null }, false],
     ['a test that outlasts the round', [factOf('ended')], [5], { state: 'due', atMs: null }, false],

@@ -38,6 +38,16 @@ describe('an unprompted action', () => {
     ],
     ['does not provoke a new request', [factOf('requested', { request: 'r' })], false],
     ['does not provoke a timer that it left alone', [factOf('timer', { name: 'retry' })], false],
+    [
+      "does not provoke a classmate's reply to something else",
+      [...PING, factOf('acted', { node: 'B', rule: null, message: 'other', request: 'other' }), ...PONG],
+      false,
+    ],
+    [
+      "does not provoke a peer's redirect",
+      [factOf('redirected', { node: 'B', request: 'r' }), factOf('requested', { request: 'r' })],
+      false,
+    ],
     ['does not provoke a restart', [factOf('restarted')], false],
   ])('%s', (_title, facts, isProvoked) => {
     const provocation = afterUnpromptedAction()

@@ -49,13 +49,16 @@ describe('an exchange', () => {
   })
 })
 
-test('a traced request has its first start, its last node and its first end', () => {
-  const start = history.add('asked', { request: 'r', to: 'A' })
-  history.add('requested', { request: 'r', node: 'B' })
-  const end = history.add('expired', { request: 'r' })
-  history.add('replied', { request: 'r' })
-  expect(history.trace.requestOf(start)).toEqual({ start, node: 'B', end })
-})
+test.each(['replied', 'expired', 'unreachable'] as const)(
+  'a traced request has its first start, its last node and its first end: %s',
+  kind => {
+    const start = history.add('asked', { request: 'r', to: 'A' })
+    history.add('requested', { request: 'r', node: 'B' })
+    const end = history.add(kind, { request: 'r' })
+    history.add('replied', { request: 'r' })
+    expect(history.trace.requestOf(start)).toEqual({ start, node: 'B', end })
+  },
+)
 
 test('a traced fault is distinct from a later one with the same id', () => {
   const first = history.pause('A')
@@ -112,4 +115,10 @@ describe('a disturbance', () => {
     history.add('delivered', { message: sent.message, copy: 0 })
     expect(disturbancesOf(sent)).toHaveLength(count)
   })
+})
+
+test('the end of a fault does not end a later one', () => {
+  const [first] = [history.pause('A'), history.pause('B')]
+  history.heal(first)
+  expect(history.trace.faults.map(({ endMs }) => endMs)).toEqual([0, Infinity])
 })

@@ -92,6 +92,30 @@ describe('an answer', () => {
     round.press(REFUSE)
     expect(round.moves).toEqual(NONE)
   })
+
+  test.each([
+    [true, 2],
+    [false, 1],
+  ])('that is optional provokes the next card unless a rule called for it (%s)', (isCalledFor, right) => {
+    const round = withCard()
+    const { protocol } = round.mission
+    round.mission.protocol = {
+      ...protocol,
+      judge: (self, event, action) => (action === 'nothing' ? null : protocol.judge(self, event, action)),
+    }
+    protocol.rules['accept']!.when = () => isCalledFor
+    round.press(ACCEPT)
+    round.emit('redirected', { request: 'next' })
+    round.answer('accept', 'next')
+    expect(round.moves.right).toBe(right)
+  })
+
+  test('to a handled message does not reopen its card', () => {
+    const round = new TinyRound({ level: 'L0' })
+    round.self.inbox.push({ ...pingOf(1), handled: true })
+    for (const rule of ['pong', null]) round.press({ kind: 'pong', message: 1 }, { rule })
+    expect(round.watcher.quality.decisions()).toMatchObject([{ card: null }])
+  })
 })
 
 describe('a Wait', () => {
@@ -109,6 +133,31 @@ describe('a Wait', () => {
     round.wait()
     round.advance(20_000)
     expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+  })
+
+  test('is not recorded again for the same revision', () => {
+    const round = withCard(false)
+    round.wait()
+    round.wait()
+    expect(round.watcher.quality.decisions()).toMatchObject([{ kind: 'wait', choice: 'nothing', label: 'Wait' }])
+  })
+
+  test('that was wrong is blamed for a violation as a late decision', () => {
+    const round = withCard()
+    round.wait()
+    round.emit('violated', {
+      severity: 'liveness',
+      values: { node: 'A' },
+      because: [round.watcher.trace.facts.length - 1],
+    })
+    expect(round.watcher.causes()).toMatchObject([{ decision: { kind: 'late' } }])
+  })
+
+  test('is not excused by another card on which waiting was right', () => {
+    const round = withCard(true, { level: 'L0' })
+    round.self.inbox.push(pingOf(1))
+    round.wait()
+    expect(round.moves.wrong).toBe(1)
   })
 })
 
@@ -132,6 +181,23 @@ describe('a warned press', () => {
     const round = withCard()
     round.meetWarning()
     expect(round.watcher.quality.decisions()).toEqual([])
+  })
+
+  test('causes no violation', () => {
+    const round = withCard(false)
+    round.meetWarning()
+    round.emit('violated', { severity: 'severe', values: {}, because: [round.watcher.trace.facts.length - 1] })
+    expect(round.watcher.causes()).toMatchObject([{ decision: { kind: 'unknown' } }])
+  })
+
+  test('stays wrong if the same move is right later, and voids only that press', () => {
+    const round = withCard(false)
+    round.meetWarning()
+    for (const right of [0, 1]) {
+      round.learn(true)
+      round.press(ACCEPT)
+      expect(round.moves).toEqual({ ...NONE, right, wrong: 1 })
+    }
   })
 })
 
@@ -195,6 +261,29 @@ describe('an excused mistake', () => {
     round.press(ACCEPT, { rule })
     expect([round.moves, excusedIn(round)]).toEqual([NONE, codes])
   })
+
+  test('is not one that was right only before its request arrived', () => {
+    const round = new TinyRound()
+    round.learn(false)
+    round.advance(500)
+    round.answer('accept')
+    expect(round.moves.wrong).toBe(1)
+  })
+
+  test('stays excused if a rule acts before the press', () => {
+    const round = withCard()
+    round.advance(500)
+    round.learn(false)
+    round.press({ kind: 'retry' }, { rule: 'retry' })
+    round.press(ACCEPT)
+    expect(round.moves.wrong).toBe(0)
+  })
+
+  test('is not listed as a mistake, also if no card offered the move', () => {
+    const round = new TinyRound({ stage: 'challenge' })
+    round.press({ kind: 'refuse' })
+    expect(round.watcher.quality.decisions()).toMatchObject([{ mistake: null, isCounted: false }])
+  })
 })
 
 describe('a card that is left alone', () => {
@@ -257,6 +346,22 @@ describe('a card that is left alone', () => {
     round.press(ACCEPT)
     expect(metIn(round)).toEqual(['delay', 'needless'])
   })
+
+  test('starts its time anew after a press', () => {
+    const round = withCard()
+    round.advance(8_000)
+    round.press(ACCEPT)
+    round.advance(8_000)
+    expect(round.moves.late).toBe(0)
+  })
+
+  test('is not on screen while the student works on another', () => {
+    const round = withCard()
+    round.request()
+    round.press({ ...ACCEPT, request: 2 })
+    round.advance(11_000)
+    expect(round.watcher.quality.decisions().at(-1)).toMatchObject({ kind: 'late', card: { key: 'request 2' } })
+  })
 })
 
 describe('a move that no card offered', () => {
@@ -291,6 +396,34 @@ describe('a move that no card offered', () => {
     round.emit('redirected', { request: 'provoked' })
     round.answer(kind, 'provoked')
     expect(round.moves).toEqual({ ...NONE, wrong })
+  })
+
+  test('also provokes what follows from the answers to those cards', () => {
+    const round = new TinyRound()
+    round.press({ kind: 'poke' })
+    round.emit('redirected', { request: 'first' })
+    round.answer('accept', 'first')
+    round.emit('redirected', { request: 'second' })
+    round.answer('accept', 'second')
+    // The move cancels this answer instead.
+    round.answer('accept')
+    expect(round.moves).toEqual(NONE)
+  })
+
+  test('cancels and provokes nothing if a rule calls for it', () => {
+    const round = new TinyRound({ level: 'L1' })
+    Object.assign(round.mission.protocol.rules['retry']!, { category: 'decision', on: ['start'] })
+    round.press({ kind: 'retry' })
+    round.emit('redirected', { request: 'next' })
+    round.answer('accept', 'next')
+    expect(round.moves.right).toBe(1)
+  })
+
+  test('does not count as tuning unless it has a slider', () => {
+    const round = new TinyRound()
+    round.press({ kind: 'poke' })
+    round.advance(1_000)
+    expect(round.watcher.quality.attendance()?.tunedMs).toBe(0)
   })
 })
 

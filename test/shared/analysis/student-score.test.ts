@@ -100,6 +100,16 @@ describe("a student's score", () => {
       moves: { right: 1, wrong: 0, late: 0 },
     })
   })
+
+  test("is lowered by a violation at the student's node, also beside a classmate", () => {
+    const round = afterAnswers(1, 0)
+    round.peer.playedBy = 'student'
+    round.node.misconception = 'hasty'
+    round.learn(false)
+    round.request()
+    violate(round, round.press({ kind: 'accept', request: 2 }, { rule: 'accept' }))
+    expect(round.watcher.studentScore(0)?.shortfall).toBe('violated')
+  })
 })
 
 describe("a cluster's result", () => {
@@ -121,6 +131,13 @@ describe("a cluster's result", () => {
     const { availability } = round.watcher.result()
     round.emit('expired')
     expect(availability).toEqual({ served: 0, ended: 0 })
+  })
+
+  test('has three stars in a challenge once the goal is met', () => {
+    const round = afterAnswers(1, 0, new TinyRound({ stage: 'challenge' }))
+    expect(round.watcher.result().shortfall).toBe('goal-missed')
+    round.emit('timer')
+    expect(round.watcher.result()).toMatchObject({ stars: 3, challenge: { isMet: true } })
   })
 })
 
@@ -163,6 +180,17 @@ describe('the time away', () => {
     round.advance(5_000)
     round.handOver('student')
     round.answer('accept')
+    expect(round.watcher.quality.attendance()?.awayMs).toBe(5_000)
+  })
+
+  test('ends with a press, which forgives 30 s, and does not begin again with a short lapse', () => {
+    const round = new TinyRound()
+    round.request()
+    round.advance(35_000)
+    round.press({ kind: 'accept', request: 1 })
+    round.advance(12_000)
+    round.self.requests = []
+    round.advance(30_000)
     expect(round.watcher.quality.attendance()?.awayMs).toBe(5_000)
   })
 })

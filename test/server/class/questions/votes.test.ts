@@ -98,11 +98,11 @@ describe('a question', () => {
     ['votes', 0],
     ['answer', 1],
   ] as const)('that discloses %s sends students %i updates for a new right answer', async (disclosure, count) => {
-    const { ada, run } = await withQuestion('lobby')
+    const { instructor, ada, run } = await withQuestion('lobby')
     await run({ kind: 'close-question', disclosure })
     ada.received.question = []
     await run({ kind: 'mark-answer', right: { ...RIGHT, option: 0 } })
-    expect(ada.received.question).toHaveLength(count)
+    expect([ada.received.question.length, viewOf(instructor)?.correctAnswer?.option]).toEqual([count, 0])
   })
 
   test('does not pause the round if it is invalid', async () => {
@@ -172,14 +172,25 @@ describe('an answer', () => {
     expect([counts(), change.mock.calls.length]).toEqual([[0, 1], 1])
   })
 
-  test('reaches the instructor within half a second, merged with others', async () => {
-    const { instructor, students } = await withQuestion('lobby')
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-    instructor.received.question = []
-    for (const option of [0, 1]) {
-      for (const page of students) await page.vote(1, option)
-      vi.advanceTimersByTime(500)
-    }
-    expect(instructor.received.question.map(({ question }) => question?.tally?.[0]?.count)).toEqual([2, 0])
+  test.each(['lobby', 'round'] as const)(
+    'in the %s reaches the instructor within half a second, merged with others',
+    async phase => {
+      const { instructor, students } = await withQuestion(phase)
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+      instructor.received.question = []
+      for (const option of [0, 1]) {
+        for (const page of students) await page.vote(1, option)
+        vi.advanceTimersByTime(500)
+      }
+      expect(instructor.received.question.map(({ question }) => question?.tally?.[0]?.count)).toEqual([2, 0])
+    },
+  )
+
+  test('in the debrief counts, and is in the total that a classmate sees once the vote has closed', async () => {
+    const { instructor, ada, ben, run } = await openSmallClass('debrief')
+    await run(ASK)
+    await ada.vote(1, 0)
+    await run({ kind: 'close-question' })
+    expect([instructor, ben].map(page => viewOf(page)?.answerCount)).toEqual([1, 1])
   })
 })
