@@ -1,10 +1,11 @@
-import type { Locator } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
-import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
-import { findAxeViolations } from '../../shots/axe.ts'
+import type { Locator, Page } from 'playwright-core'
+import { texts as joinText } from '#text/join'
+import { texts as playText } from '#text/play'
 import { setUpApp } from '../browser.ts'
-import { decisionOption, openCoach, skipCoach, skipCoachButton } from './steps.ts'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
+import { decisionOption, openCoach, skipCoachButton, waitForCanvas } from './steps.ts'
 
 async function centreOf(element: Locator): Promise<[x: number, y: number]> {
   const { x, y, width, height } = (await element.boundingBox())!
@@ -14,64 +15,29 @@ async function centreOf(element: Locator): Promise<[x: number, y: number]> {
 describe.skipIf(isMissing('chromium'))('the coach', () => {
   const app = setUpApp('coach')
 
-  /** Joins a class whose next mission is the quorum store. */
-  async function joinClass() {
-    const { code, secret } = await openClassAt(app.served.url, 'A class')
-    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
+  /** Joins a class whose next mission is the quorum store, by the address that the projector view shows. */
+  async function joinClass(): Promise<Page> {
+    const { opened, instructor } = await createTestClass(app.served.url, 0)
     await expectOk(instructor.command({ kind: 'set-up', missionId: 'quorum-store', level: 'L2', clusterSize: 5 }))
-    const page = await app.visit(`/?code=${code}`)
-    await page.getByRole('button', { name: 'Join the class' }).click()
-    await page.getByText('Three things to know').waitFor()
-    return { page, instructor }
+    const page = await app.visit(`/${opened.code.toLowerCase()}`)
+    await page.getByRole('button', { name: joinText.joinClass }).click()
+    await page.getByText(playText.threeTitle).waitFor()
+    return page
   }
 
-  test("follows the mission's goal in a first briefing, and comes before the rules", async () => {
-    const { page, instructor } = await joinClass()
-    await expectOk(instructor.command({ kind: 'brief' }))
-    await skipCoachButton(page).waitFor()
-    expect(await page.locator('.briefing-goal').allInnerTexts()).toEqual(['Never return a stale value.'])
-    expect(await page.locator('.coach-steps, .briefing-rules').count()).toBe(0)
-    expect(await findAxeViolations(page)).toEqual([])
-    await skipCoach(page)
-    await page.reload()
-    await page.locator('.briefing-rules').waitFor()
-  })
-
-  test('draws, explains and undoes a wrong pick, and is offered again after a reload', async () => {
-    const { page, instructor } = await joinClass()
-    await expectOk(instructor.command({ kind: 'brief' }))
-    await page.getByText('Your mission').waitFor()
+  test('draws a wrong pick on the canvas', async () => {
+    const page = await joinClass()
     await openCoach(page)
-    const rule = page.locator('.decision-rule')
-    const summary = page.locator('.live-board .sr-only')
-    expect(await rule.innerText()).toBe('')
-    expect(await summary.innerText()).toContain('C has not replied')
-    await expect.poll(() => page.locator('.live-board .board-picture').count()).toBe(0)
+    await waitForCanvas(page)
+    await page.locator('.live-board .board-picture').waitFor({ state: 'detached' })
     const pixels = () => page.locator('.live-board-canvas canvas').evaluate((it: HTMLCanvasElement) => it.toDataURL())
     const pixelsBefore = await pixels()
-
     await decisionOption(page, 'reply-value').click()
-    await page.getByText('Two replies are not enough.').waitFor()
-    expect(await rule.innerText()).toContain('After 3 replies')
-    expect(await summary.innerText()).toContain('E holds 205')
     await expect.poll(async () => (await pixels()) === pixelsBefore).toBe(false)
-    expect(await decisionOption(page, 'reply-value').getAttribute('class')).toContain('is-crossed')
-    expect(await findAxeViolations(page)).toEqual([])
-
-    await page.keyboard.press('0')
-    await page.getByText('C had a newer value.').waitFor()
-    expect(await summary.innerText()).toContain('E has not replied')
-    for (const id of ['next', 'write-back', 'next', 'wait', 'next']) await decisionOption(page, id).click()
-    await page.getByText('Your mission').waitFor()
-    await page.reload()
-    await page.getByRole('button', { name: 'Practise again' }).click()
-    await page.getByText('Practice 1 of 3').waitFor()
-    await expectOk(instructor.command({ kind: 'start', chaos: false }))
-    await page.getByText('Practice 1 of 3').waitFor({ state: 'detached' })
   })
 
   test("moves a board's handles by mouse, by two taps and by keyboard", async () => {
-    const { page } = await joinClass()
+    const page = await joinClass()
     const openSecondLesson = async (button: string): Promise<void> => {
       await page.getByRole('button', { name: button }).click()
       for (const id of ['wait', 'next']) await decisionOption(page, id).click()

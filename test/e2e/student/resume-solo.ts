@@ -7,14 +7,8 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { playSoloRound } from '../../shots/solo-rounds.ts'
 import { resumeRound } from './steps.ts'
 
-/** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
-export async function resumeSoloRound(
-  page: Page,
-  mission: Mission,
-  { header, entries }: Recording,
-  untilMs: SimMs,
-  hidden = false,
-): Promise<void> {
+/** Returns the query string of a solo round, and what its tab would have saved at `untilMs`. */
+export function savedSoloRound(mission: Mission, { header, entries }: Recording, untilMs: SimMs, hidden = false) {
   const {
     seed,
     settings: { stage, level, nodes, durationMs, position },
@@ -34,10 +28,13 @@ export async function resumeSoloRound(
     header,
     entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
   })
-  await page.evaluate(
-    savedRound => sessionStorage.setItem('netsplit-practice', savedRound),
-    [search, untilMs, text].join('\n'),
-  )
+  return { search, saved: [search, untilMs, text].join('\n') }
+}
+
+/** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
+export async function resumeSoloRound(page: Page, ...round: Parameters<typeof savedSoloRound>): Promise<void> {
+  const { search, saved } = savedSoloRound(...round)
+  await page.evaluate(item => sessionStorage.setItem('netsplit-practice', item), saved)
   await page.goto(new URL(`/solo${search}`, page.url()).href)
 }
 

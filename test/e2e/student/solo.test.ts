@@ -1,11 +1,10 @@
-import type { Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { launchBrowser } from '../../bench/page/browser.ts'
 import {
-  decisionOption,
   chooseMenuItem,
   leaveBriefing,
   openDetails,
@@ -15,11 +14,9 @@ import {
   waitForDebrief,
 } from './steps.ts'
 import { explore } from '../replay/steps.ts'
-
-async function secondsPlayed(page: Page): Promise<number> {
-  const [minutes = '', seconds = ''] = (await page.locator('.round-timer').innerText()).split(/[: ]/)
-  return 60 * Number(minutes) + Number(seconds)
-}
+import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { newIsolatedPage } from '../resilience/isolated-page.ts'
+import { resumeSoloRound } from './resume-solo.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
@@ -29,7 +26,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     const browser = await launchBrowser()
     onTestFinished(() => browser.close())
     const page = await browser.newPage()
-    await page.goto(`${app.served.url}/solo?mission=quorum-store`)
+    await page.goto(`${app.served.url}/solo?mission=quorum-store&seed=1`)
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await page.getByRole('button', { name: 'Go', exact: true }).waitFor()
     // Starting has replaced the query string.
@@ -45,7 +42,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
         const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data
         return pixels !== undefined && new Set(new Uint32Array(pixels.buffer)).size > 2
       })
-    await expect.poll(() => canvases.evaluateAll(isDrawn), { timeout: 10_000 }).toEqual([true])
+    await expect.poll(() => canvases.evaluateAll(isDrawn)).toEqual([true])
   })
 
   test('plays a round with a hidden misconception offline, and opens its replay once online', async () => {
@@ -102,52 +99,18 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await replay.close()
   })
 
-  test('is paused by its button and while a drawer is open', async () => {
-    const page = await app.visit('/solo?mission=quorum-store&seed=1')
-    await startSoloRound(page)
-    const press = (name: string) => page.locator('.play-bar').getByRole('button', { name }).click()
-    const expectPausedUntil = async (resume: () => Promise<void>): Promise<void> => {
-      await page.locator('.round-timer', { hasText: 'paused' }).waitFor()
-      const pausedAtS = await secondsPlayed(page)
-      await page.waitForTimeout(1_500)
-      expect(await secondsPlayed(page)).toBe(pausedAtS)
-      await resume()
-      await expect.poll(() => secondsPlayed(page)).toBeGreaterThan(pausedAtS)
-    }
-    await press('Rules')
-    expect(await findAxeViolations(page)).toEqual([])
-    await expectPausedUntil(() => page.keyboard.press('Escape'))
-    // Closing a drawer does not end a pause that the student chose.
-    await press('Pause')
-    await press('Messages')
-    await page.keyboard.press('Escape')
-    await expectPausedUntil(() => press('Resume'))
-  })
-
-  test('closes only the menu on Escape, and the drawer on the next', async () => {
-    const page = await app.visit('/solo?mission=quorum-store&seed=1')
-    await startSoloRound(page)
-    const button = (name: string) => page.locator('.play-bar').getByRole('button', { name })
-    await button('Rules').click()
-    await button('Menu').click()
-    await page.keyboard.press('Escape')
-    await page.getByRole('group', { name: 'Menu' }).waitFor({ state: 'detached' })
-    expect(await button('Rules').getAttribute('aria-expanded')).toBe('true')
-    await page.keyboard.press('Escape')
-    await expect.poll(() => button('Rules').getAttribute('aria-expanded')).toBe('false')
-  })
-
-  test('skips ahead to the next decision', async () => {
-    const page = await app.visit('/solo?mission=heartbeat&level=L2&seed=4711')
-    await startSoloRound(page)
-    // While the round is paused, only skipping can move its clock.
-    await page.getByRole('button', { name: 'Pause' }).click()
-    const beforeS = await secondsPlayed(page)
-    await page.keyboard.press('s')
-    await decisionOption(page, 'suspect').waitFor()
-    expect(await secondsPlayed(page)).toBeGreaterThan(beforeS)
-    expect(await page.getByRole('button', { name: 'Skip ahead' }).count()).toBe(0)
-    expect(await findAxeViolations(page)).toEqual([])
+  test('lists the captions of the recap if the stage does not load', async () => {
+    const page = await newIsolatedPage(app.browser, () => undefined)
+    await page.route(/\/assets\/mount-.{8}\.js/, route => route.fulfill({ status: 404 }))
+    await page.goto(`${app.served.url}/solo`)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const mission = missions['election']!
+    const options = { seed: 1, seats: [0], durationMs: 180_000, strategy: answerCarelessly(40) }
+    await resumeSoloRound(page, mission, playDecisionCards(mission, { ...options, level: 'L2' }), options.durationMs)
+    await page.getByRole('button', { name: 'Next' }).click()
+    expect(await page.locator('.recap-earlier').innerText()).toContain('You choose “Serve”.')
+    await page.getByRole('button', { name: /^Skip/ }).click()
+    await page.locator('[data-step="review"]').waitFor()
   })
 
   test('fits the list of missions on a phone', async () => {

@@ -136,7 +136,12 @@ export class Tab extends WithQueries {
     this.#unload()
     const page = loadPage(this, html)
     this.#current = { ...page, user: userEvent.setup({ document: page.window.document, pointerEventsCheck: 0 }) }
-    await page.run()
+    // A script may wait for the answer to a dialog before it renders its page.
+    let timer: NodeJS.Timeout | undefined
+    const dialogOpened = new Promise<void>(resolve => {
+      timer = setInterval(() => page.window.document.querySelector('dialog[open]') && resolve(), 20)
+    })
+    await Promise.race([page.run(), dialogOpened]).finally(() => clearInterval(timer))
   }
 
   #unload(): void {
@@ -176,11 +181,16 @@ export class Tab extends WithQueries {
   }
 
   /** Lets `ms` pass on the page's clock at once, and runs the timers that fall due. */
-  async advance(ms: number): Promise<void> {
-    for (let leftMs = ms; leftMs > 0; leftMs -= ADVANCE_STEP_MS) {
-      this.#page.clock.tick(Math.min(leftMs, ADVANCE_STEP_MS))
+  async advance(ms: number, stepMs = ADVANCE_STEP_MS): Promise<void> {
+    for (let leftMs = ms; leftMs > 0; leftMs -= stepMs) {
+      this.#page.clock.tick(Math.min(leftMs, stepMs))
       await new Promise(setImmediate)
     }
+  }
+
+  /** Lets `ms` pass as on a sleeping laptop: each timer that falls due runs once, at the end. */
+  sleep(ms: number): void {
+    this.#page.clock.jump(ms)
   }
 
   /** Calls `probe` until it no longer throws, and returns its result. */

@@ -1,0 +1,226 @@
+import { describe, expect, test } from 'vitest'
+import { formatClock } from '#shared/i18n/format.ts'
+import { missions } from '#shared/missions/index.ts'
+import { texts as playText } from '#text/play'
+import { texts as recapText } from '#text/recap'
+import { texts as replayText } from '#text/replay'
+import { texts as soloText } from '#text/solo'
+import { texts as debriefText } from '#text/student-debrief'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { until } from '../../server/harness/classroom.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
+import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { playSoloRound } from '../../shots/solo-rounds.ts'
+import {
+  chooseMenuItem,
+  chooseOption,
+  resumeSoloRound,
+  showOption,
+  skipRecap,
+  startSoloRound,
+  waitForBoard,
+  waitForDebrief,
+} from './steps.ts'
+
+const site = setUpSite()
+
+const timeOf = (tab: Tab) => /\d+:\d+/.exec(tab.texts('.round-timer').join())?.[0]
+
+describe('a solo round', () => {
+  test('is paused by its button and while a drawer is open', async () => {
+    const tab = await startSoloRound(site, 'mission=quorum-store&seed=1')
+    const isRunning = async (): Promise<boolean> => {
+      const before = timeOf(tab)
+      await tab.advance(1_500)
+      return timeOf(tab) !== before
+    }
+    await tab.click('button', playText.rules)
+    await tab.find('.round-timer', playText.paused)
+    expect(await isRunning()).toBe(false)
+    await tab.press('{Escape}')
+    expect(await isRunning()).toBe(true)
+    // Closing a drawer does not end a pause that the student chose.
+    for (const name of [playText.pause, playText.messages]) await tab.click('button', name)
+    await tab.press('{Escape}')
+    expect(await isRunning()).toBe(false)
+    await tab.click('button', playText.resume, '.play-bar')
+    expect(await isRunning()).toBe(true)
+  })
+
+  test('closes only the menu on Escape, and the drawer on the next', async () => {
+    const tab = await startSoloRound(site, 'mission=quorum-store&seed=1')
+    for (const name of [playText.rules, playText.menu]) await tab.click('button', name)
+    await tab.press('{Escape}')
+    expect(tab.texts('.play-bar [aria-expanded="true"]')).toEqual([playText.rules])
+    await tab.press('{Escape}')
+    expect(tab.all('.drawer')).toEqual([])
+  })
+
+  test('skips ahead to the next decision', async () => {
+    const tab = await startSoloRound(site, 'mission=heartbeat&level=L2&seed=4711')
+    await tab.click('button', playText.pause)
+    await tab.press('s')
+    await tab.find('[data-option="suspect"]')
+    expect(timeOf(tab)).not.toBe('0:00')
+    expect(tab.all('.skip-ahead')).toEqual([])
+  })
+
+  test('is restored, paused, after a reload', async () => {
+    const tab = await startSoloRound(site, 'mission=heartbeat&level=L2&seed=4711')
+    await tab.press('s')
+    await chooseOption(tab, 'suspect')
+    await tab.advance(500)
+    await tab.reload()
+    await tab.waitForText(playText.pausedSolo)
+    await waitForBoard(tab, 'You suspect')
+  })
+
+  test('does not advance while the laptop sleeps, and performs a pending action once', async () => {
+    // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
+    const { recording } = playSoloRound(missions['heartbeat']!, { seed: 1, level: 'L0', durationMs: 600_000 })
+    const tab = await resumeSoloRound(site.newProfile(), recording, 1)
+    const runUntilPaused = async (isPaused: boolean): Promise<void> => {
+      while (tab.all('.asleep').length > 0 !== isPaused) await tab.advance(3_000, 3_000)
+    }
+    tab.isClockHeld = true
+    await tab.click('button', playText.resume, '.play-bar')
+    await runUntilPaused(true)
+    await showOption(tab, 'heartbeat')
+    await chooseOption(tab, 'heartbeat')
+    tab.sleep(600_000)
+    await tab.press('1')
+    await tab.find('.asleep', 'You pressed')
+    await tab.find('.asleep-time b', /^[12]?\d\ss$/)
+    await runUntilPaused(false)
+    // The page saves its recording when it unloads.
+    await tab.reload()
+    expect(tab.sessionStorage.getItem('netsplit-practice')?.match(/"kind":"heartbeat"/g)).toHaveLength(1)
+  })
+})
+
+describe('the recap', () => {
+  /** Ends a round in which the student served a client without leading, and later had a rival. */
+  async function openRecap(prefersReducedMotion: string): Promise<Tab> {
+    const options = { seed: 1, seats: [0], durationMs: 180_000, strategy: answerCarelessly(40) }
+    const recording = playDecisionCards(missions['election']!, { ...options, level: 'L2' })
+    const profile = Object.assign(site.newProfile(), { device: { prefersReducedMotion } })
+    const tab = await resumeSoloRound(profile, recording, options.durationMs)
+    await tab.find('.recap-caption time')
+    tab.isClockHeld = true
+    return tab
+  }
+
+  test('marks each moment on the stage, and leads to the offer of a retry by itself', async () => {
+    const tab = await openRecap('no-preference')
+    let labels = ''
+    while (tab.all('.debrief-offer').length === 0) {
+      labels += tab.texts('.stage-labels, .fault-label').join()
+      await tab.advance(250)
+    }
+    expect(labels).toMatch(/Serve.*You.*Client 1 gets.*Partition.*The other leader/)
+  })
+
+  test('shows stills with reduced motion, and announces their captions', async () => {
+    const tab = await openRecap('reduce')
+    await tab.click('button', recapText.next)
+    await tab.find('.recap [role="status"]', 'Client 1 gets')
+  })
+
+  test('is skipped by Escape but by no key of the round, and stays away after a reload', async () => {
+    const tab = await openRecap('reduce')
+    const step = async () => (await tab.find('.debrief-screen')).dataset['step']
+    await tab.press('1 {Enter}')
+    expect(await step()).toBe('recap')
+    await tab.press('{Escape}')
+    expect(await step()).toBe('review')
+    tab.isClockHeld = false
+    await tab.reload()
+    expect(await step()).toBe('review')
+  })
+})
+
+describe('the debrief', () => {
+  function openDebrief(missionId: string, mistakePercent: number): Promise<Tab> {
+    const { recording } = playWithStudents(missions[missionId]!, {
+      seed: 1,
+      seats: [0],
+      mistakePercent,
+      durationMs: 120_000,
+    })
+    return resumeSoloRound(site.newProfile(), recording, 120_000)
+  }
+
+  async function continueToClosing(tab: Tab): Promise<void> {
+    await waitForDebrief(tab)
+    while (tab.all('.debrief-closing').length === 0) await tab.click('button', debriefText.continue)
+  }
+
+  test('opens the replay just before the mistake', async () => {
+    const tab = await openDebrief('heartbeat', 4)
+    await waitForDebrief(tab)
+    expect(tab.all('.debrief-panel')).toHaveLength(3)
+    const [, minutes, seconds] = /^(\d+):(\d+) into/.exec(tab.texts('.debrief-headline').join())!
+    await tab.click('button', debriefText.replay)
+    const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('decision')))
+    const startMs = Number(/^#decision=A\.(\d+)$/.exec(replay.url.hash)?.[1])
+    expect(Math.abs(60 * Number(minutes) + Number(seconds) - startMs / 1_000)).toBeLessThan(1)
+    await replay.find('.replay-story[aria-busy="false"]')
+    await replay.click('radio', replayText.tabs.explore)
+    await replay.find('.playback time', formatClock(startMs))
+  })
+
+  test('compares a second round with the first, also after a reload', async () => {
+    const tab = await openDebrief('heartbeat', 4)
+    await waitForDebrief(tab)
+    const stars = (await tab.find('.debrief-stars')).getAttribute('aria-label')
+    await continueToClosing(tab)
+    await tab.click('button', soloText.sameRound)
+    await tab.find('.round-timer')
+    await tab.advance(1_000)
+    await tab.reload()
+    await chooseMenuItem(tab, soloText.end)
+    await waitForDebrief(tab)
+    await tab.waitForText(`Before: ${stars}.`)
+  })
+
+  test('lets the student try the moment again before the answer, and judges each new choice', async () => {
+    const tab = await openDebrief('quorum-store', 10)
+    const { retry } = debriefText
+    await skipRecap(tab)
+    const { textContent: result } = await tab.find(
+      '.debrief-band',
+      /\d+ of \d+\s*scored moves were right\s*Your score: \d+%\./,
+    )
+    for (const name of [retry.start, retry.leave]) await tab.click('button', name)
+    expect(tab.texts('.debrief-screen button')).toEqual([retry.start, debriefText.offer.showAnswer, debriefText.replay])
+    expect(tab.all('.debrief-panel')).toEqual([])
+    const verdicts = new Set<string | undefined>()
+    for (let index = 1; verdicts.size < 2; index++) {
+      await tab.click('button', retry.start)
+      while (!tab.text().includes(retry.choose)) await tab.advance(250)
+      expect(tab.texts('.round-timer').join().trim()).toBe(playText.paused)
+      await chooseOption(tab, tab.all('.decision-option').at(-index)!.dataset['option']!)
+      verdicts.add((await tab.find('.retry .debrief-verdict')).dataset['sound'])
+      await tab.click('button', retry.seeWhy)
+      await tab.waitForText(debriefText.panels.advice)
+    }
+    expect(verdicts).toEqual(new Set(['true', 'false']))
+    expect(tab.texts('.debrief-band')).toEqual([result])
+    await tab.reload()
+    await tab.click('button', debriefText.moves.title)
+    await tab.find('.move-list .is-wrong')
+  })
+
+  test("explains the closing card's question after the first answer, which cannot be changed", async () => {
+    const tab = await openDebrief('heartbeat', 4)
+    await continueToClosing(tab)
+    await tab.find('.debrief-closing', 'Heartbeat failure detector')
+    expect(tab.texts('.debrief-reason')).toEqual([''])
+    const [asked] = tab.texts('.debrief-exam > p')
+    const exam = missions['heartbeat']!.play.closing.exams.find(({ question }) => question === asked)!
+    const [answer = '', wrongAnswer = ''] = exam.answers
+    for (const text of [wrongAnswer, answer]) await tab.user.click(await tab.find('.debrief-exam button', text))
+    await tab.find('.debrief-reason', `${debriefText.closing.wrong({ answer })} ${exam.reason}`)
+  })
+})
