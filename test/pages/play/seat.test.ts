@@ -36,6 +36,15 @@ describe("a student's seat", () => {
     await site.clock.advanceUntil('the new term', () => tab.all('.live-board .sr-only', 'candidate')[0])
   })
 
+  test('says that a bot plays, and returns to the student on a key press', async () => {
+    const { tab, instructor, command } = await takeSeat()
+    await command({ kind: 'bot', student: instructor.lobby.clusters[0]!.seats[2]!.student, on: true })
+    await site.clock.advance(100)
+    await tab.waitForText(texts.standIn.title)
+    await tab.press('9')
+    await expect.poll(() => site.clock.advance(1).then(() => tab.text())).not.toContain(texts.standIn.title)
+  })
+
   test('moves to a second tab and back', async () => {
     const { tab: first, code, instructor } = await takeSeat()
     const second = await first.profile.visit(`/?code=${code}`)

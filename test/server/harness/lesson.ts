@@ -3,16 +3,17 @@ import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
 import { missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { createTestClass, expectOk, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
+import type { TestClock } from './clock.ts'
 
-/** Jumps to the first round of a running lesson that is not practice, and starts it without faults. */
-export async function startGuidedRound(instructor: TestPage, plan: SessionPlan): Promise<void> {
+/** Jumps to the first round of a running lesson that is not practice, and starts it, by default without faults. */
+export async function startGuidedRound(instructor: TestPage, plan: SessionPlan, chaos = false): Promise<void> {
   const position = cuePositionsOf(plan).find(at => roundCueAt(plan, at)?.isVoted)!
   await expectOk(instructor.command({ kind: 'session-go', ...position }))
-  await expectOk(instructor.command({ kind: 'start', chaos: false }))
+  await expectOk(instructor.command({ kind: 'start', chaos }))
 }
 
 /** Opens a class and pauses its lesson on `election` in round 1, after a violation in the second of two clusters. */
-export async function pausedLesson(url: string): ReturnType<typeof createTestClass> {
+export async function pausedLesson(url: string, clock?: TestClock): ReturnType<typeof createTestClass> {
   const created = await createTestClass(url, 6)
   const { instructor, students } = created
   const plan = missionLesson('election')
@@ -24,6 +25,7 @@ export async function pausedLesson(url: string): ReturnType<typeof createTestCla
   const id = instructor.lobby.clusters[1]?.seats[2]?.student
   const culprit = students.find(page => page.all('welcome')[0]?.student === id)!
   for (const kind of ['start-election', 'become-leader']) await expectOk(culprit.act({ kind }))
+  await clock?.advanceUntil('the violation', () => instructor.all('clusterResult').some(({ causes }) => causes?.length))
   await instructor.first('clusterResult', ({ causes }) => Boolean(causes?.length))
   await expectOk(instructor.command({ kind: 'pause' }))
   return created

@@ -1,0 +1,179 @@
+import { describe, expect, test } from 'vitest'
+import { DAY_MS } from '#server/ownership/wall-clock.ts'
+import { cueAt, cuePositionsOf, isChallengeCue } from '#shared/lesson/sessions/cues.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { texts as betweenText } from '#text/between-rounds'
+import { texts as homeText } from '#text/class-home'
+import { texts } from '#text/instructor'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as sheetTitles } from '#text/lesson/sheets/titles'
+import { texts as electionText } from '#text/missions/election'
+import { texts as projectorText } from '#text/projector'
+import { texts as sessionText } from '#text/session'
+import { texts as sheetText } from '#text/sheet'
+import { texts as voteText } from '#text/vote'
+import { pausedLesson, startGuidedRound } from '../../server/harness/lesson.ts'
+import { setUpSite } from '../harness/site.ts'
+import {
+  advanceUntilShown,
+  openClass,
+  openPausedRound,
+  pressSpaceFor,
+  setAdvanced,
+  showDrawerSection,
+  withPages,
+} from './steps.ts'
+
+describe('the instructor view after a round', () => {
+  let aheadMs = 0
+  const site = setUpSite(() => ({ wallMs: () => Date.now() + aheadMs }))
+  const VIOLATION = electionText.invariants['quorum-to-lead'].sentence({
+    node: 'C',
+    term: 1,
+    count: 1,
+    nodes: 3,
+    voters: [],
+    majority: 2,
+  })
+
+  /** Opens the debrief of a lesson's first round, which had a violation in Plover. */
+  async function openDebrief() {
+    const created = withPages(site, await pausedLesson(site.url, site.clock))
+    await created.endRound()
+    return { ...created, view: await created.openView() }
+  }
+
+  test("shows a cluster's first violation when it is clicked", async () => {
+    const { view } = await openDebrief()
+    await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
+    await view.find('.cluster-summary', VIOLATION)
+    await view.find('a[href*="#cause="]', betweenText.openReplay)
+  })
+
+  test('links to the moment of a violation in the replay', async () => {
+    const { view } = await openDebrief()
+    await setAdvanced(view)
+    await view.user.click(await view.find('a', texts.debrief.watchIt))
+    const replay = view.profile.tabs[1]!
+    await replay.find('.seq-drawing')
+    await replay.press('{End}{ArrowLeft}')
+    await replay.find('.story-step-sentence', VIOLATION)
+  })
+
+  test('has the results after a restart, briefs the class again, and closes it', async () => {
+    const { view } = await openPausedRound(site, 1)
+    for (const name of [viewText.bar.end, viewText.bar.confirmEnd]) await view.click('button', name)
+    await view.waitForText(betweenText.debriefTitle({ round: 1 }))
+    await setAdvanced(view)
+    await site.restart()
+    await view.reload()
+    await view.findByRole('rowheader', { name: /Heron/ })
+    const { href } = await view.findControl<HTMLAnchorElement>('link', texts.debrief.watchOf({ cluster: 'Heron' }))
+    expect((await fetch(href.replace('/replay/', '/api/recordings/'))).status).toBe(200)
+    await showDrawerSection(view, 'round')
+    await view.click('button', sessionText.next.brief)
+    await view.find('.frame-next', sessionText.next.start)
+    await view.click('button', frameText.home)
+    await view.find('.past-lessons')
+    await view.user.click(await view.find('.topbar .menu > button'))
+    for (const name of [texts.bar.close, texts.bar.reallyClose]) await view.click('button', name)
+    await view.waitForText(texts.link.over)
+  })
+
+  describe('the class home', () => {
+    test('follows the last step, and starts a lesson whose rounds have one number everywhere', async () => {
+      const { view, instructor, command, openProjector } = await openDebrief()
+      await command({ kind: 'session-go', ...cuePositionsOf(missionLesson('election')).at(-1)! })
+      await pressSpaceFor(view, sessionText.next.end)
+      const invariant = electionText.invariants['quorum-to-lead'].name
+      await view.waitForText(homeText.firstViolation({ invariant, cluster: 'Plover', atMs: 0 }))
+      const projector = await openProjector()
+      instructor.clearReceived()
+      await pressSpaceFor(view, homeText.start)
+      const { running } = await instructor.first('session', update => update.running !== null)
+      await startGuidedRound(instructor, running!.plan)
+      await view.find('.frame-step b', frameText.phases.round({ n: 2 }))
+      await projector.waitForText(projectorText.roundTitle({ n: 2 }))
+    })
+
+    test('can be visited during a lesson, which ends early only after a confirmation', async () => {
+      const { view } = await openDebrief()
+      await view.click('button', frameText.home)
+      await pressSpaceFor(view, homeText.backToLesson)
+      await view.waitForText(betweenText.debriefTitle({ round: 1 }))
+      await view.click('button', frameText.end.label)
+      await view.click('button', frameText.end.label, 'dialog')
+      await view.click('button', homeText.single)
+      await view.findByRole('radio', { name: new RegExp(texts.activities.single[0]), checked: true })
+    })
+
+    test('opens the survey between lessons', async () => {
+      const { view, command, code } = await openDebrief()
+      await command({ kind: 'session', plan: null })
+      const student = await site.visit(`/play?code=${code}#name=Ann`)
+      await view.find('.past-lessons')
+      await view.click('button', voteText.key)
+      await view.click('radio', voteText.kinds.survey)
+      await view.user.click(await view.find('.ask-sitting button', 'Open'))
+      await student.waitForText('Question 1 of 8')
+    })
+
+    test('lists the worksheet that the last slide assigned, to which students are led', async () => {
+      const { command, endRound, join, openView } = await openClass(site)
+      const [student, view] = [await join(), await openView()]
+      const positions = cuePositionsOf(firstLesson)
+      await command({ kind: 'session', plan: firstLesson })
+      // A practice round has no number, so it must not shift the round for which the worksheet is handed in.
+      const practice = positions.find(at => cueAt(firstLesson, at)?.kind === 'round')!
+      await command({ kind: 'session-go', ...practice }, { kind: 'start', chaos: true })
+      await endRound()
+      await view.find('.frame-step b', frameText.phases.round({ n: 1 }))
+      const challenge = positions.find(at => isChallengeCue(cueAt(firstLesson, at)))!
+      await command({ kind: 'session-go', ...challenge }, { kind: 'start', chaos: true })
+      await view.find('h2', viewText.attention.notStarted)
+      await command({ kind: 'resume' })
+      await advanceUntilShown(site, view, 'h2', viewText.attention.onTarget({ count: 0, all: 1 }))
+      await endRound()
+      await command({ kind: 'session-go', ...positions.at(-1)! })
+      const { href } = await student.find<HTMLAnchorElement>('.shown-words a')
+      await pressSpaceFor(view, sessionText.next.end)
+      await view.find('.home-work p', new RegExp(`${sheetTitles.reflection}.*0 of 1`))
+      await student.waitForNone('.shown-words')
+      expect(await student.findControl('link', sheetTitles.reflection)).toHaveProperty('href', href)
+      await student.goto(href)
+      await student.user.click(await student.find('.ws-questions input'))
+      await student.fill(await student.find('textarea'), 'Any two majorities overlap.')
+      for (const name of [sheetText.handIn.first, sheetText.handIn.anyway]) await student.click('button', name)
+      await student.waitForText(new RegExp(sheetText.handIn.at({ time: '.+' })))
+      await view.advance(10_000)
+      await view.find('.home-work p', new RegExp(`${sheetTitles.reflection}.*1 of 1`))
+    })
+  })
+
+  describe('a day after a lesson that nobody ended', () => {
+    async function openFromStartPage() {
+      const { instructor, openView } = withPages(site, await pausedLesson(site.url, site.clock))
+      const view = await openView()
+      await view.find('.frame-next')
+      await view.goto('/')
+      aheadMs += DAY_MS
+      await view.click('link', 'Distributed systems')
+      return { view, instructor }
+    }
+
+    test("reaches the story of yesterday's violation with the second click", async () => {
+      const { view } = await openFromStartPage()
+      await view.click('link', homeText.replayOf({ round: 1 }))
+      await view.profile.tabs[1]!.find('.replay-story .seq-drawing')
+      await view.profile.tabs[1]!.waitForText('Plover')
+    })
+
+    test('starts the next lesson with the second click, where students join', async () => {
+      const { view, instructor } = await openFromStartPage()
+      await view.click('button', homeText.start)
+      await view.find('.join-code')
+      await expect.poll(() => instructor.all('session').at(-1)?.running?.plan.mission.missionId).toBe('lease')
+    })
+  })
+})

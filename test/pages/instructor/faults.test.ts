@@ -1,0 +1,207 @@
+import { describe, expect, test } from 'vitest'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { missions } from '#shared/missions/index.ts'
+import { texts as commonText } from '#text/common'
+import { texts as faultText } from '#text/faults'
+import { texts } from '#text/instructor'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as refusalText } from '#text/refusals'
+import { texts as sessionText } from '#text/session'
+import { endedFaultIds, startedFaults } from '../../server/harness/chaos.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
+
+const { partition, loss, latency, crash, ring } = faultText.types
+const ALL = [...'ABCDE']
+const activeIn = (cluster: string, count: number): string => viewText.faults.active({ cluster, count })
+
+describe('injecting faults', () => {
+  const site = setUpSite()
+
+  async function openFaults(studentCount = 0, hasFaultPlan = false) {
+    const round = await openPausedRound(site, studentCount, 'election', hasFaultPlan)
+    await showSection(round.view, 'faults')
+    return round
+  }
+
+  test('starts each of the four faults in all clusters with one click, and heals it in all with one', async () => {
+    const { view, instructor } = await openPausedRound(site, 6)
+    const titles = [partition, loss, latency, crash].map(({ title }) => title)
+    for (const title of titles) await view.user.click(await view.find('.quick-fault', title))
+    await view.find('.cluster-row .mini-partition')
+    for (const title of titles) await heal(view, title)
+    await view.waitForText(viewText.stage.healed({ count: 2 }))
+    for (const cluster of [0, 1]) {
+      await expect.poll(() => endedFaultIds(instructor, cluster)).toHaveLength(4)
+      expect(startedFaults(instructor, cluster)).toMatchObject([
+        { type: 'partition' },
+        { type: 'loss', params: { from: ALL, to: ALL } },
+        { type: 'latency' },
+        { type: 'crash' },
+      ])
+    }
+  })
+
+  test("starts a fault from its form and one from a node's menu, and heals each alone", async () => {
+    const { view } = await openFaults()
+    await openFault(view, 'partition')
+    await view.select(viewText.faults.lasts, viewText.faults.untilHealed)
+    await view.click('button', viewText.faults.start)
+    await view.find('.fault-chip', viewText.faults.untilHealed)
+    await view.find('.stage-twin li', `${partition.title}:`)
+    await view.user.click(await view.find('[data-node="C"]'))
+    await view.click('menuitem', viewText.menu.crash)
+    await view.find('.stage-twin li', new RegExp(`^C, .*${commonText.stage.states.crashed}`))
+    await view.waitForText(activeIn('Heron', 2))
+    await heal(view, partition.title)
+    await view.waitForNone('.stage-twin li', `${partition.title}:`)
+    await view.waitForText(activeIn('Heron', 1))
+    await heal(view, crash.title)
+    await view.waitForText(activeIn('Heron', 0))
+  })
+
+  test('starts a preset on the random nodes that its preview named', async () => {
+    const { view } = await openFaults()
+    await openFault(view, 'partition')
+    await view.user.hover(await view.find('.preset', partition.presets.isolateLeader))
+    await view.find('.fault-preview b', new RegExp(partition.sentence({ side: ['[A-E]'] })))
+    await view.waitForText(partition.compositionHelp)
+    const halves = await view.find('.preset', partition.presets.halves)
+    await view.user.hover(halves)
+    const sentence = new RegExp(partition.sentence({ side: ['(.)', '(.)'] }))
+    const side = sentence.exec((await view.find('.fault-preview b', sentence)).textContent)!.slice(1)
+    await view.user.click(halves)
+    await view.find('.fault-chip', side.join(' '))
+  })
+
+  test('applies a fault to the selected cluster or to all, as its form says', async () => {
+    const { view, instructor } = await openFaults(6)
+    const all = viewText.faults.allOf({ count: 2 })
+    await view.click('radio', viewText.faults.only({ cluster: 'Heron' }))
+    await openFault(view, 'ring')
+    await view.waitForText(viewText.faults.appliesTo({ where: 'Heron' }))
+    await view.click('button', ring.presets.ring)
+    await view.waitForText(activeIn('Heron', 1))
+    await openFault(view, 'crash')
+    await view.click('radio', all)
+    await view.waitForText(viewText.faults.appliesTo({ where: all }))
+    await view.click('button', crash.presets.minority)
+    await expect
+      .poll(() => [0, 1].map(cluster => startedFaults(instructor, cluster).map(({ type }) => type)))
+      .toEqual([['ring', 'crash'], ['crash']])
+  })
+
+  test('disables clock faults, with a reason, in a mission that does not allow them', { tags: 'slow' }, async () => {
+    const { view } = await openFaults()
+    for (const type of ['clock-bump', 'clock-strobe', 'clock-drift']) {
+      await openFault(view, type)
+      await view.find('.fault-preview', refusalText.reasons['bent-clocks'])
+      for (const selector of ['.preset', '.palette-start .button'])
+        await view.user.click(await view.find(`${selector}[aria-disabled="true"]`))
+      await view.press('{Escape}')
+    }
+    // Another fault is the only active one, so the earlier ones never started.
+    await view.user.click(await view.find('.quick-fault', crash.title))
+    await view.find('.fault-chip', crash.title)
+    await view.waitForText(activeIn('Heron', 1))
+  })
+
+  describe('a fault plan', { tags: 'slow' }, () => {
+    const expectCount = (view: Tab, selector: string, count: number) =>
+      expect.poll(() => view.all(selector).length).toBe(count)
+
+    test('is saved as a file, refused with the place of an error, and run in all clusters', async () => {
+      const { view, instructor, command } = await openFaults(6)
+      await openFault(view, 'crash')
+      await view.click('button', crash.presets.minority)
+      await view.find('.fault-chip', crash.title)
+      const file = await view.download(texts.plans.saveLong)
+      expect(file.name).toBe('distributed-systems-round-1-heron.plan.json')
+      expect(parsePlan(missions, await file.text())).toMatchObject({
+        ok: true,
+        plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
+      })
+      await heal(view, crash.title)
+
+      const broken = new File([(await file.text()).replace('30000', '"long"')], 'broken.json')
+      await view.user.upload(await view.find('.script input'), broken)
+      await view.find('.script-loaded[role="alert"]', 'broken.json: steps[0].durationMs')
+      await view.user.upload(await view.find('.script input'), file)
+      await expectCount(view, '.band-planned', 1)
+      await view.click('button', texts.plans.run)
+      await command({ kind: 'resume' })
+      await site.clock.advanceUntil('the second crash', () => startedFaults(instructor, 1)[1])
+      await expectCount(view, '.band-planned', 0)
+      await expectCount(view, '.band-ran', 2)
+    })
+
+    test('has its steps moved, removed, added and restored, and stays edited after a reload', async () => {
+      const { view, instructor } = await openFaults(0, true)
+      await expectCount(view, '.band-edit', 3)
+      view.all('.band-edit')[0]!.focus()
+      await view.press('{Enter}')
+      const at = (clock: string): string => texts.plans.edit.at({ what: partition.title, clock })
+      const [, minute, second] = new RegExp(at('(\\d):(\\d\\d)')).exec(view.text())!
+      const atMs = (60 * Number(minute) + Number(second)) * 1_000
+      await view.press('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}')
+      await view.waitForText(at(formatClock(atMs - 20_000, 'm:ss')))
+      await view.click('button', texts.plans.edit.later)
+      await view.waitForText(at(formatClock(atMs - 10_000, 'm:ss')))
+      await view.click('button', texts.plans.edit.remove)
+      await expectCount(view, '.band-edit', 2)
+      await view.click('button', texts.plans.edit.undo)
+      await expectCount(view, '.band-edit', 3)
+      await openFault(view, 'latency')
+      await view.select(viewText.faults.when, '120000')
+      await view.click('button', viewText.faults.start)
+      await instructor.first('facts', ({ plans }) => JSON.stringify(plans ?? []).includes('"latency"'))
+      await view.reload()
+      await showSection(view, 'faults')
+      await expectCount(view, '.band-edit', 4)
+    })
+
+    test('is shared by a link', async () => {
+      const { view } = await openFaults(0, true)
+      await view.click('button', texts.plans.linkLong)
+      const link = new URL((await view.findControl<HTMLInputElement>('textbox', '', 'dialog')).value)
+      const other = await site.visit(link.pathname + link.hash)
+      const title = texts.plans.savedTitle({ title: 'Distributed systems', round: 1, cluster: 'Heron' })
+      await other.waitForText(texts.plans.comesAlong({ title }))
+      expect(other.url.hash).toBe('')
+      await other.click('button', texts.open.button)
+      await other.select(texts.setup.mission, 'election')
+      await setAdvanced(other)
+      await other.click('button', texts.setup.useLink({ title }))
+      await other.waitForText(texts.setup.ofFile({ plan: title, faults: texts.setup.faults({ count: 3 }) }))
+      await (await site.visit('/instructor#plan=AAAA')).waitForText(texts.plans.brokenLink)
+    })
+
+    test('of random faults is chosen before the round, and runs until it is cancelled', async () => {
+      const { openView, instructor, command } = await openClass(site)
+      await command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
+      const view = await openView()
+      await view.click('radio', texts.activities.single[0])
+      await setAdvanced(view)
+      await view.click('radio', texts.setup.who.random)
+      await view.findByRole('radio', { name: texts.setup.who.random, checked: true })
+      for (const name of [sessionText.next.brief, sessionText.next.start]) await view.click('button', name)
+      await showSection(view, 'faults')
+      await expect.poll(() => view.all('.band-planned').length).toBeGreaterThan(5)
+      await site.clock.advanceUntil('a fault', () => startedFaults(instructor)[0])
+      await command({ kind: 'pause' })
+      // The server decides which plan runs, whatever this browser has stored.
+      view.profile.localStorage.setItem('netsplit-host-plan', 'off')
+      await view.reload()
+      await showSection(view, 'faults')
+      await expect.poll(() => view.all('.band-planned').length).toBeGreaterThan(2)
+      await view.click('button', texts.plans.cancel({ where: 'Heron' }))
+      await expectCount(view, '.band-planned', 0)
+      await view.reload()
+      await showSection(view, 'faults')
+      await view.find('.band-ran')
+      expect(view.all('.band-planned')).toEqual([])
+    })
+  })
+})

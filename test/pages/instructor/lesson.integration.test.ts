@@ -1,0 +1,249 @@
+import { describe, expect, test } from 'vitest'
+import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { texts as betweenText } from '#text/between-rounds'
+import { texts } from '#text/instructor'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts as cardIndex } from '#text/lesson/card-index'
+import { texts as heartbeatText } from '#text/missions/heartbeat'
+import { texts as playText } from '#text/play'
+import { texts as projectorText } from '#text/projector'
+import { texts as puzzleText } from '#text/puzzle-step'
+import { texts as quorumPuzzles } from '#text/puzzles/quorum-store'
+import { texts as sessionText } from '#text/session'
+import { texts as scriptText } from '#text/session-scripts'
+import { texts as stageText } from '#text/stages'
+import { texts as debriefText } from '#text/student-debrief'
+import { texts as voteText } from '#text/vote'
+import { expectOk, until } from '../../server/harness/classroom.ts'
+import { setUpSite } from '../harness/site.ts'
+import {
+  advanceUntilShown,
+  openClass,
+  pressSpaceFor,
+  showDrawerSection,
+  showSection,
+  stepThroughStory,
+} from './steps.ts'
+
+const { next, results, steps, edit, choose } = sessionText
+
+describe('a lesson', () => {
+  const site = setUpSite()
+
+  test('runs with Space alone, from the lobby to the chart with arrows', async () => {
+    const { instructor, students, command, openView, openProjector } = await openClass(site, 2)
+    const ada = students[0]!
+    const script = scriptText.missions['quorum-store']
+    await command({ kind: 'stand-in', afterS: 0 })
+    const [view, projector] = [await openView(), await openProjector()]
+    async function start(title: string, label: string): Promise<void> {
+      await pressSpaceFor(view, label)
+      await until('the round', () => instructor.lobby.phase === 'round')
+      await projector.find('h1', title)
+      await command({ kind: 'speed', speed: 4 })
+    }
+    async function playUntilStep(name: string): Promise<void> {
+      await until('the round to run', () => !instructor.lobby.paused)
+      // Long steps spare the page most of its updates.
+      while (instructor.lobby.phase === 'round') await site.clock.tick(500)
+      await view.find('.frame-step b', name)
+    }
+
+    await pressSpaceFor(view, next.puzzle, next.predict, next.uncover, next.brief)
+    await view.find('.frame-prompt', script.rules)
+    await start(projectorText.practice, next.practice)
+    await view.find('.frame-prompt', script.practice)
+    await playUntilStep(frameText.phases.round({ n: 1 }))
+    expect(ada.all('result')).toEqual([])
+
+    await view.find('.runbook-list li', /1:55.*minority/)
+    await start(projectorText.roundTitle({ n: 1 }), next.start)
+    await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
+    await view.press(' ')
+    const { question: asked } = await ada.first(
+      'question',
+      ({ question }) => question?.text.includes('minority') === true,
+    )
+    expect(asked?.correctAnswer).toBeNull()
+    for (const [index, student] of students.entries())
+      student.room.send('answer', { seq: 1, question: asked?.n, option: 2 * index, confidence: null })
+    await view.waitForText(voteText.advice.talk({ percent: 50 }))
+    await pressSpaceFor(view, voteText.again, next.votes, next.answer)
+    await ada.first('question', ({ question }) => question?.disclosure === 'answer')
+    await pressSpaceFor(view, viewText.bar.resume)
+    await playUntilStep(steps.debrief)
+    await projector.find('.result-mark')
+    expect(projector.all('.result-previous')).toEqual([])
+
+    await pressSpaceFor(view, results.cause, next.vote, next.answer)
+    await view.find('.notes', asked!.options[0])
+    expect(await stepThroughStory(view, projector, cardIndex.silence.title)).toContain('what-if')
+    await pressSpaceFor(view, cardIndex.silence.title, cardIndex.quorum.title, next.brief)
+    await view.find('.frame-prompt', script.agree)
+
+    // The students served nobody in round 1. Bots do better in their place, so the cluster moves on the chart.
+    for (const student of students) await student.leave()
+    await until('the empty seats', () => instructor.lobby.here === 0)
+    await start(projectorText.roundTitle({ n: 2 }), next.start)
+    await playUntilStep(steps.compare)
+    await projector.find('.result-change .result-arrow')
+    await projector.waitForText(projectorText.chart.harder)
+    await view.find('.frame-prompt', script['compare-stages'])
+    await view.find('.frame-next', 'CAP')
+  })
+
+  test('of a single round leads through a second vote and two stories to the next round', async () => {
+    const { instructor, students, endRound, openView } = await openClass(site, 2)
+    const view = await openView()
+    await view.click('radio', texts.activities.single[0])
+    await pressSpaceFor(view, next.brief, next.start)
+    await until('the round', () => instructor.lobby.phase === 'round')
+    // Nobody has made a mistake, so the class discusses a bot's.
+    await endRound()
+    await pressSpaceFor(view, results.cause)
+    await view.waitForText(betweenText.answerAloud)
+    await pressSpaceFor(view, next.vote)
+    const { question } = await instructor.first('question', message => message.question !== null)
+    const right = question!.correctAnswer!.option
+    for (const [index, student] of students.entries())
+      student.room.send('answer', { seq: 1, question: question?.n, option: (right + index) % 3, confidence: null })
+    await view.waitForText(betweenText.areRight({ right: 1, total: 2 }))
+    await pressSpaceFor(view, voteText.again, next.answer)
+    await students[0]!.first('question', message => message.question?.correctAnswer?.option === right)
+    expect((await stepThroughStory(view, view, next.round)).join(' ')).toMatch(/what-if .* result$/)
+    await pressSpaceFor(view, next.round)
+    await view.find('.frame-next', next.start)
+  })
+
+  test('is timed, follows its runbook, and asks a question of the debrief on all screens', async () => {
+    const { command, endRound, join, openView, openProjector } = await openClass(site)
+    const [student, view, projector] = [await join(), await openView(), await openProjector()]
+    const { cue } = heartbeatText.lesson.runbook[1]
+    const { question, answers } = heartbeatText.lesson.questions[1]
+    const { poll, already } = controlText
+    await command({ kind: 'set-up', missionId: 'heartbeat', level: 'L3', clusterSize: 3 }, { kind: 'brief' })
+    await view.find('.runbook-list li', `${cue} ${already.itself}`)
+    expect(view.all('.runbook-list li')).toHaveLength(5)
+    await command({ kind: 'start', chaos: true }, { kind: 'session', plan: missionLesson('heartbeat') })
+    await showSection(view, 'lesson')
+    await view.find('.frame-step', new RegExp(`${frameText.onTime}.*${frameText.phases.round({ n: 1 })}`))
+    await view.waitForText(controlText.next({ instruction: cue }))
+    await command({ kind: 'speed', speed: 10 })
+    await advanceUntilShown(site, view, '.runbook', `${cue} ${already.now}`)
+    await endRound()
+
+    await view.find('.frame-step b', steps.debrief)
+    await showDrawerSection(view, 'questions')
+    for (const name of [`${poll.this}: ${question}`, poll.sendAfter]) await view.click('button', name)
+    await student.findByRole('heading', { name: question })
+    await student.press('3')
+    await student.waitForText(playText.questionAnswered)
+    await view.find('dialog', poll.answered({ answered: 1, total: 1 }))
+    await view.click('button', poll.show)
+    await projector.waitForText(answers[2])
+    await student.find('.vote', voteText.own)
+    await view.click('button', poll.takeOff)
+    await student.waitForNone('.vote')
+    if ((await student.find('.debrief-screen')).dataset['step'] === 'recap') await student.press('{Escape}')
+    await student.user.click(await student.find('.debrief-more'))
+    await student.findByRole('heading', { name: debriefText.inClass.questions })
+  })
+
+  test('lets a class set its sliders before the instructor runs the challenge', async () => {
+    const { instructor, students, endRound, openView, openProjector } = await openClass(site, 1)
+    const [view, projector] = [await openView(), await openProjector()]
+    for (const name of [texts.activities.single[0], stageText.names.challenge]) await view.click('radio', name)
+    await until('the stage', () => instructor.lobby.stage === 'challenge')
+    await view.click('button', next.brief)
+    await projector.findByRole('list', { name: stageText.goal })
+    await view.click('button', next.start)
+    await until('the waiting round', () => instructor.lobby.phase === 'round' && instructor.lobby.paused)
+    await expectOk(students[0]!.act({ kind: 'set-quorum-sizes', readQuorum: 4, writeQuorum: 2 }))
+    await pressSpaceFor(view, stageText.run)
+    await until('the round to run', () => !instructor.lobby.paused)
+    await site.clock.advanceUntil('a value of each objective', () =>
+      students[0]!
+        .all('metrics')
+        .at(-1)
+        ?.challenge?.objectives.every(({ value }) => value !== null),
+    )
+    await endRound()
+    await projector.find('th', stageText.violations)
+  })
+
+  test('gets a puzzle of the instructor’s choice in the editor', async () => {
+    const view = await (await openClass(site)).openView()
+    for (const name of [edit.open, edit.addCue, sessionText.cues.puzzle]) await view.click('button', name)
+    await view.select(edit.puzzle, 'second-opinion')
+    await view.click('button', edit.start)
+    await view.waitForNone('dialog')
+    await pressSpaceFor(view, next.puzzle)
+    await view.find('.preview', puzzleText.title(quorumPuzzles.staleRead.secondOpinion))
+  })
+
+  test('with own material is written, saved as a file, opened in a second class, presented and voted on', async () => {
+    const question = 'What is a majority of five?'
+    const why = 'Two groups of three share a node.'
+    const author = await (await openClass(site)).openView()
+    await author.click('button', edit.open)
+    await author.fill(edit.name, 'Tuesday')
+    await author.click('button', edit.addSlide)
+    await author.user.paste('Why majorities?')
+    await author.fill(edit.markdown, 'Any two majorities overlap.')
+    await author.find('.text-slide', 'Any two majorities')
+    await author.click('button', edit.addQuestion)
+    await author.user.paste(question)
+    await author.press('{Escape}')
+    await author.reload()
+    for (const name of [edit.openDraft, edit.file]) await author.click('button', name)
+    await author.waitForText(controlText.poll.needs)
+    await author.fill(controlText.poll.option({ n: 1 }), 'Two')
+    await author.fill(controlText.poll.option({ n: 2 }), 'Three')
+    await author.select(voteText.right, 'Three')
+    await author.fill(voteText.why, why)
+    for (const name of [edit.discard, edit.undo, edit.file]) await author.click('button', name)
+    const file = await until('the file', () => author.downloads[0])
+
+    const { join, openView, openProjector } = await openClass(site)
+    const [student, view, projector] = [await join(), await openView(), await openProjector()]
+    const upload = async (chosen: File) => view.user.upload(await view.find('dialog input[type=file]'), chosen)
+    await view.click('button', choose.other)
+    await upload(file)
+    await view.waitForText(choose.material({ slides: 1, questions: 1 }))
+    const { badLine, inCue, max } = sessionText.wrong
+    for (const [good, bad, error] of [
+      ['"first",', '"first"', badLine({ line: 4 })],
+      ['"option": 1', '"option": 4', `${inCue({ step: 2, cue: 2 })}: "right.option" ${max.number({ bound: 1 })}`],
+    ] as const) {
+      await upload(new File([(await file.text()).replace(good, bad)], 'bad.json'))
+      await view.waitForText(`bad.json: ${error}`)
+    }
+    await view.click('button', choose.start({ title: 'Tuesday' }))
+    await view.find('.activity-panel > h2', 'Tuesday')
+    await view.click('button', texts.activities.print)
+    await expect.poll(() => view.printouts[0]).toMatch(new RegExp(`Any two majorities.*${voteText.right}: Three`, 's'))
+
+    await pressSpaceFor(view, next.text)
+    for (const tab of [projector, student]) await tab.find('.text-slide', 'Any two majorities')
+    await view.click('button', edit.title)
+    await view.fill(edit.slideTitle, 'Why quorums?')
+    await view.click('button', edit.apply)
+    await projector.waitForText('Why quorums?')
+    await view.waitForNone('dialog')
+
+    await pressSpaceFor(view, next.question)
+    await student.click('button', 'Three')
+    await view.waitForText(betweenText.areRight({ right: 1, total: 1 }))
+    await pressSpaceFor(view, next.votes, next.answer)
+    for (const tab of [projector, student]) await tab.waitForText(why)
+    await pressSpaceFor(view, next.puzzle)
+    await view.click('button', next.skipVote)
+    await pressSpaceFor(view, next.practice)
+    await view.find('.stage')
+    await view.press('f')
+    await view.select(controlText.poll.ready, question)
+    expect(await view.findControl('textbox', controlText.poll.option({ n: 2 }))).toHaveProperty('value', 'Three')
+  })
+})

@@ -1,0 +1,134 @@
+import { describe, expect, test } from 'vitest'
+import { texts } from '#text/instructor'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts as playText } from '#text/play'
+import { texts as projectorText } from '#text/projector'
+import { texts as sessionText } from '#text/session'
+import { texts as stageText } from '#text/stages'
+import { expectOk, until } from '../../server/harness/classroom.ts'
+import { setUpSite } from '../harness/site.ts'
+import { openClass, pressSpaceFor, setAdvanced } from './steps.ts'
+
+const { people, share } = controlText
+
+describe("the instructor's lobby", () => {
+  const site = setUpSite()
+
+  async function openLobby(studentCount = 0) {
+    const created = await openClass(site, studentCount)
+    const view = await created.openView()
+    await view.waitForText(texts.roster.joined({ students: studentCount }))
+    const startedPlan = async () =>
+      (await created.instructor.first('session', ({ running }) => running !== null)).running?.plan
+    return { ...created, view, startedPlan }
+  }
+
+  test('renames a student after a click on the name', async () => {
+    const { view } = await openLobby(2)
+    await view.user.click(view.getByText('Student 2'))
+    await view.fill(people.name({ name: 'Student 2' }), 'Swift Lark')
+    await view.click('button', people.rename)
+    await view.find('.seating', 'Swift Lark')
+  })
+
+  test('removes one student, or after a confirmation all who came later from the same address', async () => {
+    const { view, students } = await openLobby(4)
+    for (const name of [texts.roster.manage, 'Student 1', people.back, 'Student 2', people.remove])
+      await view.click('button', name)
+    await view.click('button', people.reallyRemove({ name: 'Student 2' }))
+    await view.waitForText(texts.roster.joined({ students: 3 }))
+    await until('the connection to close', () => students[1]?.closed)
+    for (const name of ['Student 3', people.remove, people.removeAlike]) await view.click('button', name)
+    await view.click('button', people.reallyRemoveAlike({ names: 2, here: 2 }))
+    await view.waitForText(texts.roster.joined({ students: 1 }))
+    expect(students[0]?.closed).toBeNull()
+  })
+
+  test('remembers Advanced after a reload, and sets the number of nodes there', async () => {
+    const { view, instructor } = await openLobby()
+    expect(view.queryByRole('radiogroup', { name: texts.setup.helpLevel })).toBeNull()
+    await setAdvanced(view)
+    await view.reload()
+    await view.findByRole('radiogroup', { name: texts.setup.helpLevel })
+    await view.click('radio', '3')
+    await expect.poll(() => instructor.lobby.clusterSize).toBe(3)
+  })
+
+  test('preselects the first lesson, and the mission lesson when another mission is chosen', async () => {
+    const { view, instructor, startedPlan } = await openLobby()
+    await view.findByRole('radio', { name: new RegExp(texts.activities.first[0]), checked: true })
+    await view.select(texts.setup.mission, 'lease')
+    await until('the mission', () => instructor.lobby.missionId === 'lease')
+    await view.user.click(
+      await view.findByRole('radio', { name: new RegExp(texts.activities.mission[0]), checked: true }),
+    )
+    await pressSpaceFor(view, sessionText.next.puzzle)
+    expect((await startedPlan())?.mission.missionId).toBe('lease')
+    await until('the puzzle', () => instructor.lobby.shown?.puzzle?.includes('gc-pause'))
+  })
+
+  test('offers the saved version of the first lesson', { tags: 'slow' }, async () => {
+    const { view, startedPlan } = await openLobby()
+    await view.click('button', sessionText.edit.open)
+    await view.waitForText(sessionText.step({ name: stageText.names.guided, minutes: 6 }))
+    await view.fill(sessionText.edit.name, 'Week one')
+    await view.click('button', sessionText.edit.save)
+    await view.press('{Escape}')
+    await view.findByRole('radio', { name: /^Week one/, checked: true })
+    await view.click('button', sessionText.next.puzzle)
+    expect((await startedPlan())?.title).toBe('Week one')
+  })
+
+  test('keeps the first lesson and removes its faults if only the instructor injects any', async () => {
+    const { view, startedPlan } = await openLobby()
+    await setAdvanced(view)
+    await view.click('radio', texts.setup.who.none)
+    await setAdvanced(view, false)
+    await pressSpaceFor(view, sessionText.next.puzzle)
+    expect(await startedPlan()).toMatchObject({ ready: 'first', mission: { faults: 'none' } })
+  })
+
+  test("hides the co-instructor's link until it is asked for", async () => {
+    const { view, instructor } = await openLobby()
+    const key = (await instructor.first('instructorWelcome')).links!.coInstructor
+    const links = () =>
+      view
+        .getAllByRole<HTMLInputElement>('textbox')
+        .map(({ value }) => value)
+        .join()
+    await view.user.click(await view.find('.topbar .menu > button'))
+    await view.click('button', share.title)
+    expect(await view.findAllByRole('textbox')).toHaveLength(1)
+    expect(links()).not.toContain(key)
+    await view.click('button', `${share.show}: ${share.co}`)
+    expect(links()).toContain(key)
+  })
+
+  test('opens the projector view in a new tab', async () => {
+    const { view } = await openLobby(1)
+    await view.click('link', share.openProjector)
+    await view.profile.tabs[1]!.waitForText(projectorText.here({ here: 1, seats: 5 }).replaceAll('*', ''))
+  })
+
+  test('shows the table that a student enters in the lobby or in the briefing', { tags: 'slow' }, async () => {
+    const { view, students, join, command } = await openLobby(9)
+    const { table } = playText
+    await expectOk(students[0]!.chooseTable(7))
+    await expectOk(students[1]!.chooseTable(8))
+    const student = await join()
+    async function enter(value: string, feedback: string): Promise<void> {
+      await student.fill(table.label, value)
+      await student.press('{Enter}')
+      await student.waitForText(feedback)
+    }
+    await enter('seven', table.invalid({ max: 999 }))
+    await enter('6', table.alone({ table: 6 }))
+    await enter('7', table.together({ table: 7, names: ['Student 1'] }))
+    await command({ kind: 'brief' })
+    await student.click('button', table.open)
+    await student.find('dialog', table.together({ table: 7, names: ['Student 1'] }))
+    await enter('', table.hint)
+    await enter('8', table.together({ table: 8, names: ['Student 2'] }))
+    await view.find('.seating > div', /Tables? (7 and )?8.*Brisk Otter/)
+  })
+})

@@ -1,0 +1,240 @@
+import { describe, expect, test } from 'vitest'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { texts as faultText } from '#text/faults'
+import { texts } from '#text/instructor'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts as electionText } from '#text/missions/election'
+import { texts as heartbeatText } from '#text/missions/heartbeat'
+import { texts as resultText } from '#text/results'
+import { texts as errorText } from '#text/server-errors'
+import { texts as sessionText } from '#text/session'
+import { texts as voteText } from '#text/vote'
+import { startedFaults } from '../../server/harness/chaos.ts'
+import { expectOk, factsOf, joinAt, startRound, until } from '../../server/harness/classroom.ts'
+import { leadWithoutMajority, startLargeClass } from '../../server/harness/large-class.ts'
+import { startGuidedRound } from '../../server/harness/lesson.ts'
+import { setUpSite } from '../harness/site.ts'
+import { advanceUntilShown, heal, openClass, openPausedRound, pressSpaceFor, showSection } from './steps.ts'
+
+const { attention, bar } = viewText
+
+describe('the instructor view during a round', () => {
+  const site = setUpSite()
+
+  test('names who is away and who waits for a seat', async () => {
+    const { view, code, students } = await openPausedRound(site, 5)
+    await students[0]!.leave()
+    await joinAt(site.url, code, { role: 'student', name: 'Late' })
+    await view.find('.cluster-row', viewText.clusters.away({ count: 1 }))
+    await expect
+      .poll(() => view.texts('.missing-students p'))
+      .toEqual([attention.awayWho({ students: 'Student 1' }), attention.waitingWho({ students: 'Late' })])
+  })
+
+  test('finds students by name or cluster, and sets the idle timeout', async () => {
+    const { view, code, instructor } = await openPausedRound(site, 5)
+    await joinAt(site.url, code, { role: 'student', name: 'Zoë' })
+    await view.press('r')
+    const search = await view.find('input[type="search"]')
+    await view.fill(search, 'zoe')
+    await expect.poll(() => view.texts('.people b')).toEqual(['Zoë'])
+    await view.fill(search, 'hero')
+    expect(view.texts('.people b')).toHaveLength(5)
+    await view.click('radio', controlText.people.standIn.after({ seconds: 60 }))
+    await expect.poll(() => instructor.lobby.standInAfterS).toBe(60)
+  })
+
+  test('renames a student at their node', async () => {
+    const { view } = await openPausedRound(site, 2)
+    await view.user.click(await view.find('[data-node="B"]'))
+    await view.click('menuitem', viewText.menu.seat({ name: 'Student 2' }))
+    await view.fill(controlText.people.name({ name: 'Student 2' }), 'Calm Badger')
+    await view.press('{Enter}')
+    await view.find('.stage-label', 'Calm Badger')
+  })
+
+  test('cycles through the clusters with N and P, and selects one by its number', async () => {
+    const { view } = await openPausedRound(site, 6)
+    for (const [key, name] of [
+      ['n', 'Plover'],
+      ['n', 'Heron'],
+      ['p', 'Plover'],
+      ['1', 'Heron'],
+    ] as const) {
+      await view.press(key)
+      await view.find('.cluster-row[aria-pressed="true"]', name)
+    }
+  })
+
+  test("shows a node's own screen in place of the stage, from its menu or with E", async () => {
+    const { view } = await openPausedRound(site, 2)
+    await view.user.click(await view.find('[data-node="C"]'))
+    await view.click('menuitem', viewText.eyes.as({ node: 'C' }))
+    await view.waitForText(viewText.eyes.title({ node: 'C', cluster: 'Heron' }))
+    await view.find('.eyes-screen[inert] .decision-card')
+    await view.find('.eyes-screen .play-board > .sr-only', ' C.')
+    expect(view.all('.stage-twin')).toEqual([])
+    await view.press('{Escape}')
+    await view.find('.stage-twin')
+    await view.press('e')
+    await view.waitForText(viewText.eyes.title({ node: 'A', cluster: 'Heron' }))
+    await view.press('e')
+    await view.find('.stage-twin')
+  })
+
+  test('steps, resumes and changes speed, by button and by keyboard', async () => {
+    const { view, instructor } = await openPausedRound(site, 1)
+    const time = () => view.texts('.stage-clock').join()
+    await showSection(view, 'faults')
+    for (const step of [() => view.click('button', bar.step), () => view.press('{ArrowRight}')]) {
+      const before = time()
+      await step()
+      await expect.poll(time).not.toBe(before)
+    }
+    await view.press(' ')
+    await until('the round to run', () => !instructor.lobby.paused)
+    for (const name of [bar.speed({ times: 4 }), '2×']) await view.click('button', name)
+    await view.findControl('button', bar.speed({ times: 2 }))
+    await view.click('button', bar.pause)
+    await view.waitForText(viewText.stage.paused)
+  })
+
+  test('shows the time at which the recording ends, if opened during a pause at speed 4', async () => {
+    const { instructor, command, openView } = await openClass(site, 1)
+    await startRound(instructor, 5, false, { level: 'L2' })
+    await site.clock.advance(2_400)
+    await command({ kind: 'pause' })
+    const view = await openView()
+    await view.waitForText(viewText.stage.paused)
+    await view.advance(1_000)
+    const displayed = view.texts('.stage-clock')
+    await command({ kind: 'end' })
+    const ended = await until('the end', () => factsOf(instructor, 0).find(({ kind }) => kind === 'ended'))
+    expect(displayed).toEqual([formatClock(ended.atMs, 'm:ss')])
+  })
+
+  test('lists liveness properties apart from the invariants', async () => {
+    const { view } = await openPausedRound(site, 1, 'heartbeat')
+    const rowsOf = (name: string) => [...view.getByRole('group', { name }).querySelectorAll('[data-invariant]')]
+    expect(rowsOf(viewText.safety.liveness).map(row => row.textContent)).toEqual([
+      expect.stringContaining(heartbeatText.invariants['strong-completeness'].name),
+      expect.stringContaining(heartbeatText.invariants['accuracy-returns'].name),
+    ])
+    expect(rowsOf(viewText.checker.label)).toHaveLength(2)
+  })
+
+  test('describes a violation and shows its cluster, until the instructor selects another', async () => {
+    const { view, students, command } = await openPausedRound(site, 6)
+    const { name: invariant, sentence } = electionText.invariants['quorum-to-lead']
+    await view.find('.safety-verdict', new RegExp(resultText.safety.notExercised, 'i'))
+    await command({ kind: 'resume' })
+    await leadWithoutMajority(students[5]!)
+    await site.clock.advance(1_000)
+    await view.find('h2', attention.violated({ cluster: 'Plover', invariant }))
+    await view.waitForText(viewText.safety.title({ cluster: 'Plover' }))
+    await view.find('.first-cause', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
+    await view.find('[data-invariant="quorum-to-lead"] .invariant-status-broken')
+    await view.findControl('button', new RegExp(`^Plover.*${resultText.safety.violated({ violations: 1 })}`))
+    await view.user.click(await view.find('.cluster-row', 'Heron'))
+    await view.waitForText(attention.selectToSee({ cluster: 'Plover' }))
+  })
+
+  test('offers Ask in place of a second Pause, and leaves the vote to the bottom bar', async () => {
+    const { view } = await openPausedRound(site, 1)
+    await view.findControl('button', new RegExp(bar.resume))
+    for (const name of [voteText.key, controlText.poll.send]) await view.click('button', name)
+    await view.waitForNone('dialog')
+    await view.find('.frame-next', sessionText.next.votes)
+  })
+
+  describe('as time passes', { tags: 'slow' }, () => {
+    test('asks a question that is due, closes the vote and resumes with Space alone', async () => {
+      const { view, instructor, students, command } = await openPausedRound(site, 5, 'quorum-store')
+      await command({ kind: 'resume' })
+      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
+      await view.press(' ')
+      await students[0]!.first('question', ({ question }) => question?.open === true)
+      await until('the pause', () => instructor.lobby.paused)
+      await pressSpaceFor(view, sessionText.next.votes, sessionText.next.answer, bar.resume)
+      await view.waitForNone('.round-vote')
+      await pressSpaceFor(view, bar.pause)
+      await view.waitForText(viewText.stage.paused)
+      expect(view.all('.round-vote')).toEqual([])
+    })
+
+    test("still calls for the lesson's vote after faults were healed", async () => {
+      const { instructor, command, openView } = await openClass(site, 1)
+      await command({ kind: 'session', plan: firstLesson })
+      await startGuidedRound(instructor, firstLesson, true)
+      await command({ kind: 'speed', speed: 4 }, { kind: 'pause' })
+      const view = await openView()
+      await view.user.click(await view.find('.quick-fault', faultText.types.loss.title))
+      await heal(view, faultText.types.loss.title)
+      await command({ kind: 'resume' })
+      await site.clock.advanceUntil('the partition', () =>
+        startedFaults(instructor).some(({ type }) => type === 'partition'),
+      )
+      await command({ kind: 'pause' })
+      await heal(view, faultText.types.partition.title)
+      await view.waitForText(viewText.faults.nextPreset({ fault: '', timing: '' }).trim())
+      await command({ kind: 'resume' })
+      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
+    })
+
+    test('lists the leaderless, idle and split-brain clusters of eight in order, until they recover', async () => {
+      // All students are idle in the third cluster, and two in the sixth.
+      const { code, secret, instructor, students, setBots } = await startLargeClass(site.url, [
+        [],
+        [],
+        [0, 1, 2, 3, 4],
+        [],
+        [],
+        [1, 3],
+      ])
+      await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+      const view = await site.visit(`/instructor#${code}.${secret}`)
+      const nameOf = (cluster: number): string => instructor.lobby.clusters[cluster]!.name
+      const reachHeadline = (text: string) => advanceUntilShown(site, view, '.round-headline', text)
+      await view.find('.stage-label')
+      await reachHeadline(attention.idle({ cluster: nameOf(5), count: 2 }))
+      const steps = [
+        { do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null },
+      ] as const
+      const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Isolate the leader', missionId: null, seed: null, steps }
+      await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan }))
+      await reachHeadline(attention.leaders({ cluster: nameOf(0), count: 2 }))
+      await view.find('.cluster-row', viewText.clusters.leaders({ count: 2 }))
+      await view.find('.round-headline h2', new RegExp(attention.stuck({ cluster: nameOf(2), seconds: '\\d+' })))
+
+      await view.user.click(await view.find('.cluster-row', viewText.clusters.idle({ count: 2 })))
+      await expect.poll(() => view.all('.stage-label.is-idle')).toHaveLength(2)
+      await view.press('r')
+      await view.find('.people .seat', controlText.people.idle)
+      await view.press('{Escape}')
+      await setBots([...students[2]!, ...students[5]!], true)
+      await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+      await reachHeadline(attention.nobody)
+      await expectOk(instructor.command({ kind: 'pause' }))
+    })
+
+    test('reports an outage, reconnects by itself, and resumes without the students', async () => {
+      const { view, command } = await openPausedRound(site, 1)
+      await view.user.click(await view.find('.quick-fault', faultText.types.loss.title))
+      await view.find('.fault-label')
+      await command({ kind: 'resume' })
+      await site.restart(async () => {
+        await view.find('[role="alert"]', texts.link.lost)
+        await view.find('.stage-clock')
+      })
+      await view.find('.stage-head', errorText['waiting-for-students'])
+      await view.waitForNone('[role="alert"]', texts.link.lost)
+      await view.find('.fault-label', faultText.types.loss.title)
+      await view.click('button', bar.resume)
+      await view.findControl('button', bar.pause)
+    })
+  })
+})

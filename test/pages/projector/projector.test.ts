@@ -1,0 +1,107 @@
+import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts as playText } from '#text/play'
+import { texts as projectorText } from '#text/projector'
+import { texts as resultText } from '#text/results'
+import { texts as debriefText } from '#text/student-debrief'
+import { startRound } from '../../server/harness/classroom.ts'
+import { debriefView, playRound, showing } from '../../e2e/instructor/scripted-projector.ts'
+import { setUpSite } from '../harness/site.ts'
+import { openClass, openPausedRound } from '../instructor/steps.ts'
+
+describe('the projector view', () => {
+  const site = setUpSite()
+
+  test('draws a fault on its link, until the instructor turns that off', async () => {
+    const { view, command, openProjector } = await openPausedRound(site, 6)
+    const params = { from: ['B'], to: ['C'], share: 100 }
+    await command({ kind: 'fault', cluster: 1, type: 'loss', params, durationMs: null })
+    const projector = await openProjector()
+    const mark = 'figure [data-mark=loss][data-link="B C"]'
+    await projector.find('figure', projectorText.faults.inNamed({ names: ['Plover'] }))
+    await projector.find('figure', 'B → C')
+    await projector.find(mark)
+    await view.click('button', viewText.faults.more)
+    await view.click('switch', controlText.projectorFaults)
+    await projector.waitForNone(mark)
+    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: false }))
+    await projector.find(mark)
+  })
+
+  test('counts the answers to a question, also that of a student who waits for a node, and names nobody', async () => {
+    const { view, code, command, endRound, openProjector } = await openPausedRound(site, 5)
+    const late = await site.visit(`/play?code=${code}#name=Zoe`)
+    await late.waitForText(playText.noSeatNow)
+    await command({ kind: 'ask', text: 'Who leads?', options: ['Somebody', 'Nobody'] })
+    const projector = await openProjector()
+    await projector.waitForText(projectorText.answeredOf({ answered: 0, total: 6 }))
+    await late.click('button', 'Nobody')
+    await projector.waitForText(projectorText.answeredOf({ answered: 1, total: 6 }))
+    await view.waitForText(controlText.poll.answered({ answered: 1, total: 6 }))
+    expect(projector.text()).not.toMatch(/Student \d|Zoe/)
+    await command({ kind: 'dismiss' })
+    await late.waitForText(playText.noSeatNow)
+    await endRound()
+    await command({ kind: 'brief' })
+    await late.find('.briefing-you')
+  })
+
+  describe('after a round', { tags: 'slow' }, () => {
+    test('keeps the answer back until the vote is over, while a student can return to their debrief', async () => {
+      const { instructor, code, secret, command, endRound, join } = await openClass(site)
+      const student = await join()
+      await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L2' })
+      await endRound()
+      const projector = await site.visit(`/projector#${code}.${secret}`)
+      const stars = resultText.stars({ stars: '\\d' })
+      await projector.find('h1', projectorText.chart.headline({ total: 1, safe: 1, round: 1 }))
+      await projector.findByLabelText(new RegExp(`^Heron, .*${stars}$`))
+      await student.findByRole('list', { name: new RegExp(stars) })
+
+      await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })
+      await projector.waitForText(projectorText.cause.sources.bots)
+      const options = projector.texts('.cause-ballot span')
+      await command({ kind: 'ask', text: 'Who?', options, right: { option: 0, why: 'Too early.' } })
+      await student.click('button', options[0]!)
+      await projector.waitForText(projectorText.answeredOf({ answered: 1, total: 1 }))
+      await projector.press(' ')
+      await student.click('button', debriefText.inClass.showDebrief)
+      await student.find('.debrief-screen')
+      await student.click('button', debriefText.inClass.showQuestion)
+
+      await command({ kind: 'close-question' })
+      await projector.waitForText(projectorText.cause.votes({ count: 1 }))
+      await student.find('.vote')
+      expect(student.text()).not.toContain('Too early.')
+      expect(projector.text()).not.toContain('✗')
+
+      await command({ kind: 'close-question', disclosure: 'answer' })
+      await projector.waitForText('✗')
+      await projector.press(' ')
+      await projector.find('.projector-story', projectorText.cause.sources.bots)
+    })
+
+    test('fetches only the shortlisted recordings, and another when its story is asked for', async () => {
+      const mission = missions['election']!
+      const played = playRound(mission, ['agreeing'])[0]!
+      const view = { ...debriefView(mission, Array(60).fill(played)), shortlist: [7, 41] }
+      let slide = showing({ kind: 'result', part: 'cause' })
+      const fetched: number[] = []
+      const profile = site.newProfile()
+      profile.intercept = ({ url }) => {
+        if (url.includes('/api/projector/')) return Response.json({ ...view, ...slide })
+        if (!url.includes('/api/recordings/')) return undefined
+        fetched.push(Number(url.split('/').at(-1)))
+        return new Response(played.recording)
+      }
+      const projector = await profile.visit(`/projector#${view.code}.key`)
+      await projector.find('.is-question')
+      expect(fetched).toEqual([7, 41])
+      slide = showing({ kind: 'result', part: 'story', subject: 59 })
+      await projector.find('.projector-story')
+      expect(fetched).toEqual([7, 41, 59])
+    })
+  })
+})
