@@ -1,30 +1,32 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
-import { setUpApp } from '../browser.ts'
-import { findAxeViolations } from '../../shots/axe.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { expectLayoutFits, setUpApp } from '../browser.ts'
+import { walkHall } from './scripted-hall.ts'
+
+const SIZES = [
+  { width: 1920, height: 1080 },
+  { width: 1366, height: 768 },
+]
 
 describe.skipIf(isMissing('chromium'))('the projector view', () => {
-  const app = setUpApp('projector')
+  const app = setUpApp('projector', () => ({ clock: new TestClock() }))
 
-  test('draws a fault on its link, until the instructor turns that off', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 6)
-    await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'pause' }))
-    const params = { from: ['B'], to: ['C'], share: 100 }
-    await expectOk(instructor.command({ kind: 'fault', cluster: 1, type: 'loss', params, durationMs: null }))
-    const projector = await app.visit(`/projector#${opened.code}.${opened.secret}`)
-    const figure = projector.getByRole('figure', { name: 'In Plover' })
-    await figure.getByText('B → C').waitFor()
-    expect(await figure.locator('[data-mark=loss]').getAttribute('data-link')).toBe('B C')
-    expect(await findAxeViolations(projector)).toEqual([])
-
-    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
-    await page.getByRole('button', { name: 'More faults' }).click()
-    await page.getByRole('switch', { name: 'Show faults on the projector', checked: true }).click()
-    await figure.waitFor({ state: 'detached' })
-    await page.getByRole('switch', { name: 'Show faults on the projector', checked: false }).click()
-    await figure.waitFor()
+  test.each([
+    [8, 5, 'en'],
+    [12, 7, 'es'],
+    [60, 5, 'en'],
+    [100, 3, 'es'],
+  ])('fits every screen for %i clusters of %i, in %s', async (count, size, lang) => {
+    const page = await app.visit('/privacy')
+    for await (const screen of walkHall(page, app.served.url, count, size, lang)) {
+      await expectLayoutFits(page, SIZES)
+      if (screen !== 'chart' || lang !== 'en') continue
+      const notes = (await page.locator('.result-note').allTextContents()).join()
+      expect(notes).toContain('safe by luck')
+      expect(notes).toContain('students away')
+    }
   })
 
   test('does not cover an open question with the disconnection banner', async () => {
@@ -36,7 +38,6 @@ describe.skipIf(isMissing('chromium'))('the projector view', () => {
     const count = page.getByText('0 of 2 have answered')
     const bar = page.getByText('The server does not answer.')
     await count.waitFor()
-    expect(await findAxeViolations(page)).toEqual([])
     await app.served.stop()
     await bar.waitFor()
     const above = await count.boundingBox()

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core'
 import { showAdvanced } from './steps.ts'
 
 /** Returns Pause, Resume or End round in whichever bar has it. */
-export const timeControl = (page: Page, name: string): Locator =>
+const timeControl = (page: Page, name: string): Locator =>
   page.locator('.topbar, .frame-bottom').getByRole('button', { name, exact: true })
 
 export async function pauseRound(page: Page): Promise<void> {

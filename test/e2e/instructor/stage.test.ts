@@ -1,12 +1,15 @@
-import type { BrowserContextOptions, Page } from 'playwright-core'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import type { Page, BrowserContextOptions } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
 import type { Json } from '#shared/sim/model/types.ts'
+import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
+import { factsOf } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { newContext } from '../page-pool.ts'
 import { clickOnStage, locateOnStage } from '../stage-steps.ts'
+import { openPausedRound } from './paused-round.ts'
 
 const IDS = [...'ABCDE']
 const menuOf = (page: Page, name: string) => page.getByRole('menu', { name })
@@ -24,26 +27,19 @@ const countFrames = (page: Page) =>
   })
 
 describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
-  const app = setUpApp('stage', undefined, { asForPeople: true })
+  const clock = new TestClock()
+  const app = setUpApp('stage', () => ({ clock }), { asForPeople: true })
 
   /** Opens the instructor view of a paused round of five bots. */
-  async function openStage(options: BrowserContextOptions = {}) {
-    const { opened, instructor } = await createTestClass(app.served.url, 0)
-    await startRound(instructor, 5, false, { level: 'L2' })
-    await expectOk(instructor.command({ kind: 'pause' }))
-    const context = await newContext(app.browser, options)
-    const page = await context.newPage()
-    const errors: Error[] = []
-    page.on('pageerror', error => errors.push(error))
-    onTestFinished(async () => {
-      await context.close()
-      expect(errors).toEqual([])
-    })
-    await page.goto(`${app.served.url}/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
-    await page.locator('.stage-label').nth(4).waitFor()
+  async function openStage(options?: BrowserContextOptions) {
+    const context = options && (await newContext(app.browser, options))
+    closeLater(() => context?.close())
+    const round = await openPausedRound(app, context && { page: await context.newPage() })
     const inject = (type: string, params: Json, durationMs = 120_000) =>
-      expectOk(instructor.command({ kind: 'fault', cluster: 0, type, params, durationMs }))
-    return { page, instructor, inject }
+      round.command({ kind: 'fault', cluster: 0, type, params, durationMs })
+    const hasSent = () => factsOf(round.instructor, 0).some(({ kind }) => kind === 'sent')
+    const playUntilSent = () => round.whileRunning(() => clock.advanceUntil('a message', hasSent))
+    return { ...round, inject, playUntilSent }
   }
 
   test('highlights and picks every link of a stage that CSS has scaled, and then sleeps', async () => {
@@ -64,7 +60,8 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
   })
 
   test('gives a resting pointer the link, and one that moves onto a message that message', async () => {
-    const { page, instructor, inject } = await openStage({ reducedMotion: 'reduce' })
+    const { page, inject, playUntilSent } = await openStage()
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     await inject('latency', {
       from: IDS,
       to: IDS,
@@ -74,9 +71,8 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
       shape: 'constant',
       correlation: 0,
     })
-    await expectOk(instructor.command({ kind: 'resume' }))
+    await playUntilSent()
     await page.locator('[data-message]').first().waitFor({ state: 'attached' })
-    await expectOk(instructor.command({ kind: 'pause' }))
     await expect.poll(() => countFrames(page)).toBe(0)
     const { x, y } = await locateOnStage(page, { message: 0 })
     const messages = page.locator('[data-message]')
@@ -130,7 +126,7 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
   })
 
   test('is one tab stop that starts and heals a fault, keeps the focus, and leaves Space to the lesson', async () => {
-    const { page, instructor } = await openStage()
+    const { page, instructor, command, playUntilSent, whileRunning } = await openStage()
     const focused = page.locator('.stage-focus b')
     await page.locator('[data-node="A"]').press('ArrowDown')
     await page.keyboard.press('ArrowRight')
@@ -144,7 +140,10 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     await page.keyboard.press('Space')
     await expect.poll(() => instructor.lobby.paused).toBe(false)
     expect(await page.getByRole('menu').count()).toBe(0)
+    await command({ kind: 'pause' })
+    await playUntilSent()
     await page.locator('[data-message]').last().focus()
+    await whileRunning(() => clock.advance(1_000))
     await focused.getByText('no longer in flight').waitFor()
   })
 

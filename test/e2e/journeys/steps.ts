@@ -1,12 +1,12 @@
 // Steps that the browser journeys share. A journey must pass on a machine of any speed, so its rounds are idle: every
 // seat has a student and no bot stands in, and the state changes only when the test acts.
 import type { Page } from 'playwright-core'
-import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { expect } from 'vitest'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
+import type { TestClock } from '../../server/harness/clock.ts'
 import type { TestApp } from '../browser.ts'
-import { openCoach, waitForRound } from '../student/steps.ts'
+import { boardSummary, electionButton, openCoach, waitForRound } from '../student/steps.ts'
 
 const CLASS_TITLE = 'Distributed systems, day 1'
 const NODES = 3
@@ -46,11 +46,7 @@ export async function joinByLink(app: TestApp, code: string, name = 'Brisk Otter
  * Prepares an idle round of `election` with three nodes. Students who connect through the SDK take the seats that the
  * `browsers` students in a browser leave free, and are returned.
  */
-export async function setUpIdleRound(
-  app: TestApp,
-  { code, instructor }: OpenClass,
-  browsers: number,
-): Promise<TestPage[]> {
+async function setUpIdleRound(app: TestApp, { code, instructor }: OpenClass, browsers: number): Promise<TestPage[]> {
   const students: TestPage[] = []
   for (let seat = browsers + 1; seat <= NODES; seat++)
     students.push(await joinAt(app.served.url, code, { role: 'student', name: `Student ${seat}` }))
@@ -71,13 +67,9 @@ export async function startIdleRound(app: TestApp, opened: OpenClass, ...pages: 
   return students
 }
 
-/** Starts the first lesson at its first round after the practice, with its planned faults. */
-export async function startFirstLessonRound(instructor: TestPage): Promise<void> {
-  const position = cuePositionsOf(firstLesson).find(at => {
-    const cue = cueAt(firstLesson, at)
-    return cue?.kind === 'round' && cue.isPractice !== true
-  })
-  await expectOk(instructor.command({ kind: 'session', plan: firstLesson }))
-  await expectOk(instructor.command({ kind: 'session-go', ...position! }))
-  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+/** Starts an election on the board, and waits until the node is a candidate. */
+export async function becomeCandidate(page: Page, clock: TestClock): Promise<void> {
+  await electionButton(page).click()
+  // An action takes effect only once time passes.
+  await expect.poll(() => clock.advance(10).then(() => boardSummary(page).textContent())).toContain('candidate')
 }

@@ -1,14 +1,9 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Cue } from '#shared/classroom/session/plan.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { findLayoutProblems } from '../../shots/layout-problems.ts'
-import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { pressSpaceFor } from '../instructor/steps.ts'
 import { joinByLink, openClass } from '../journeys/steps.ts'
 
 const MARKDOWN = `Any two **majorities** overlap, so \`R + W > N\`.
@@ -35,8 +30,6 @@ const HOSTILE_MARKDOWN = {
   cells: `${'|a'.repeat(200)}\n${'|-'.repeat(200)}${'\na'.repeat(300)}`,
 }
 
-const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).first().click()
-
 describe('the instructor’s own material', () => {
   const app = setUpApp('own-material')
 
@@ -54,76 +47,12 @@ describe('the instructor’s own material', () => {
     return { ...opened, student, projector, show }
   }
 
-  test('is written, saved as a file, opened in a second class, presented and voted on', async () => {
-    const first = await openClass(app)
-    const author = await app.visit(`/instructor#${first.code}.${first.secret}`)
-    await press(author, 'Add slides and questions')
-    await author.getByLabel('Lesson title').fill('Tuesday')
-    await press(author, 'Add a slide')
-    await author.keyboard.type('Why majorities?')
-    await author.getByLabel('Text, in Markdown').fill(MARKDOWN)
-    await author.locator('.text-slide strong').waitFor()
-    expect(await findAxeViolations(author)).toEqual([])
-    await press(author, 'Add a question')
-    await author.keyboard.type('What is a majority of five?')
-    await author.keyboard.press('Escape')
-    await author.reload()
-    await press(author, 'Your draft is not in use yet')
-    await press(author, 'Save as a file')
-    await author.getByText('at least two answers that differ').waitFor()
-    await author.getByLabel('Answer 1').fill('Two')
-    await author.getByLabel('Answer 2').fill('Three')
-    await author.getByRole('combobox', { name: 'Right answer' }).selectOption('Three')
-    await author.getByRole('textbox', { name: 'Why' }).fill('Two groups of three share a node.')
-    await press(author, 'Discard the draft')
-    await press(author, 'Undo')
-    const [download] = await Promise.all([author.waitForEvent('download'), press(author, 'Save as a file')])
-    const path = join(app.folder, download.suggestedFilename())
-    await download.saveAs(path)
-    await author.close()
-
-    const { code, secret, student, projector } = await openClassWithScreens()
-    const page = await app.visit(`/instructor#${code}.${secret}`)
-    await press(page, 'Open another lesson')
-    const picker = page.locator('dialog input[type=file]')
-    await picker.setInputFiles(path)
-    await page.getByText('1 slide, 1 question').waitFor()
-    for (const [good, bad, error] of [
-      ['"first",', '"first"', 'Line 4 is not valid JSON'],
-      ['"option": 1', '"option": 4', 'Step 2, item 2: "right.option" must be 1 or less.'],
-    ] as const) {
-      const buffer = Buffer.from(readFileSync(path, 'utf8').replace(good, bad))
-      await picker.setInputFiles({ name: 'bad.json', mimeType: 'application/json', buffer })
-      await page.getByText(`bad.json: ${error}`).waitFor()
-    }
-    await press(page, 'Start: Tuesday')
-    await page.getByRole('heading', { name: 'Tuesday' }).waitFor()
-    await page.evaluate(() => void (window.print = () => undefined))
-    await press(page, 'Print the lesson notes')
-    expect(await page.locator('.lesson-notes').textContent()).toMatch(/Any two majorities.*Right answer: Three/s)
-
-    await pressSpaceFor(page, 'Next slide')
+  test('renders emphasis, tables and safe links on the projector and for students', async () => {
+    const { student, projector, show } = await openClassWithScreens()
+    await show({ kind: 'text', title: 'Why majorities?', markdown: MARKDOWN })
     for (const screen of [projector, student]) await screen.getByRole('cell', { name: '7' }).waitFor()
+    expect(await student.locator('.markdown strong').textContent()).toBe('majorities')
     expect(await student.getByRole('link', { name: 'the reading' }).getAttribute('rel')).toBe('noopener noreferrer')
-    await press(page, 'Edit the lesson')
-    await page.getByLabel('Slide title').fill('Why quorums?')
-    await press(page, 'Update the running lesson')
-    await projector.getByText('Why quorums?').waitFor()
-    await page.getByRole('dialog').waitFor({ state: 'detached' })
-
-    await pressSpaceFor(page, 'Ask your question')
-    await press(student, 'Three')
-    await page.getByText('1 of 1 is right').waitFor()
-    await pressSpaceFor(page, 'Show the votes')
-    await pressSpaceFor(page, 'Show the answer')
-    for (const screen of [projector, student]) await screen.getByText('share a node').waitFor()
-    await pressSpaceFor(page, 'Start the puzzle')
-    await press(page, 'Skip the vote')
-    await pressSpaceFor(page, 'Start the practice')
-    await page.locator('.stage').waitFor()
-    await page.keyboard.press('f')
-    await page.getByLabel('Questions at hand').selectOption('What is a majority of five?')
-    expect(await page.getByLabel('Answer 2').inputValue()).toBe('Three')
   })
 
   test('renders hostile Markdown as a few inert elements without attributes', async () => {

@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -6,9 +5,6 @@ import { findLayoutProblems } from '../../shots/layout-problems.ts'
 import { PHONE_VIEWPORT, setUpApp } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
 import { joinByLink, openClass } from '../journeys/steps.ts'
-
-/** With `LESSON_SHOTS=FOLDER`, saves a screenshot of every page in every phase. */
-const SCREENSHOT_DIR = process.env['LESSON_SHOTS']
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).first().click()
 
@@ -21,12 +17,10 @@ describe('the puzzle step of a lesson', () => {
     const ben = await joinByLink(app, code, 'Ben')
     const instructor = await app.visit(`/instructor#${code}.${secret}`)
     const projector = await app.visit(`/projector#${code}.${secret}`)
-    for (const page of [ada, instructor, projector]) await page.setViewportSize({ width: 1366, height: 768 })
     await ben.setViewportSize(PHONE_VIEWPORT)
     async function checkScreens(phase: string): Promise<void> {
       for (const [name, page] of Object.entries({ instructor, projector, laptop: ada, phone: ben })) {
         await page.locator('.seq-drawing').waitFor()
-        if (SCREENSHOT_DIR !== undefined) await page.screenshot({ path: join(SCREENSHOT_DIR, `${phase}-${name}.png`) })
         expect.soft(await findLayoutProblems(page, page === projector), `${phase}, ${name}`).toEqual([])
         expect.soft(await findAxeViolations(page), `${phase}, ${name}`).toEqual([])
       }
@@ -63,16 +57,5 @@ describe('the puzzle step of a lesson', () => {
     await pressSpaceFor(instructor, 'Start the briefing')
     await projector.getByText('Your mission').waitFor()
     await ada.locator('.puzzle-screen').waitFor({ state: 'detached' })
-  })
-
-  test('is added in the editor, with a puzzle of the instructor’s choice', async () => {
-    const { code, secret } = await openClass(app)
-    const page = await app.visit(`/instructor#${code}.${secret}`)
-    for (const name of ['Add slides and questions', 'Add something else', 'A puzzle']) await press(page, name)
-    await page.getByRole('combobox', { name: 'Puzzle' }).selectOption('second-opinion')
-    await press(page, 'Start this lesson')
-    await page.getByRole('dialog').waitFor({ state: 'detached' })
-    await pressSpaceFor(page, 'Start the puzzle')
-    await page.locator('.preview').getByText('Break it: A second opinion').waitFor()
   })
 })

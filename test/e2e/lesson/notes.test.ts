@@ -1,0 +1,41 @@
+import type { Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import { setUpApp } from '../browser.ts'
+
+describe('the built-in lessons', () => {
+  const app = setUpApp('lesson-notes')
+
+  test.each(['en', 'es'])('the notes of every lesson print on one page of A4 and of Letter: %s', async language => {
+    const { code, secret } = await openClassAt(app.served.url)
+    const control = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'control' })
+    const page = await app.visit(`/instructor?lang=${language}#${code}.${secret}`)
+    // The PDF takes the place of the print dialog.
+    await page.evaluate(() => void (window.print = () => undefined))
+    const titles = new Set<string | null>()
+    async function expectOnePage(): Promise<void> {
+      for (const format of ['A4', 'Letter']) {
+        await page.locator('.lesson-links > :last-child').click()
+        const title = await page.locator('.lesson-notes h1').textContent()
+        titles.add(title)
+        const pdf = (await page.pdf({ format })).toString('latin1')
+        expect(pdf.match(/\/Type \/Page\b/g), `${title} on ${format}`).toHaveLength(1)
+        await page.locator('.lesson-notes').waitFor({ state: 'detached' })
+      }
+    }
+
+    await expectOnePage()
+    await page.getByRole('radio').nth(1).check()
+    for (const { id } of courseEntries) {
+      await expectOk(control.command({ kind: 'set-up', missionId: id, level: 'L2', clusterSize: 5 }))
+      await expect.poll(() => page.locator('.activity-panel select').inputValue()).toBe(id)
+      await expectOnePage()
+    }
+    await expectOk(control.command({ kind: 'session', plan: conceptsLecture }))
+    await page.locator('.activity-panel > h2').waitFor()
+    await expectOnePage()
+    expect(titles.size).toBe(courseEntries.length + 2)
+  })
+})
