@@ -1,39 +1,39 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
+import { describe } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-type Missions = { readonly [id: string]: Mission }
+/** The mission that the fast tier plays. It has leaders, timers and state on disk, and its rounds cost the least. */
+const FAST_TIER_ID = 'election'
 
-const only = (ids: readonly string[]): Missions =>
-  Object.fromEntries(Object.entries(missions).filter(([id]) => ids.includes(id)))
-
-/** Between them, these have leaders, roles and start positions. */
-const FAST_TIER_IDS = ['election', 'lease', 'replicated-log']
-
-/** Reads `MISSIONS`, or returns the missions of the tier if it is not set. */
-function sampledIds(): string[] {
-  if (!process.env['MISSIONS']) return import.meta.env.MODE === 'test' ? FAST_TIER_IDS : Object.keys(missions)
-  const ids = process.env['MISSIONS'].split(',')
-  const unknown = ids.find(id => !Object.hasOwn(missions, id))
-  if (unknown === undefined) return ids
-  throw new Error(`MISSIONS must list some of ${Object.keys(missions).join()}, not "${unknown}".`)
-}
+const namedIds = process.env['MISSIONS'] ? process.env['MISSIONS'].split(',') : null
+for (const id of namedIds ?? [])
+  if (!Object.hasOwn(missions, id))
+    throw new Error(`MISSIONS must list some of ${Object.keys(missions).join()}, not "${id}".`)
 
 /**
- * The missions for tests that play rounds of each: a sample in the fast tier. vitest.config.ts finds the files that use
- * this name, and runs them again in the integration tier with every mission.
+ * Returns the options that put a test or a `describe` into the tier that plays a mission. If `MISSIONS` is set, the
+ * current run plays those missions and no others, whatever its tier.
  */
-export const sampledMissions: Missions = only(sampledIds())
+export function tierOf(mission: string | Pick<Mission, 'id'>): { tags: string[]; skip?: boolean } {
+  const id = typeof mission === 'string' ? mission : mission.id
+  if (namedIds === null) return { tags: id === FAST_TIER_ID ? [] : ['slow'] }
+  const isNamed = namedIds.includes(id)
+  if (import.meta.env.MODE === 'soak') return { tags: [], skip: !isNamed }
+  const isSlow = import.meta.env.MODE === 'integration' ? isNamed : !isNamed
+  return { tags: isSlow ? ['slow'] : [] }
+}
 
-export const searchedMissions: Missions = sampledMissions
+/** Returns the missions for a test of code that ignores missions: the given ones in the gate, and all in the soak. */
+export const sampleMissions = (...ids: string[]): Mission[] =>
+  Object.values(missions).filter(({ id }) =>
+    import.meta.env.MODE === 'soak' ? (namedIds?.includes(id) ?? true) : ids.includes(id),
+  )
 
-/** The missions that the fast tier plays: those in `MISSIONS`, or else one. */
-const fastIds = process.env['MISSIONS'] ? sampledIds() : ['election']
-
-/** Returns the options that put a test or a `describe` into the tier that plays `mission`. */
-export const tierOf = ({ id }: Pick<Mission, 'id'>): { tags: string[] } => ({
-  tags: fastIds.includes(id) ? [] : ['slow'],
-})
+/** Declares tests for every mission, each in the tier that plays it. */
+export function describeEachMission(declare: (mission: Mission) => void): void {
+  for (const mission of Object.values(missions)) describe(mission.id, tierOf(mission), () => declare(mission))
+}
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {

@@ -47,8 +47,8 @@ function show(game: Game, attack: Attack): void {
 }
 
 function checkPictures(game: Game): void {
-  for (let seed = 0; seed <= PLAYS; seed++) {
-    const { attack } = seed === PLAYS ? replayOn(game, game.puzzle.attack) : playAtRandom(game, seed).at(-1)!
+  const lastRuns = playAtRandom(game, PLAYS).map(runs => runs.at(-1)!)
+  for (const { attack } of [...lastRuns, replayOn(game, game.puzzle.attack)]) {
     const [first] = findDisagreements(game, drawAttack(game, attack))
     if (first !== undefined)
       return print(`  PICTURE${game.puzzle.isFixed ? ' of the fix' : ''}: ${first}, with ${format(attack)}`)

@@ -9,7 +9,7 @@ import { buildDebriefInSteps, openDebriefInSteps } from '#shared/debrief/debrief
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions, tierOf } from '../../missions.ts'
 
 let stored: string
 beforeEach(() => {
@@ -63,35 +63,38 @@ function changeTimeouts({ game: { student, cards } }: SoloGame): void {
   cards.act(SET_TIMEOUTS)
 }
 
-test.each(Object.keys(sampledMissions))('%s: a reloaded round has the same debrief as its recording', async id => {
-  let solo = startSolo({ ...choiceOf(id, 3), hidden: false })
-  for (let turn = 0; turn < 8; turn++) {
-    await vi.advanceTimersByTimeAsync(15_000)
-    press(solo)
-    if (turn === 3) solo = await reload(solo)
-  }
-  solo.link.end()
-  const round = [solo.choice.mission, solo.partialRecording(), solo.seat] as const
-  const live = runToCompletion(runToCompletion(openDebriefInSteps(...round, solo.evaluation)).remainingSteps)
-  // The ground truth of a review holds a function.
-  expect(JSON.stringify(live)).toBe(JSON.stringify(runToCompletion(buildDebriefInSteps(...round))))
-  solo.game.close()
-})
-
-test.each(Object.keys(sampledMissions))('%s: reloads do not change a round', async id => {
-  const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
-    let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
-    for (let turn = 0; turn < 10; turn++) {
-      await vi.advanceTimersByTimeAsync(31_000)
+// Between them, these have roles, secret roles and sliders.
+for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine', 'latency-budget')) {
+  test(`${id}: a reloaded round has the same debrief as its recording`, tierOf(id), async () => {
+    let solo = startSolo({ ...choiceOf(id, 3), hidden: false })
+    for (let turn = 0; turn < 8; turn++) {
+      await vi.advanceTimersByTimeAsync(15_000)
       press(solo)
-      if (RELOAD_TURNS.includes(turn)) solo = await between(solo)
+      if (turn === 3) solo = await reload(solo)
     }
-    expect(solo.isOver.value).toBe(true)
-    expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
-    return [solo.link.inputs, solo.link.sim.digest(), solo.result()]
-  }
-  expect(await play(reload)).toEqual(await play(async solo => solo))
-})
+    solo.link.end()
+    const round = [solo.choice.mission, solo.partialRecording(), solo.seat] as const
+    const live = runToCompletion(runToCompletion(openDebriefInSteps(...round, solo.evaluation)).remainingSteps)
+    // The ground truth of a review holds a function.
+    expect(JSON.stringify(live)).toBe(JSON.stringify(runToCompletion(buildDebriefInSteps(...round))))
+    solo.game.close()
+  })
+
+  test(`${id}: reloads do not change a round`, tierOf(id), async () => {
+    const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
+      let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
+      for (let turn = 0; turn < 10; turn++) {
+        await vi.advanceTimersByTimeAsync(31_000)
+        press(solo)
+        if (RELOAD_TURNS.includes(turn)) solo = await between(solo)
+      }
+      expect(solo.isOver.value).toBe(true)
+      expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
+      return [solo.link.inputs, solo.link.sim.digest(), solo.result()]
+    }
+    expect(await play(reload)).toEqual(await play(async solo => solo))
+  })
+}
 
 test('a reload during a pause preserves its duration and the held button', async () => {
   for (let seed = 1; seed < 40; seed++) {

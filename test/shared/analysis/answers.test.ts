@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { countMoves } from '#shared/analysis/decisions/decision-quality.ts'
 import { waitActionFor, warnedActionFor } from '#shared/analysis/decisions/situations.ts'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { BitReader, BitWriter } from '#shared/lesson/homework/code/bits.ts'
@@ -13,10 +12,10 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { isWait, WAIT_KIND, WARNED_KIND } from '#shared/sim/model/wait.ts'
+import { memoize } from '../../memoize.ts'
 import { answerCorrectly, playDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
 import type { DecisionCardRoundOptions, Strategy } from '../missions/card-students.ts'
 import { computeDecisionQuality } from './decisions.ts'
-import { sampledMissions } from '../../missions.ts'
 
 type Act = Extract<Input, { kind: 'act' }>
 
@@ -47,26 +46,26 @@ const mapWaits = ({ header, entries }: Recording, change: (wait: Act) => Act[]):
 })
 
 describe('a wait', () => {
-  const honest = play(quorumStore, answerCorrectly)
-  const waiting = play(quorumStore, alwaysWait)
+  const honest = memoize(() => play(quorumStore, answerCorrectly))
+  const waiting = memoize(() => play(quorumStore, alwaysWait))
 
   test('is listed but does not count if it is right', () => {
-    expect(qualityOf(honest).decisions.map(({ kind }) => kind)).toContain('wait')
-    expect(answersOf(honest)).toEqual(answersOf(mapWaits(honest, () => [])))
+    expect(qualityOf(honest()).decisions.map(({ kind }) => kind)).toContain('wait')
+    expect(answersOf(honest())).toEqual(answersOf(mapWaits(honest(), () => [])))
   })
 
   test('is a wrong answer, and not a late one, if waiting is not allowed', () => {
-    expect(answersOf(waiting).wrong).toBeGreaterThan(0)
-    expect(countMoves(qualityOf(waiting).decisions)).toMatchObject({ right: 0, late: 0 })
+    expect(answersOf(waiting()).wrong).toBeGreaterThan(0)
+    expect(countMoves(qualityOf(waiting()).decisions)).toMatchObject({ right: 0, late: 0 })
   })
 
   test('counts once if it is repeated', () => {
-    expect(answersOf(mapWaits(waiting, wait => [wait, wait, wait]))).toEqual(answersOf(waiting))
+    expect(answersOf(mapWaits(waiting(), wait => [wait, wait, wait]))).toEqual(answersOf(waiting()))
   })
 
   test('counts for nothing if it matches no situation', () => {
     const action = { kind: WAIT_KIND, situation: waitActionFor({ key: 'no such key', revision: '' })['situation'] }
-    expect(answersOf(mapWaits(waiting, wait => [{ ...wait, action }])).wrong).toBe(0)
+    expect(answersOf(mapWaits(waiting(), wait => [{ ...wait, action }])).wrong).toBe(0)
   })
 
   test('is sound if it was sound during the grace period', () => {
@@ -83,7 +82,7 @@ describe('a wait', () => {
   test('is described as a decision', () => {
     const facts: Fact[] = []
     runToCompletion(
-      watchReplayInSteps(honest, quorumStore, ROUND_MS, () => ({ onFact: fact => void facts.push(fact) })),
+      watchReplayInSteps(honest(), quorumStore, ROUND_MS, () => ({ onFact: fact => void facts.push(fact) })),
     )
     const wait = facts.find(fact => fact.kind === 'acted' && isWait(fact.action))!
     expect(describeFact(wait, quorumStore)).toBe('Node A decides to wait.')
@@ -134,17 +133,8 @@ test('time in the queue is not lateness', () => {
   expect(countMoves(quality.decisions()).late).toBe(0)
 })
 
-describe.each(Object.values(sampledMissions))('waiting in $id', mission => {
-  test('is not also an action of the mission', () => {
-    for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
-  })
-
-  test.each([1, 2])('at every card earns no star and no grade (seed %i)', seed => {
-    const scoreOf = (strategy: Strategy) =>
-      runToCompletion(computeResultInSteps(play(mission, strategy, seed), mission)).studentScore(0)
-    expect(scoreOf(alwaysWait)).toMatchObject({ stars: 0, percent: 0 })
-    expect(scoreOf(answerCorrectly)).toMatchObject({ stars: 3, percent: 100 })
-  })
+test.each(Object.values(missions))('waiting is not also an action of $id', mission => {
+  for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
 })
 
 describe('a faultless student who lengthens the timeout', () => {

@@ -8,7 +8,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { causalPast } from '../sim/causal-past.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions } from '../../missions.ts'
 
 const NODES = 5
 const TRIPLES = sampleSize({ test: 250, soak: 1_000 })
@@ -30,7 +30,7 @@ function factsOf(id: string, seed: number): Fact[] {
 const causalPastOf = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> =>
   causalPast(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
-describe.each(Object.keys(sampledMissions))('CausalHistory in a round of %s', id => {
+describe.each(sampleMissions('election'))('CausalHistory in a round of $id', ({ id }) => {
   const facts = factsOf(id, 11)
   const knowledge = new CausalHistory(facts, ids)
   const draw = (purpose: string, n: number, max: number): number => drawBetween(11, purpose, n, 0, 0, max)

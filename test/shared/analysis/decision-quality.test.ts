@@ -8,15 +8,12 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
-import { fastSample, sampleCases } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+import { describeEachMission } from '../../missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
 import { replay } from '../../recordings.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
-const testedMissions = Object.entries(sampledMissions)
-const levels: readonly Level[] = fastSample(['L2', 'L1', 'L0'], 1)
-
 /** Collects a student's decisions over several rounds. */
 function collectDecisions(
   mission: Mission,
@@ -30,8 +27,8 @@ const formatDecision = ({ atMs, about, choice }: Decision): string => `${atMs} $
 const election = missions['election'] as Mission
 const heartbeat = missions['heartbeat'] as Mission
 
-describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
-  test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
+describeEachMission(mission => {
+  test.each<Level>(['L2', 'L1', 'L0'])('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, decisionCount, soundCount } = collectDecisions(mission, { level, strategy: 'good' })
     expect(decisions.filter(item => item.mistake !== null && item.choice !== 'nothing').map(formatDecision)).toEqual([])
     // At the slow timings of L0, a seat may have only routine work.
@@ -80,12 +77,10 @@ describe('decision quality edge cases', () => {
     play(mission, { seed: 3, level: 'L2', strategy: 'idle', chaos: false, ...options }).quality as SeatDecisionQuality
 
   test('gives the same result live and from the recording, without changing any fact', () => {
-    for (const [, mission] of testedMissions) {
-      const { recording, quality, digest } = play(mission, { seed: 9, level: 'L1', strategy: 'good' })
-      expect(computeDecisionQuality(recording, mission)).toEqual([quality])
-      expect(computeDecisionQuality(recording, mission)).toEqual(computeDecisionQuality(recording, mission))
-      expect([replay(recording).digest, replay(recording).digestOk]).toEqual([digest, true])
-    }
+    const { recording, quality, digest } = play(election, { seed: 9, level: 'L1', strategy: 'good' })
+    expect(computeDecisionQuality(recording, election)).toEqual([quality])
+    expect(computeDecisionQuality(recording, election)).toEqual(computeDecisionQuality(recording, election))
+    expect([replay(recording).digest, replay(recording).digestOk]).toEqual([digest, true])
   })
 
   test('counts inaction after 10 s of running time: a pause extends it and a crash cancels it', () => {

@@ -20,7 +20,6 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/sim/model/histogram.ts'
-import { fastSample } from '../../sample-sizes.ts'
 import { replay } from '../../recordings.ts'
 
 const mission = missions['election']!
@@ -58,7 +57,7 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
 }
 
 describe('time series metrics', () => {
-  test.each(fastSample([1, 2, 3, 4, 5, 6], 2))('match a brute-force computation from the facts, seed %i', seed => {
+  test.each([1, 2, 3, 4, 5, 6])('match a brute-force computation from the facts, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
     const metrics = metricsOf(foldAll(facts, nodes), mission)
     const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
@@ -104,7 +103,7 @@ describe('time series metrics', () => {
     )
   })
 
-  test.each(fastSample([1, 2, 4, 5], 1))('report the queue depth that each node actually has, seed %i', seed => {
+  test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {
     const replayed = replay(
       recordHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' }),
     )
@@ -131,7 +130,7 @@ describe('time series metrics', () => {
     expect(max).toBeGreaterThan(1)
   })
 
-  test.each(fastSample(['quorum-store', 'logical-clocks'], 1))(
+  test.each(['quorum-store', 'logical-clocks'])(
     'in %s, show a partitioned node lagging and catching up, and no missed heartbeats',
     id => {
       const mission = missions[id] as Mission

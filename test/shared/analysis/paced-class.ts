@@ -103,7 +103,7 @@ export function playPacedClass(
     watcher.onFact(fact)
     for (const student of students) student.observe(fact)
   }
-  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -125,5 +125,13 @@ export function playPacedClass(
     for (const student of students) student.step(sim.world.nowMs)
   }
   submit({ kind: 'end', atMs: durationMs })
-  return { watcher, facts, recording: recordInputs(mission, seed, settings, inputs) }
+  let recording: Recording | undefined
+  return {
+    watcher,
+    facts,
+    // Recording plays the round again, and most callers do not need it.
+    get recording() {
+      return (recording ??= recordInputs(mission, seed, settings, inputs))
+    },
+  }
 }

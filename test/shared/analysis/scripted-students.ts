@@ -155,8 +155,12 @@ export function play(
       for (const input of faultPlan.poll(planContextOf(sim, leaders))) submit(input)
   }
   submit({ kind: 'end', atMs: durationMs })
+  let recording: Recording | undefined
   return {
-    recording: recordInputs(mission, seed, settings, inputs),
+    // Recording plays the round again, and many callers do not need it.
+    get recording() {
+      return (recording ??= recordInputs(mission, seed, settings, inputs))
+    },
     quality: watch.result()[0],
     all: watch.result(),
     digest: sim.digest(),

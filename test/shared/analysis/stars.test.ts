@@ -15,7 +15,6 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { texts } from '#text/results'
 import { playPacedClass } from './paced-class.ts'
-import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 
@@ -128,14 +127,6 @@ describe('the grace period', () => {
         expect({ id, seed, wrong: watcher.result().moves.wrong }).toEqual({ id, seed, wrong: 0 })
       }
   })
-})
-
-describe.each(Object.values(sampledMissions))('a class that plays $id', mission => {
-  const starsOf = (strategy: string): number =>
-    playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf: () => strategy }).watcher.result().stars
-
-  test('gets three stars if it is faultless at a human pace, and none if it is idle', () =>
-    expect([starsOf('good'), starsOf('idle')]).toEqual([3, 0]))
 })
 
 test('a recording gives the same result and causes as the live round', () => {

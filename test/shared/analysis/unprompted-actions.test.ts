@@ -2,7 +2,7 @@
 // is the same in both: none, or the right answers of the first part of the round. In one run the student also presses
 // one kind of action again and again, but only when no rule asks for it and no card offers it.
 
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { finishAttemptInSteps, startAttempt } from '#shared/lesson/homework/play.ts'
@@ -15,7 +15,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Level, Self } from '#shared/sim/model/types.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { describeEachMission } from '../../missions.ts'
 
 const ROUNDS = sampleCases<[Level, seed: number]>(
   [
@@ -108,14 +108,14 @@ function playRound(
   return runToCompletion(finishAttemptInSteps(mission, attempt)).result.percent ?? null
 }
 
-describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
+describeEachMission(mission => {
   const everyPress = Object.entries(mission.protocol.actions).flatMap(([kind, { fields }]) => {
     const hasSlider = Object.values(fields).some(({ type }) => type === 'integer')
     return (hasSlider ? (['min', 'max', 'toggle'] as const) : (['min'] as const)).map(value => ({ kind, value }))
   })
 
-  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', { tags: 'slow' }, (level, seed) => {
-    const raised = [40_000, 0].flatMap(answersUntilMs => {
+  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', (level, seed) => {
+    const raised = sampleCases([40_000, 0], 1).flatMap(answersUntilMs => {
       const without = playRound(mission, level, seed, { answersUntilMs })
       return everyPress
         .map(presses => ({
@@ -130,7 +130,9 @@ describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
   })
 
   test.each<Level>(['L0', 'L1', 'L2'])('good play at %s is excellent', level => {
-    const percents = [1, 2, 5].flatMap(seed => playRound(mission, level, seed, { answersUntilMs: Infinity }) ?? [])
+    const percents = sampleCases([1, 2, 5], 2).flatMap(
+      seed => playRound(mission, level, seed, { answersUntilMs: Infinity }) ?? [],
+    )
     expect(percents).not.toEqual([])
     expect(Math.min(...percents)).toBeGreaterThanOrEqual(DEFAULT_THRESHOLDS.excellent)
   })

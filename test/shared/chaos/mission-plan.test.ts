@@ -4,7 +4,7 @@ import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { withOverrides } from '../sim/probe.ts'
-import { fastSample } from '../../sample-sizes.ts'
+import { sampleCases } from '../../sample-sizes.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)
 const timesOf = (steps: readonly MissionStep[]): number[] => steps.map(({ atMs }) => atMs)
@@ -50,7 +50,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
   })
 
   test("is a prefix of a longer round's plan, with no fault in the last ten seconds", () => {
-    for (const seed of fastSample(seeds.slice(0, 20), 3))
+    for (const seed of sampleCases(seeds.slice(0, 20), 3))
       for (let durationMs = 30_000; durationMs < 3 * LAP_MS; durationMs += 30_000) {
         const plan = planOf(seed, durationMs)
         expect(plan).toEqual(planOf(seed, 3 * LAP_MS).slice(0, plan.length))

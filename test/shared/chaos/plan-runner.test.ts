@@ -297,7 +297,11 @@ describe('a plan restored from a recording', () => {
         const killedMs = drawBetween(seed, 'kill', kill, 0, 1_000, DURATION_MS - 1_000)
         const persisted = uninterrupted.filter(input => input.atMs <= killedMs)
         expect(playCluster(seed, persisted, killedMs), `seed ${seed}, killed at ${killedMs} ms`).toEqual(uninterrupted)
-        if (JSON.stringify(playCluster(seed, persisted, killedMs, false)) !== JSON.stringify(uninterrupted)) differing++
+        if (
+          differing <= 5 &&
+          JSON.stringify(playCluster(seed, persisted, killedMs, false)) !== JSON.stringify(uninterrupted)
+        )
+          differing++
       }
     }
     expect([...seenIds].toSorted()).toEqual(['crash', 'cut', 'halt', 'lonely', 'plan3', 'plan5'])

@@ -2,20 +2,19 @@ import { describe, expect, test } from 'vitest'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { RandomFaultLimits, Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { sampledMissions } from '../../missions.ts'
+import { describeEachMission } from '../../missions.ts'
+import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 
 const FROM_MS = 5_000
 const UNTIL_MS = 180_000
-const SEEDS = 300
+const SEEDS = sampleSize({ test: 60, soak: 300 })
 
 /** Returns a description of everything in the plan that exceeds the limits. */
 function limitViolations(
@@ -61,14 +60,6 @@ function limitViolations(
   return problems
 }
 
-const testedMissions = Object.values(sampledMissions)
-const sizes = testedMissions.flatMap(mission =>
-  Array.from(
-    { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },
-    (_, index) => [mission.id, mission.setup.nodes.min + index] as const,
-  ),
-)
-
 describe('generateRandomPlan', () => {
   test('draws a set of nodes only from those that the limits allow', () => {
     const plan = generateRandomPlan(1, { crash: { params: { nodes: ['A', 'C'] } } }, nodeIds(5), FROM_MS, 1_000_000)
@@ -76,22 +67,24 @@ describe('generateRandomPlan', () => {
     expect(new Set(targets)).toEqual(new Set(['["A"]', '["C"]', '["A","C"]']))
   })
 
-  test.each(sizes)(
-    '%s with %i nodes: stays within the limits, ends with a halt and uses every allowed fault',
-    (id, nodes) => {
-      const mission = missions[id] as Mission
-      const ids = nodeIds(nodes)
-      const usedTypes = new Set<string>()
-      for (let seed = 1; seed <= SEEDS; seed++) {
-        const plan = generateRandomPlan(seed, mission.faults.randomLimits, ids, FROM_MS, UNTIL_MS)
-        expect(limitViolations(plan, mission.faults.randomLimits, mission, ids), `seed ${seed}`).toEqual([])
-        for (const step of plan) if (step.do === 'fault') usedTypes.add(step.type)
-      }
-      // A ring of majorities needs at least four nodes.
-      const possible = Object.keys(mission.faults.randomLimits).filter(type => type !== 'ring' || nodes > 3)
-      expect([...usedTypes].toSorted()).toEqual(possible.toSorted())
-    },
-  )
+  describeEachMission(mission => {
+    const { min, max } = mission.setup.nodes
+    test.each(seedsUpTo(max).slice(min - 1))(
+      'with %i nodes: stays within the limits, ends with a halt and uses every allowed fault',
+      nodes => {
+        const ids = nodeIds(nodes)
+        const usedTypes = new Set<string>()
+        for (let seed = 1; seed <= SEEDS; seed++) {
+          const plan = generateRandomPlan(seed, mission.faults.randomLimits, ids, FROM_MS, UNTIL_MS)
+          expect(limitViolations(plan, mission.faults.randomLimits, mission, ids), `seed ${seed}`).toEqual([])
+          for (const step of plan) if (step.do === 'fault') usedTypes.add(step.type)
+        }
+        // A ring of majorities needs at least four nodes.
+        const possible = Object.keys(mission.faults.randomLimits).filter(type => type !== 'ring' || nodes > 3)
+        expect([...usedTypes].toSorted()).toEqual(possible.toSorted())
+      },
+    )
+  })
 
   test('the limit check used by these tests detects steps that exceed the limits', () => {
     const mission = missions['election'] as Mission
@@ -131,24 +124,5 @@ describe('generateRandomPlan', () => {
   test('throws for an unknown fault type, and returns only a halt if no fault is allowed', () => {
     expect(() => generateRandomPlan(1, { earthquake: {} }, nodeIds(5), FROM_MS, UNTIL_MS)).toThrow(/earthquake/)
     expect(generateRandomPlan(1, {}, nodeIds(5), FROM_MS, UNTIL_MS)).toEqual([{ do: 'halt', atMs: UNTIL_MS }])
-  })
-
-  test('starts every planned fault without refusal, and leaves none active after the halt', () => {
-    for (const { id } of testedMissions) {
-      const mission = missions[id] as Mission
-      for (let seed = 1; seed <= 10; seed++) {
-        const facts: Fact[] = []
-        const { sim, inputs } = playHeadlessRound(
-          mission,
-          { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'random' },
-          fact => facts.push(fact),
-        )
-        const planned = inputs.flatMap(input => (input.kind === 'fault' ? [input.id] : []))
-        expect(facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))).toEqual(planned)
-        expect(facts.filter(fact => fact.kind === 'fault-refused')).toEqual([])
-        expect(sim.world.faults).toEqual([])
-        expect(sim.world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
-      }
-    }
   })
 })

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { expandChosenPlan, repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import { missions } from '#shared/missions/index.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import { sampledMissions } from '../../missions.ts'
+import { tierOf } from '../../missions.ts'
 
 const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
@@ -16,7 +17,7 @@ const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
 /** Longest time that a step of a mission's plan may wait for its condition when bots play. */
 const WAIT_MS_MAX = 60_000
 
-describe.each(Object.entries(sampledMissions))('fault plan of %s', (_id, mission: Mission) => {
+describe.each(Object.entries(missions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(repeatPerLap(durationMs, () => mission.faults.plan)).toEqual(mission.faults.plan)
@@ -37,11 +38,11 @@ describe.each(Object.entries(sampledMissions))('fault plan of %s', (_id, mission
     expect(new Set(long.map(stepId)).size).toBe(long.length)
   })
 
-  test('starts the same fault types in every lap at the drawn times, on varying targets', () => {
+  test('starts the same fault types in every lap at the drawn times, on varying targets', tierOf(mission), () => {
     const started: FactOf<'fault-started'>[] = []
     playHeadlessRound(
       mission,
-      { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' },
+      { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default', skipDigest: true },
       (fact: Fact) => {
         if (fact.kind === 'fault-started') started.push(fact)
       },

@@ -16,7 +16,7 @@ import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/pl
 import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inLanguage } from '../../in-language.ts'
-import { fastSample, propertyRuns, seedsUpTo } from '../../sample-sizes.ts'
+import { propertyRuns, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const lenient: Mission = {
@@ -124,7 +124,7 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
 
 describe('plan files', () => {
   test('round-trip through encoding and parsing', () => {
-    const runs = propertyRuns({ fast: 100, test: 500, soak: 5_000 })
+    const runs = propertyRuns({ test: 500, soak: 5_000 })
     let accepted = 0
     fc.assert(
       fc.property(plans, item => {
@@ -164,7 +164,7 @@ describe('plan files', () => {
         expect(
           validatePlan(missions, { ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes }),
         ).toBeNull()
-        for (const seed of fastSample(seedsUpTo(40), 3))
+        for (const seed of sampleCases(seedsUpTo(40), 3))
           expect(
             errorOf(encodePlan({ ...plan, missionId: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }), {
               mission,

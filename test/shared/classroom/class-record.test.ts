@@ -24,6 +24,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)
@@ -79,6 +80,7 @@ describe('ClassRecord', () => {
           expect(new Set(clusters.map(({ name }) => name)).size).toBe(clusters.length)
         },
       ),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 
@@ -106,6 +108,7 @@ describe('ClassRecord', () => {
           }
         },
       ),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 

@@ -9,7 +9,7 @@ import { groupBy } from '#shared/consistency/group-by.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
-const RUNS = { seed: 1, numRuns: sampleSize({ fast: 50, test: 200, soak: 20_000 }) }
+const RUNS = { seed: 1, numRuns: sampleSize({ test: 200, soak: 20_000 }) }
 
 const idsOf = (count: number): string[] => Array.from({ length: count }, (_, n) => `s${n}`)
 const studentsIn = ({ seats }: SeatedCluster): string[] => seats.filter(student => student !== null)

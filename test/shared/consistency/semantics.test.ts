@@ -21,7 +21,7 @@ import { randomHistory, SMALL_SIZES, referenceObjects } from './random.ts'
 import type { ReferenceObject } from './random.ts'
 import { checkHistory } from './check-history.ts'
 
-const COUNT = sampleSize({ fast: 50, test: 150, soak: 30_000 })
+const COUNT = sampleSize({ test: 150, soak: 30_000 })
 const SEEDS = seedsUpTo(COUNT)
 const budget = { steps: 1_000_000 }
 const modelOf = ({ model }: History): Model => models[model.type]!.create(model.init)

@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as heartbeatTexts } from '#text/missions/heartbeat'
 import { texts as storeTexts } from '#text/missions/quorum-store'
 import { inLanguage } from '../../in-language.ts'
-import { sampledMissions } from '../../missions.ts'
+import { memoize } from '../../memoize.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 
 type Round = ReturnType<typeof playPacedClass>
@@ -21,19 +21,20 @@ function choose(mission: Mission, rounds: readonly Round[]) {
 }
 
 /** Plays `quorum-store`. The first `count` students follow the strategy, and the others play correctly. */
-const play = (seed: number, strategy: string, count = 1): Round =>
-  playPacedClass(quorumStore, { seed, paceMs: 3_000, minutes: 2, strategyOf: n => (n < count ? strategy : 'good') })
+const play = memoize((seed: number, strategy: string, count: number = 1): Round =>
+  playPacedClass(quorumStore, { seed, paceMs: 3_000, minutes: 2, strategyOf: n => (n < count ? strategy : 'good') }),
+)
 
 describe('chooseCauseInSteps', () => {
   /** One node chooses quorums that do not overlap in the first seconds, and a client reads an old value. */
-  const early = play(3, 'no-overlap')
+  const early = memoize(() => play(3, 'no-overlap'))
   /** Several nodes answer without a quorum, later. */
-  const frequent = play(1, 'agreeing', 5)
+  const frequent = memoize(() => play(1, 'agreeing', 5))
 
   test('explains a violation that a client saw', () => {
-    expect(choose(quorumStore, [play(1, 'good'), early])).toMatchObject({
+    expect(choose(quorumStore, [play(1, 'good'), early()])).toMatchObject({
       source: 'class',
-      origin: { recording: early.recording },
+      origin: { recording: early().recording },
       slide: {
         mistake: storeTexts.mistakes.noOverlap.headline({ node: 'A' }),
         symptom: storeTexts.play.cause.symptoms.staleRead.symptom,
@@ -51,21 +52,21 @@ describe('chooseCauseInSteps', () => {
   })
 
   test('prefers the most frequent root cause that a client saw to the earliest', { tags: 'slow' }, () => {
-    const repeated = { ...frequent, recording: { ...frequent.recording } }
-    expect(early.watcher.causes()[0]!.atMs).toBeLessThan(frequent.watcher.causes()[0]!.atMs)
-    expect(choose(quorumStore, [early, frequent, repeated])?.origin?.recording).toBe(frequent.recording)
+    const repeated = { ...frequent(), recording: { ...frequent().recording } }
+    expect(early().watcher.causes()[0]!.atMs).toBeLessThan(frequent().watcher.causes()[0]!.atMs)
+    expect(choose(quorumStore, [early(), frequent(), repeated])?.origin?.recording).toBe(frequent().recording)
   })
 
   test('prefers a case that a client saw to a future of a more frequent mistake', () => {
-    const lucky = [play(3, 'agreeing'), play(3, 'agreeing')]
-    expect(choose(quorumStore, [...lucky, early])).toMatchObject({
+    const lucky = [1, 2].map(() => ({ ...play(3, 'agreeing'), recording: { ...play(3, 'agreeing').recording } }))
+    expect(choose(quorumStore, [...lucky, early()])).toMatchObject({
       source: 'class',
-      origin: { recording: early.recording },
+      origin: { recording: early().recording },
     })
   })
 
   test("tries the round's own faults first in a future, and adds no partition during another", () => {
-    const { recording, facts } = frequent
+    const { recording, facts } = frequent()
     const partition = facts.find(fact => fact.kind === 'fault-started' && fact.type === 'partition')!
     const adding = (type: string) => [{ fault: { type } }]
     const variationsAt = (atMs: number) => variationsOf('A', atMs, recording.header.nodes, facts)
@@ -74,7 +75,7 @@ describe('chooseCauseInSteps', () => {
   })
 
   test('never gives two values the same version', { tags: 'slow' }, () => {
-    const slides = [[early], [frequent], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.slide)
+    const slides = [[early()], [frequent()], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.slide)
     const cellsOf = ({ moments }: (typeof slides)[number]) =>
       moments.flatMap(({ question }) => [...question.summary.matchAll(/= (\d+), v(\w+)/g)])
     expect(slides.flatMap(cellsOf).some(([, , version]) => /[a-z]$/.test(version!))).toBe(true)
@@ -88,7 +89,7 @@ describe('chooseCauseInSteps', () => {
         ? quorumStore.play.explainCause(cause)
         : null
     const mission = { ...quorumStore, play: { ...quorumStore.play, explainCause } }
-    expect(choose(mission, [frequent, early])?.origin?.recording).toBe(early.recording)
+    expect(choose(mission, [frequent(), early()])?.origin?.recording).toBe(early().recording)
   })
 
   test('shows a failing future of a wrong move that no client noticed', () => {
@@ -99,11 +100,6 @@ describe('chooseCauseInSteps', () => {
       origin: { recording: lucky.recording },
       slide: { mistake: storeTexts.mistakes.earlyAck.headline({ node: 'A' }) },
     })
-  })
-
-  test.each(Object.values(sampledMissions))("shows a bot's mistake in $id if nobody broke a rule", mission => {
-    const round = playPacedClass(mission, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
-    expect(choose(mission, [round])).toMatchObject({ source: 'bots', origin: null })
   })
 
   describe('in a mission that is about liveness', () => {
@@ -138,8 +134,8 @@ describe('chooseCauseInSteps', () => {
   })
 
   test('lets a page in another language recognise the vote, and no other question', () => {
-    const { slide } = choose(quorumStore, [early])!
-    const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early]))!.slide)
+    const { slide } = choose(quorumStore, [early()])!
+    const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early()]))!.slide)
     expect(spanish.options[spanish.right.option]).toBe('Nodo A')
     expect([isVoteOn(slide, spanish), isVoteOn(slide, { options: ['Yes', 'No', 'Maybe'] })]).toEqual([true, false])
   })

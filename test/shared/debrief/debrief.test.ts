@@ -9,7 +9,6 @@ import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { playDecisionCards } from '../missions/card-students.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -18,8 +17,8 @@ import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { fastSample, sampleCases } from '../../sample-sizes.ts'
-import { sampledMissions, thresholds } from '../../missions.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+import { describeEachMission, thresholds } from '../../missions.ts'
 import { parseReplayable } from '../recording/parse-replayable.ts'
 import { replay } from '../../recordings.ts'
 
@@ -121,22 +120,14 @@ describe('debrief', () => {
   })
 })
 
-describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
-  test.each(fastSample(['L2', 'L1'] as const, 1))(
-    'at %s, no seat is idle for more than 40 s, or 20 s at the start',
-    level => {
-      for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
-        const gaps = idleGapsOf(events, 300_000)
-        expect(gaps[0]).toBeLessThanOrEqual(20_000)
-        expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
-      }
-    },
-  )
-
-  test.each(sampleCases([1, 4], 1))('seed %i: a student who plays correctly gets no blame', seed => {
-    const recording = playDecisionCards(mission, { seed, seats: [seed], stage: 'guided' })
-    const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, seed))
-    expect(reviews.filter(({ decision }) => decision.mistake !== null)).toEqual([])
+describeEachMission(mission => {
+  const { id } = mission
+  test.each(['L2', 'L1'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
+    for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+      const gaps = idleGapsOf(events, 300_000)
+      expect(gaps[0]).toBeLessThanOrEqual(20_000)
+      expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+    }
   })
 
   test('a mistake is reviewed and explained, and one that caused a violation says so', async () => {

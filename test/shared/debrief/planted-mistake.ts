@@ -1,7 +1,7 @@
 // Plays rounds in which a student answers every card correctly, except for one wrong option at one random card.
 
 import { actionsOf, completeAction, waitActionFor } from '#shared/analysis/decisions/situations.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { openDebriefInSteps } from '#shared/debrief/debrief.ts'
 import type { Review } from '#shared/debrief/reviews.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -12,7 +12,7 @@ import type { Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
-import { answerCorrectly, LOOK_INTERVAL_MS, playDecisionCards } from '../missions/card-students.ts'
+import { LOOK_INTERVAL_MS, answerCorrectly, playDecisionCards, runDecisionCards } from '../missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../missions/card-students.ts'
 
 const NODE_COUNT = 5
@@ -45,7 +45,7 @@ function listWrongOptions(mission: Mission, round: DecisionCardRoundOptions): Pl
   const lastAllowedMs = new Map<string, SimMs>()
   const cards: PlantedRound['mistake'][][] = []
   let isSlow = false
-  playDecisionCards(mission, {
+  runDecisionCards(mission, {
     ...round,
     onLook({ sim, seat, atMs, self, situations }) {
       isSlow = (sim.world.nodes[seat]?.processingMs ?? 0) > 0
@@ -86,7 +86,7 @@ export function playWithPlantedMistake(mission: Mission, seed: number, seat = se
 
 /** Returns the decision that the round's debrief opens on. */
 export const firstReviewOf = (mission: Mission, { recording, seat }: PlantedRound): Review | undefined =>
-  runToCompletion(buildDebriefInSteps(mission, recording, seat)).reviews[0]
+  runToCompletion(openDebriefInSteps(mission, recording, seat)).debrief.reviews[0]
 
 /** Returns whether a review is about the planted mistake: its time, its card and its option. */
 export function isAboutMistake(review: Review | undefined, { mistake }: PlantedRound): boolean {

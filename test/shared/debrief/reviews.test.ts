@@ -9,33 +9,25 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { texts } from '#text/student-debrief'
+import { memoize } from '../../memoize.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
-import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from './planted-mistake.ts'
-import { sampledMissions } from '../../missions.ts'
+import { playWithPlantedMistake } from './planted-mistake.ts'
 
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
 const play = (strategy: Strategy, seed = 1, seats = [0], paceMs?: number): Recording =>
   playDecisionCards(quorumStore, { seed, seats, durationMs: 180_000, strategy, ...(paceMs && { paceMs }) })
 
-describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
-  test('opens on the one mistake of a student who otherwise plays correctly', { tags: 'slow' }, () => {
-    const rounds = [1, 2, 3, 4, 5].flatMap(seed => playWithPlantedMistake(mission, seed) ?? [])
-    const missed = rounds.filter(round => !isAboutMistake(firstReviewOf(mission, round), round))
-    expect(rounds.length).toBeGreaterThanOrEqual(3)
-    // `npm run bench -- debrief` allows one miss in twenty.
-    expect(missed.length).toBeLessThanOrEqual(1)
-  })
-
-  test.each([
-    ['careless', answerCarelessly(40)],
-    ['idle', () => null],
-  ])('keeps its first review while the others are computed, for a student who is %s', (_, strategy) => {
-    const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, strategy })
-    const { debrief, remainingSteps } = runToCompletion(openDebriefInSteps(mission, recording, 0))
-    expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
-  })
+test('the debrief of an idle student keeps its first review while the others are computed', () => {
+  const { debrief, remainingSteps } = runToCompletion(
+    openDebriefInSteps(
+      quorumStore,
+      play(() => null),
+      0,
+    ),
+  )
+  expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
 })
 
 describe('the reviewed decision', () => {
@@ -75,20 +67,25 @@ describe('the reviewed decision', () => {
     ])
   })
 
+  const blindClass = memoize(() =>
+    playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'], untilMs: 120_000 }),
+  )
+  const reviewWithComplaint = memoize((seat: number) =>
+    debriefOf(blindClass(), seat).reviews.find(({ complaint }) => complaint !== undefined),
+  )
+  const seatWithComplaint = (): number => [0, 1, 2].find(seat => reviewWithComplaint(seat))!
+
   test('comes with the complaint that it led to', () => {
-    const recording = playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'] })
-    const reviews = [0, 1, 2].flatMap(seat => debriefOf(recording, seat).reviews)
-    const { complaint, atMs } = reviews.find(review => review.complaint !== undefined)!
+    const { complaint, atMs } = reviewWithComplaint(seatWithComplaint())!
     expect(complaint?.atMs).toBeGreaterThanOrEqual(atMs)
   })
 
   test('comes without a complaint that its mistake cannot cause', () => {
-    const recording = playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'] })
     const mission = {
       ...quorumStore,
       play: { ...quorumStore.play, complaintCauses: { writeMissed: [], readUndone: [] } },
     }
-    const reviews = [0, 1, 2].flatMap(seat => runToCompletion(buildDebriefInSteps(mission, recording, seat)).reviews)
+    const { reviews } = runToCompletion(buildDebriefInSteps(mission, blindClass(), seatWithComplaint()))
     expect(reviews.flatMap(({ complaint }) => complaint ?? [])).toEqual([])
   })
 

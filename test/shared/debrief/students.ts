@@ -133,7 +133,7 @@ export function playWithStudents(
           fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
         )
   }
-  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)

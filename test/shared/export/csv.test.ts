@@ -75,7 +75,7 @@ describe('CSV export', () => {
           expect(wrong).toEqual([])
         },
       ),
-      propertyRuns({ fast: 400, test: 2_000, soak: 20_000 }),
+      propertyRuns({ test: 2_000, soak: 20_000 }),
     )
   })
   test('leaves harmless text unchanged', () =>
@@ -103,7 +103,7 @@ test('JSON and EDN round-trip any text without emitting control characters', () 
       expect(text).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
       expect(asJson(readEdn(text))).toEqual(json)
     }),
-    propertyRuns({ fast: 400, test: 2_000, soak: 20_000 }),
+    propertyRuns({ test: 2_000, soak: 20_000 }),
   )
 })
 

@@ -12,7 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { logErrors, readLog, readPasted } from './shiviz-reader.ts'
 import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
 
 const election = missions['election'] as Mission
@@ -63,7 +63,7 @@ describe('ShiViz export', () => {
   )
 
   const recordings: [string, () => Recording][] = [
-    ...Object.values(sampledMissions).map((mission): [string, () => Recording] => [
+    ...sampleMissions('election').map((mission): [string, () => Recording] => [
       mission.id,
       () => play(mission, { seed: 5, level: 'L2', strategy: 'good', minutes: 3 }).recording,
     ]),

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { parseHistory } from '#shared/consistency/parse/index.ts'
 import { historyOf } from '#shared/export/history.ts'
@@ -15,6 +14,7 @@ import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { HistorySpec, RandomClients } from '#shared/sim/model/workload.ts'
 import type { CheckReport } from '#server/cli/commands/check.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 import { netsplit } from '../../server/cli/run.ts'
 import { roundOf, shop, exportText } from './shop.ts'
 import type { Shop, ShopOperation } from './shop.ts'
@@ -158,13 +158,7 @@ const asJepsenSeesIt = (history: History): History => ({
   ),
 })
 
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-agree-'))
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
-})
+const folder = temporaryFolder()
 
 /** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
 async function checkExports(exportRound: (round: RoundToExport) => string, extension: string): Promise<string[]> {

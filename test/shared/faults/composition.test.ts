@@ -84,8 +84,8 @@ function outcomesOf(
 
 const types = Object.keys(faults)
 /** Each fault is paired with one in every `STEP` of the others, so only the soak covers all pairs. */
-const STEP = sampleSize({ fast: 12, test: 4, soak: 1 })
-const FIVE_FAULT_RUNS = sampleSize({ fast: 4, test: 15, soak: 60 })
+const STEP = sampleSize({ test: 4, soak: 1 })
+const FIVE_FAULT_RUNS = sampleSize({ test: 15, soak: 60 })
 
 test.each(types)('%s gives the same outcomes in either start order with other faults and itself', type => {
   types.forEach((other, n) => {

@@ -9,7 +9,6 @@ import { withMutant } from './definitions/definition.ts'
 import { definitions } from './definitions/index.ts'
 import { Deviation } from './statistics.ts'
 import { probe } from '../sim/probe.ts'
-import { fastSample } from '../../sample-sizes.ts'
 
 /** Returns whether the check throws `Deviation`. */
 
@@ -36,7 +35,7 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
   })
   test('affects exactly those nodes and links, leaving all other outcomes identical', () =>
     contract.ensureEffects(faultRegistry, id, definition))
-  test.each(fastSample(mutants, 1))('the effect check detects a mutant with %s', (_name, mutate) => {
+  test.each(mutants)('the effect check detects a mutant with %s', (_name, mutate) => {
     expect(() => contract.ensureEffects(withMutant(faultRegistry, id, mutate), id, definition)).toThrow(Deviation)
   })
   test('leaves no effect after it expires, is healed or is halted', () =>

@@ -11,7 +11,6 @@ describe.each(Object.entries(definitions))('%s', (id, { checks }) => {
   describe.each(Object.entries(checks))('%s', (_what, { verify, mutants }) => {
     test('matches the definition', () => verify(faults))
     test('has mutants', () => expect(Object.keys(mutants)).not.toEqual([]))
-    // The fast tier makes too few draws to detect every mutant.
     test.each(Object.entries(mutants))('detects the mutant: %s', { tags: 'slow' }, (_defect, mutate) => {
       expect(() => verify(withMutant(faults, id, mutate))).toThrow(Deviation)
     })

@@ -6,9 +6,9 @@ import { ensureRecovered, runAndHalt } from './halt.ts'
 import type { HaltedRun, HaltSetup } from './halt.ts'
 import { Deviation } from './statistics.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions } from '../../missions.ts'
 
-/** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */
+/** Halts random plans. Within a second, no effect may remain except clock offsets. */
 
 const UNHALTED_RUNS = sampleSize({ test: 6, soak: 50 })
 const everything: RandomFaultLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
@@ -37,7 +37,7 @@ const setups: [string, HaltSetup][] = [
     'a mission in which everything is allowed',
     { mission: probe as unknown as Mission, limits: everything, submitActions: sendTraffic, observeMs: 5_000 },
   ],
-  ...Object.values(sampledMissions).map((mission): [string, HaltSetup] => [
+  ...sampleMissions('election').map((mission): [string, HaltSetup] => [
     mission.id,
     { mission, limits: mission.faults.randomLimits, submitActions: () => {}, observeMs: MISSION_OBSERVE_MS },
   ]),

@@ -10,7 +10,7 @@ export function ensure(condition: boolean, description: string): asserts conditi
 }
 
 /** The sample size of a statistical test. */
-export const DRAWS = sampleSize({ fast: 5_000, test: 25_000, soak: 100_000 })
+export const DRAWS = sampleSize({ test: 25_000, soak: 100_000 })
 
 /** Compares two values as JSON. The error shows the first position at which they differ. */
 export function ensureEqual(actual: unknown, expected: unknown, description: string): void {

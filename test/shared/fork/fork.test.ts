@@ -11,9 +11,10 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation } from '#shared/sim/simulation.ts'
 import type { World } from '#shared/sim/model/world.ts'
+import { memoize } from '../../memoize.ts'
 import { play } from '../analysis/scripted-students.ts'
-import { fastSample, sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleSize } from '../../sample-sizes.ts'
+import { sampleMissions } from '../../missions.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
 interface Branch {
@@ -43,24 +44,18 @@ function fork(
   return { result, facts, again: replay(parsed.recording) }
 }
 
-const rounds = new Map<string, ReplayResult>()
 /** Returns a cached round in which a student at A plays by `rules` under the mission's default faults. */
-function replayedRound(id: string, rules: string, seed: number): ReplayResult {
-  const key = `${id} ${rules} ${seed}`
-  const cached = rounds.get(key) ?? replay(play(missions[id]!, { seed, level: 'L1', strategy: rules }).recording)
-  rounds.set(key, cached)
-  return cached
-}
-
-const ids = Object.keys(sampledMissions)
+const replayedRound = memoize((id: string, rules: string, seed: number) =>
+  replay(play(missions[id]!, { seed, level: 'L1', strategy: rules }).recording),
+)
 
 /** The number of forks per round. The next two constants are the numbers of rounds and of futures. */
 const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 20 })
 const ROUNDS = sampleSize({ test: 1, soak: 3 })
 const FUTURES = sampleSize({ test: 1, soak: 20 })
 
-describe.each(fastSample(ids, 1))('a fork of %s', id => {
-  const mission = missions[id]!
+describe.each(sampleMissions('election'))('a fork of $id', mission => {
+  const { id } = mission
 
   test(`without changes reproduces the round, at ${FORKS_PER_ROUND} fork times`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
@@ -195,7 +190,7 @@ describe.each(fastSample(ids, 1))('a fork of %s', id => {
 
 test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
   const mission = missions['logical-clocks']!
-  const SEEDS = sampleSize({ fast: 1, test: 3, soak: 12 })
+  const SEEDS = sampleSize({ test: 3, soak: 12 })
   let checked = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
     const round = replayedRound('logical-clocks', 'good', seed)

@@ -8,7 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { sampleSize, sampleCases } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>
@@ -35,8 +35,8 @@ test('countSafeFutures counts only the violations between the fork and the end o
   ]).toEqual([3, 0, 3])
 })
 
-describe.each(Object.keys(sampledMissions))('futures of %s', id => {
-  const mission = missions[id]!
+describe.each(sampleMissions('election'))('futures of $id', mission => {
+  const { id } = mission
 
   test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {
     const replayed = replay(play(mission, { seed: 5, level: 'L1', strategy: 'good' }).recording)

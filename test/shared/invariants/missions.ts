@@ -8,6 +8,6 @@ import type { RunFacts } from './scripted-run.ts'
 /** Plays a round of a mission, and returns its facts and cluster. */
 export function runMission(mission: Mission, plan: HeadlessOptions): RunFacts {
   const facts: Fact[] = []
-  playHeadlessRound(mission, plan, fact => facts.push(fact))
+  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
   return { cluster: clusterInfoOf(mission, roundStartOf(plan)), facts }
 }

@@ -49,7 +49,7 @@ describe('quorum-store', () => {
     const causes = causesOf('quorum-store', 1, alwaysChoose('reply-ok'))
     const [slide] = explain(
       'quorum-store',
-      causes.filter(({ violation }) => violation.invariant === 'linearizable'),
+      causes.filter(({ violation }) => violation.invariant === 'linearizable').slice(0, 3),
     )
     const { decision, rowsOf } = slide!
     const cause = causes.find(other => other.decision === decision.fact)!
@@ -58,7 +58,14 @@ describe('quorum-store', () => {
   })
 
   test('shows no second node that answered without a quorum', () => {
-    const slides = explain('quorum-store', causesOf('quorum-store', 7, alwaysChoose('reply-value')))
+    // Each slide replays its round several times, so only the first causes that involve a second node are explained.
+    const causes = seedsUpTo(7).flatMap(seed =>
+      sampleDecisionCardCauses(missions['quorum-store']!, seed, NODES, alwaysChoose('reply-value'))
+        .filter(({ node, witness }) => witness.some(fact => fact.kind === 'replied' && fact.node !== node))
+        .slice(0, 4),
+    )
+    const slides = explain('quorum-store', causes)
+
     const others = slides.filter(
       ({ decision, effect }) => effect.outcome && effect.outcome.node !== decision.outcome?.node,
     )

@@ -1,6 +1,7 @@
 // The sentences of the stories of the missions about consensus.
 
 import { describe, expect, test } from 'vitest'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { byzantine } from '#shared/missions/byzantine/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
@@ -80,7 +81,7 @@ describe('replicated-log', () => {
 
   test('a stale read is traced to the early commit of the entry that it missed', () => {
     const recording = sampleRound(replicatedLog, 11, 'violation')
-    const { results } = analyse(replicatedLog, recording)
+    const results = runToCompletion(computeResultInSteps(recording, replicatedLog))
     const cause = results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')
     const story = runToCompletion(buildStoryInSteps(replicatedLog, recording, { results, cause }))
     expect(story?.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`

@@ -3,8 +3,7 @@ import { describeRefusal } from '#shared/describe/refusals.ts'
 import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { completeAction } from '#shared/analysis/decisions/situations.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { inputsOf } from '#shared/recording/format.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import { inLanguage } from '../../in-language.ts'
@@ -15,7 +14,7 @@ import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import { sampledMissions } from '../../missions.ts'
+import { tierOf } from '../../missions.ts'
 
 /**
  * Returns every text on a student's screen: the view, messages, requests, and buttons with their warnings and
@@ -53,28 +52,14 @@ function screenTexts(mission: Mission, self: Self): string[] {
 /** How often the screens are sampled. */
 const SAMPLE_INTERVAL_MS = sampleSize({ test: 5_000, soak: 500 })
 
-describe.each(Object.keys(sampledMissions))('%s in two languages', id => {
+describe.each(Object.keys(missions))('%s in two languages', id => {
   const english = missions[id]!
   const spanish = spanishMissions[id]!
 
-  test('produces the same digest for the same seed', () => {
-    for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
-      const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' } as const
-      const digestOf = (mission: Mission): string => playHeadlessRound(mission, plan, () => undefined).sim.digest()
-      expect(digestOf(spanish)).toBe(digestOf(english))
-    }
-  })
-
-  test("translates every text on a student's screen during a long round", () => {
-    const { header, entries } = recordHeadlessRound(english, {
-      seed: 5,
-      nodes: 5,
-      durationMs: 300_000,
-      rules: 'good',
-      chaos: 'random',
-    })
-    const sim = startSimulation({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
-    const inputs = inputsOf({ entries })
+  test("translates every text on a student's screen during a long round", tierOf(id), () => {
+    const plan = { seed: 5, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random', skipDigest: true } as const
+    const { settings, inputs } = playHeadlessRound(english, plan, () => {})
+    const sim = startSimulation({ mission: english, faults, skipDigest: true }, plan.seed, settings)
     const distinctTexts = new Set<string>()
     const untranslated = new Set<string>()
     for (let atMs = SAMPLE_INTERVAL_MS; atMs <= 300_000; atMs += SAMPLE_INTERVAL_MS) {

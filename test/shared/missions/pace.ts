@@ -3,7 +3,7 @@
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { LOOK_INTERVAL_MS, playDecisionCards } from './card-students.ts'
+import { LOOK_INTERVAL_MS, runDecisionCards } from './card-students.ts'
 import type { Look } from './card-students.ts'
 
 export const PACE_ROUND_MS = 300_000
@@ -63,7 +63,7 @@ class PaceMeter {
 /** Plays a round at the mission's default level with five students who answer correctly. Returns each one's pace. */
 export function measurePace(mission: Mission, seed: number): SeatPace[] {
   const meters: PaceMeter[] = []
-  playDecisionCards(mission, {
+  runDecisionCards(mission, {
     seed,
     durationMs: PACE_ROUND_MS,
     onLook(look) {

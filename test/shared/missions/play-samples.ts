@@ -2,13 +2,13 @@
 // samples, and `npm run shots:boards` draws them.
 
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { groundTruthOf } from '#shared/debrief/truth.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { snapshotGroundTruth } from '#shared/debrief/truth.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
-import type { Simulation } from '#shared/sim/simulation.ts'
-import { answerCarelessly, playDecisionCards } from './card-students.ts'
+import type { GlobalState } from '#shared/sim/model/view/screen.ts'
+import { answerCarelessly, runDecisionCards } from './card-students.ts'
 
 /** Long names, which are the hardest to fit. */
 export const PLAYER_NAMES = Object.fromEntries(['B', 'C', 'D', 'E', 'F', 'G'].map(id => [id, `${id}artholomew Jones`]))
@@ -19,62 +19,72 @@ const MISTAKE_PERCENT = 15
 const FIRST_SAMPLES = 3
 const LATER_SAMPLE_INTERVAL = 11
 
-export interface PlaySample {
+/** The state of a student's node and of its cluster at one instant. It holds no text, so it serves every language. */
+interface Moment {
   self: Self
+  level: Level
+  truth: GlobalState
+}
+
+export interface PlaySample extends Moment {
   /** Everything in the queue. The first is on the card. */
   situations: Situation[]
   /** The debrief that each option of the first situation would get. */
   explanations: { option: string; isSound: boolean; explanation: DecisionExplanation }[]
 }
 
-function explainOptions(
-  mission: Mission,
-  sim: Simulation,
-  self: Self,
-  situation: Situation,
-): PlaySample['explanations'] {
+function explainOptions(mission: Mission, { self, truth }: Moment, situation: Situation): PlaySample['explanations'] {
   return situation.options.flatMap(option => {
     const [chosen] = actionsOf([option])
     const action = chosen === undefined ? 'nothing' : completeAction(mission, self, chosen)
     const mistake = mission.protocol.judge(self, situation.event, action)
-    const decision = { self, situation, action, mistake, violation: null, truth: groundTruthOf(sim) } as const
+    const decision = { self, situation, action, mistake, violation: null, truth } as const
     const explanation = mission.play.explain(decision, PLAYER_NAMES)
     return [{ option: option.id, isSound: mistake === null, explanation }]
   })
 }
 
-/** Plays a round with a careless student at every seat. Returns some of what they saw. */
-export function samplePlay(
-  mission: Mission,
-  seed: number,
-  nodes: number,
-  level: Level,
-  durationMs = 240_000,
-): PlaySample[] {
-  const samples: PlaySample[] = []
+/** Returns what a mission shows at a moment. */
+export function showMoment(mission: Mission, moment: Moment): PlaySample {
+  const situations = situationsOf(mission, moment.level, moment.self)
+  const [first] = situations
+  return { ...moment, situations, explanations: first === undefined ? [] : explainOptions(mission, moment, first) }
+}
+
+/**
+ * Plays a round with a careless student at every seat. Returns some of its moments, and the distinct mistakes among all
+ * options of its cards.
+ */
+export function sampleMoments(mission: Mission, seed: number, nodes: number, level: Level, durationMs = 240_000) {
+  const moments: Moment[] = []
+  const mistakes = new Map<string, Mistake>()
   const counts = new Map<string, number>()
-  playDecisionCards(mission, {
+  function judgeOptions(self: Self, { options, event }: Situation): void {
+    for (const action of ['nothing' as const, ...actionsOf(options).map(one => completeAction(mission, self, one))]) {
+      const mistake = mission.protocol.judge(self, event, action)
+      if (mistake !== null) mistakes.set(JSON.stringify(mistake), mistake)
+    }
+  }
+  runDecisionCards(mission, {
     seed,
     nodes,
     level,
     durationMs,
     strategy: answerCarelessly(MISTAKE_PERCENT),
-    onLook({ sim, atMs, self: liveSelf, situations: [card] }) {
-      if (liveSelf === null || atMs % SAMPLE_INTERVAL_MS !== 0) return
-      const kind = `${liveSelf.role} ${card?.options.map(({ id }) => id).join()}`
+    onLook({ sim, seat, atMs, self, situations: [card] }) {
+      if (self !== null && card !== undefined) judgeOptions(self, card)
+      if (self === null || atMs % SAMPLE_INTERVAL_MS !== 0) return
+      const kind = `${self.role} ${card?.options.map(({ id }) => id).join()}`
       const count = counts.get(kind) ?? 0
       counts.set(kind, count + 1)
       if (count >= FIRST_SAMPLES && count % LATER_SAMPLE_INTERVAL !== 0) return
-      // A situation refers to the state that it was made from, so the sample's are made from the copy.
-      const self = cloneJson(liveSelf)
-      const situations = situationsOf(mission, level, self)
-      const [first] = situations
-      samples.push({
-        self,
-        situations,
-        explanations: first === undefined ? [] : explainOptions(mission, sim, self, first),
-      })
+      const truth = snapshotGroundTruth(sim)
+      moments.push({ self: truth.nodes[seat]!.self, level, truth })
     },
   })
-  return samples
+  return { moments, mistakes: [...mistakes.values()] }
 }
+
+/** Like `sampleMoments`, and returns what the students saw. */
+export const samplePlay = (...[mission, ...round]: Parameters<typeof sampleMoments>): PlaySample[] =>
+  sampleMoments(mission, ...round).moments.map(moment => showMoment(mission, moment))

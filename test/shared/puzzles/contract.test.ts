@@ -11,6 +11,7 @@ import { chapters, puzzles, withPuzzleMission } from '#shared/puzzles/registry.t
 import { checkAttack, isOffered, recordAttack, replyTo, runAttack } from '#shared/puzzles/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { isVerified, parseRecording, replay } from '#shared/recording/replay.ts'
+import { tierOf } from '../../missions.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { findDisagreements } from './disagreements.ts'
 import { puzzleCases } from './games.ts'
@@ -99,18 +100,22 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
     expect(replayed.facts).toEqual(run.facts)
   })
 
-  test('has a picture that agrees with the verdict, and draws the cause of every change', () => {
-    const check = (one: Game, attack: typeof puzzle.attack): void =>
-      expect(findDisagreements(one, drawAttack(one, attack)), attack.map(encodeMove).join(', ')).toEqual([])
-    for (const one of games) {
-      check(one, puzzle.attack)
-      for (let seed = 0; seed < sampleSize({ fast: 5, test: 100, soak: 500 }); seed++)
-        check(one, playAtRandom(one, seed).at(-1)!.attack)
-    }
-  })
+  test(
+    'has a picture that agrees with the verdict, and draws the cause of every change',
+    tierOf(puzzle.missionId),
+    () => {
+      const check = (one: Game, attack: typeof puzzle.attack): void =>
+        expect(findDisagreements(one, drawAttack(one, attack)), attack.map(encodeMove).join(', ')).toEqual([])
+      for (const one of games) {
+        check(one, puzzle.attack)
+        const lastRuns = playAtRandom(one, sampleSize({ test: 40, soak: 500 })).map(runs => runs.at(-1)!)
+        for (const { attack } of new Set(lastRuns)) check(one, attack)
+      }
+    },
+  )
 
   if (puzzles.findIndex(other => other.id === id) >= EASY_COUNT)
     test('is rarely won at random', { tags: 'slow' }, () =>
-      expect(randomWinShare(game, 500)).toBeLessThanOrEqual(RANDOM_WINS_MAX),
+      expect(randomWinShare(game, sampleSize({ test: 200, soak: 500 }))).toBeLessThanOrEqual(RANDOM_WINS_MAX),
     )
 })

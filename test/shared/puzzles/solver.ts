@@ -65,20 +65,28 @@ export function findShortestAttacks(game: Game, sizeMax: number): SearchResult {
   return { wins: [], tried: total }
 }
 
-/** Returns the runs of a player who picks a tool and then a target at random, until the budget is spent. */
-export function playAtRandom(game: Game, seed: number): AttackRun[] {
-  const runs = [runAttack(game, [])]
-  for (let count = 0; count < game.puzzle.budget; count++) {
-    const last = runs.at(-1)!
-    const pick = <T>(purpose: string, items: readonly T[]): T | undefined =>
-      items[drawBetween(seed, purpose, count, 0, 0, Math.max(0, items.length - 1))]
-    const move = pick('target', pick('tool', listMoves(game, last)) ?? [])
-    if (move !== undefined) runs.push(runAttack(game, [...last.attack, move]))
+/** Returns the runs of `count` players, each of whom picks a tool and a target at random until the budget is spent. */
+export function playAtRandom(game: Game, count: number): AttackRun[][] {
+  // Many players begin with the same moves, so they share those runs.
+  const known = new Map<string, AttackRun>()
+  function runOnce(attack: Attack): AttackRun {
+    const key = attack.map(encodeMove).join()
+    if (!known.has(key)) known.set(key, runAttack(game, attack))
+    return known.get(key)!
   }
-  return runs
+  return Array.from({ length: count }, (_, seed) => {
+    const runs = [runOnce([])]
+    for (let turn = 0; turn < game.puzzle.budget; turn++) {
+      const last = runs.at(-1)!
+      const pick = <T>(purpose: string, items: readonly T[]): T | undefined =>
+        items[drawBetween(seed, purpose, turn, 0, 0, Math.max(0, items.length - 1))]
+      const move = pick('target', pick('tool', listMoves(game, last)) ?? [])
+      if (move !== undefined) runs.push(runOnce([...last.attack, move]))
+    }
+    return runs
+  })
 }
 
 /** Returns the share of `count` random plays that win with some move. */
 export const randomWinShare = (game: Game, count: number): number =>
-  Array.from({ length: count }, (_, seed) => playAtRandom(game, seed)).filter(runs => runs.some(run => run.isWon))
-    .length / count
+  playAtRandom(game, count).filter(runs => runs.some(run => run.isWon)).length / count

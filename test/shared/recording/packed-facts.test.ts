@@ -6,7 +6,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleMissions } from '../../missions.ts'
 import { packFacts } from './pack-facts.ts'
 
 function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random'): Fact[] {
@@ -19,9 +19,9 @@ function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random
   return facts
 }
 
-test.each(Object.entries(sampledMissions))(
-  'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
-  (_id, mission) => {
+test.each(sampleMissions('replicated-log'))(
+  'facts of $id round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
+  mission => {
     const facts = factsOfRound(mission, 6, 'random')
     const sent = JSON.parse(JSON.stringify(packFacts(facts))) as PackedFact[]
     expect(unpackFacts(sent)).toEqual(facts)

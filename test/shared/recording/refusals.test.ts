@@ -10,7 +10,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
-import { sampledMissions } from '../../missions.ts'
+import { describeEachMission } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
@@ -76,10 +76,9 @@ function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'r
 const recorded = (mission: Mission, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
-test.each(Object.entries(sampledMissions))(
-  '%s: refused actions give the same recording and digest in Spanish and in English',
-  (id, english) => {
-    const spanish = spanishMissions[id] as Mission
+describeEachMission(english => {
+  test('refused actions give the same recording and digest in Spanish and in English', () => {
+    const spanish = spanishMissions[english.id] as Mission
     const { inputs, refused } = playRecklessly(spanish)
     const codes = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
     expect(codes.size).toBeGreaterThan(0)
@@ -89,8 +88,8 @@ test.each(Object.entries(sampledMissions))(
     const spanishRecording = recorded(spanish, inputs)
     expect(replay(spanishRecording)).toMatchObject({ digestOk: true, divergedAtFact: null, closed: true })
     expect(recorded(english, inputs)).toEqual(spanishRecording)
-  },
-)
+  })
+})
 
 test('rewording a refusal changes no digest, unless the refusal value contains the text', () => {
   const mission = missions['election'] as Mission

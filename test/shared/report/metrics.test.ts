@@ -10,6 +10,7 @@ import type { Report } from '#shared/report/report.ts'
 import { nearestRank } from '#shared/report/watch.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { missions } from '#shared/missions/index.ts'
+import { memoize } from '../../memoize.ts'
 import {
   lagAt,
   countOutcomes,
@@ -21,19 +22,19 @@ import {
   stateAt,
   queueDepthAt,
 } from './brute-force.ts'
-import { sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions } from '../../missions.ts'
+import { sampleCases, sampleSize } from '../../sample-sizes.ts'
+import { describeEachMission } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
 
-const rounds = Object.keys(sampledMissions).flatMap(id =>
+const ROUNDS = sampleCases(
   [
     ['random', 4],
     ['default', 3],
     ['random', 5],
-  ]
-    .slice(0, sampleSize({ test: 1, soak: 3 }))
-    .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'random', number]),
+  ] as const,
+  1,
 )
+
 /** Short, because the brute-force reference takes quadratic time. */
 const MINUTES = sampleSize({ test: 2, soak: 3 })
 
@@ -49,117 +50,120 @@ function playAndReport(
   return { replayed, report: buildReport(replayed, mission) }
 }
 
-describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
-  const { replayed, report } = playAndReport(id, chaos, seed)
-  const {
-    facts,
-    endMs,
-    recording: { header },
-  } = replayed
-  const { metrics, seats } = report
+describeEachMission(({ id }) =>
+  describe.each(ROUNDS)('the report with %s faults, seed %i, matches brute force', (chaos, seed) => {
+    const round = memoize(() => {
+      const { replayed, report } = playAndReport(id, chaos, seed)
+      return { ...report, ...replayed, header: replayed.recording.header, replayed, report }
+    })
 
-  test('requests, latencies and errors', () => {
-    const { answered, refused, timeout, unreachable, open } = countOutcomes(facts)
-    const requestCount = answered + refused + timeout + unreachable + open
-    const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
-    const tookMs = served.map(fact => fact.tookMs)
-    const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
-    expect(metrics.clients).toEqual(
-      requestCount === 0
-        ? null
-        : {
-            asked: requestCount,
-            answered,
-            refused,
-            ended: answered + refused + timeout + unreachable,
-            open,
-            latencyMs,
-            sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
-          },
-    )
-    expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
-    expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
-    for (const seat of seats) {
-      const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
-      expect(seat.latencyMs).toEqual(
-        Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
+    test('requests, latencies and errors', () => {
+      const { facts, metrics, seats } = round()
+      const { answered, refused, timeout, unreachable, open } = countOutcomes(facts)
+      const requestCount = answered + refused + timeout + unreachable + open
+      const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
+      const tookMs = served.map(fact => fact.tookMs)
+      const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
+      expect(metrics.clients).toEqual(
+        requestCount === 0
+          ? null
+          : {
+              asked: requestCount,
+              answered,
+              refused,
+              ended: answered + refused + timeout + unreachable,
+              open,
+              latencyMs,
+              sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
+            },
       )
-    }
-  })
+      expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
+      expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
+      for (const seat of seats) {
+        const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
+        expect(seat.latencyMs).toEqual(
+          Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
+        )
+      }
+    })
 
-  test('queues and replication lag', () => {
-    const relevantFacts = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
-    const queues = header.nodes.map(node =>
-      overTime(relevantFacts(node), endMs, factsSoFar => queueDepthAt(node, factsSoFar)),
-    )
-    const mean = (all: { mean: number }[]): number => all.reduce((sum, item) => sum + item.mean, 0) / all.length
-    for (const [seat, queue] of queues.entries()) {
-      expect(seats[seat]?.queue.max).toBe(queue.max)
-      expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
-    }
-    expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
-    expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
-    const counted = missions[id]?.scoring.replicationProgress !== undefined
-    const lags = counted
-      ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
-      : []
-    expect(seats.map(({ replicationLag }) => replicationLag !== null)).toEqual(seats.map(() => counted))
-    expect(metrics.replicationLag?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
-    for (const [seat, lag] of lags.entries()) {
-      expect(seats[seat]?.replicationLag?.max).toBe(lag.max)
-      expect(seats[seat]?.replicationLag?.mean).toBeCloseTo(lag.mean, 9)
-      expect(metrics.replicationLag?.mean).toBeCloseTo(mean(lags), 9)
-    }
-  })
-
-  test('missed heartbeats and uptime', () => {
-    const hasHeartbeats = Object.values(missions[id]!.protocol.messages).some(({ family }) => family === 'beat')
-    expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
-      header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
-    )
-    expect(metrics.missedHeartbeats).toBe(
-      hasHeartbeats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
-    )
-    for (const [seat, node] of header.nodes.entries()) {
-      expect(seats[seat]?.upShare).toBeCloseTo(
-        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).up ? 1 : 0)).mean,
-        9,
+    test('queues and replication lag', () => {
+      const { replayed, facts, endMs, header, metrics, seats } = round()
+      const relevantFacts = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
+      const queues = header.nodes.map(node =>
+        overTime(relevantFacts(node), endMs, factsSoFar => queueDepthAt(node, factsSoFar)),
       )
-      expect(seats[seat]?.runningShare).toBeCloseTo(
-        overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).runs ? 1 : 0)).mean,
-        9,
-      )
-    }
-    expect(metrics.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
-  })
+      const mean = (all: { mean: number }[]): number => all.reduce((sum, item) => sum + item.mean, 0) / all.length
+      for (const [seat, queue] of queues.entries()) {
+        expect(seats[seat]?.queue.max).toBe(queue.max)
+        expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
+      }
+      expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
+      expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
+      const counted = missions[id]?.scoring.replicationProgress !== undefined
+      const lags = counted
+        ? header.nodes.map(node => overTime(facts, endMs, factsSoFar => lagAt(node, replayed, factsSoFar)))
+        : []
+      expect(seats.map(({ replicationLag }) => replicationLag !== null)).toEqual(seats.map(() => counted))
+      expect(metrics.replicationLag?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
+      for (const [seat, lag] of lags.entries()) {
+        expect(seats[seat]?.replicationLag?.max).toBe(lag.max)
+        expect(seats[seat]?.replicationLag?.mean).toBeCloseTo(lag.mean, 9)
+        expect(metrics.replicationLag?.mean).toBeCloseTo(mean(lags), 9)
+      }
+    })
 
-  test('clock skew and leaderless time', () => {
-    const sampled = sampleWorld(replayed, 250)
-    // Each clock is rounded to whole ms.
-    expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
-    for (const [seat, offset] of sampled.offsets.entries())
-      expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-    const mission = missions[id]!
-    const { leaderTracker } = mission.faults
-    const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
-    const { leaderlessMetric, ...plain } = leaderTracker ?? {}
-    const fallbackReport = buildReport(
-      replayed,
-      leaderTracker === undefined
-        ? mission
-        : { ...mission, faults: { ...mission.faults, leaderTracker: plain as typeof leaderTracker } },
-    )
-    expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
-    // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
-    // measure.
-    const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
-    expect(percentOf(metrics.leaderless)).toBe(
-      leaderlessMetric === undefined
-        ? percentOf(fallbackReport.metrics.leaderless)
-        : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
-    )
-  })
-})
+    test('missed heartbeats and uptime', () => {
+      const { replayed, facts, endMs, header, metrics, seats } = round()
+      const hasHeartbeats = Object.values(missions[id]!.protocol.messages).some(({ family }) => family === 'beat')
+      expect(seats.map(({ missedHeartbeats }) => missedHeartbeats)).toEqual(
+        header.nodes.map(node => (hasHeartbeats ? longestMissed(node, replayed) : null)),
+      )
+      expect(metrics.missedHeartbeats).toBe(
+        hasHeartbeats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
+      )
+      for (const [seat, node] of header.nodes.entries()) {
+        expect(seats[seat]?.upShare).toBeCloseTo(
+          overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).up ? 1 : 0)).mean,
+          9,
+        )
+        expect(seats[seat]?.runningShare).toBeCloseTo(
+          overTime(facts, endMs, factsSoFar => (stateAt(node, factsSoFar).runs ? 1 : 0)).mean,
+          9,
+        )
+      }
+      expect(metrics.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
+    })
+
+    test('clock skew and leaderless time', () => {
+      const { replayed, report, endMs, metrics, seats } = round()
+      const sampled = sampleWorld(replayed, 250)
+      // Each clock is rounded to whole ms.
+      expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+      for (const [seat, offset] of sampled.offsets.entries())
+        expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
+      const mission = missions[id]!
+      const { leaderTracker } = mission.faults
+      const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
+      const { leaderlessMetric, ...plain } = leaderTracker ?? {}
+      const fallbackReport = buildReport(
+        replayed,
+        leaderTracker === undefined
+          ? mission
+          : { ...mission, faults: { ...mission.faults, leaderTracker: plain as typeof leaderTracker } },
+      )
+      expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
+      // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
+      // measure.
+      const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
+      expect(percentOf(metrics.leaderless)).toBe(
+        leaderlessMetric === undefined
+          ? percentOf(fallbackReport.metrics.leaderless)
+          : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
+      )
+    })
+  }),
+)
 
 test('the comparison detects a missing client timeout', () => {
   const { replayed } = playAndReport('election', 'random', 4)

@@ -289,7 +289,9 @@ test('formats values with units, and never rounds up to 100%', () => {
 
 test('a request that drew a complaint is served neither in the result nor in the metrics', () => {
   const store = missions['quorum-store']!
-  const round = replay(playDecisionCards(store, { seed: 2, stage: 'guided', strategy: answerCarelessly(60) }))
+  const round = replay(
+    playDecisionCards(store, { seed: 2, stage: 'guided', strategy: answerCarelessly(60), untilMs: 120_000 }),
+  )
   const report = buildReport(round, store)
   expect(round.facts.some(fact => fact.kind === 'complained' && fact.wasServed)).toBe(true)
   const { answered, ended } = metricValuesOf([report])

@@ -11,14 +11,14 @@ import type { Self } from '#shared/sim/model/types.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
-import { sampledMissions } from '../../missions.ts'
+import { tierOf } from '../../missions.ts'
 import { withoutHiddenFields } from '#shared/seat/visibility.ts'
-import { fastSample } from '../../sample-sizes.ts'
+import { sampleCases } from '../../sample-sizes.ts'
 
 /**
  * Runs rounds of random actions, faults and seat changes, while pages connect, disconnect and are flushed at random.
  */
-const SEEDS = fastSample([1, 2, 3, 4], 1)
+const SEEDS = sampleCases([1, 2, 3, 4], 2)
 
 /** Returns the value as it arrives after serialisation. */
 const overTheWire = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
@@ -54,8 +54,8 @@ class FakePage implements SeatUpdateSink {
   }
 }
 
-for (const [id, mission] of Object.entries(sampledMissions)) {
-  test(`${id}: a page that applies its patches always matches its node's state`, () => {
+for (const [id, mission] of Object.entries(missions)) {
+  test(`${id}: a page that applies its patches always matches its node's state`, tierOf(mission), () => {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playFuzzed(mission, seed, {

@@ -13,7 +13,7 @@ import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { possibleFactKinds } from '../missions/fact-kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { sampledMissions, thresholds } from '../../missions.ts'
+import { describeEachMission, sampleMissions, thresholds, tierOf } from '../../missions.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates
@@ -58,7 +58,7 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
 const clock = createClock(1_234)
 const visibleAt = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { kind: 'student', node, clock })
 
-const SEEDS = sampleSize({ fast: 10, test: 30, soak: 300 })
+const SEEDS = sampleSize({ test: 30, soak: 300 })
 
 /** Returns an error if what the student at `node` receives of a fact differs from what is allowed, otherwise null. */
 function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null): string | null {
@@ -71,33 +71,57 @@ function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null):
     : `${node} sees ${actualKeys} of ${JSON.stringify(fact)}`
 }
 
-describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
-  test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
-    const kindsCovered = new Set<FactKind>()
-    const errors: string[] = []
-    for (let seed = 1; seed <= SEEDS; seed++) {
-      const { facts } = playFuzzed(mission, seed, {
-        nodes: mission.setup.nodes.defaultCount,
-        durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
-        gapMsMax: 1_500,
-        actions: 'any',
-        faults: true,
-        level: 'L2',
-      })
-      for (const fact of facts) {
-        kindsCovered.add(fact.kind)
-        for (const node of ['A', 'B', 'Z']) {
-          const error = visibilityError(fact, node, visibleAt(fact, node))
-          if (error !== null) errors.push(error)
-        }
-        if (visibleTo(fact, { kind: 'all' }) !== fact) errors.push(`who sees all does not see ${JSON.stringify(fact)}`)
-      }
-    }
-    expect(errors.slice(0, 5)).toEqual([])
-    const rare = possibleFactKinds(mission, ['expired', 'refused', 'resumed', 'lost', 'violated'])
-    if (thresholds.contactsCrashedNodes(mission.id)) rare.push('unreachable')
-    for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
+describeEachMission(mission => {
+  test('visible facts contain no global message or request ids', () => {
+    const { facts } = playFuzzed(mission, 7, {
+      nodes: mission.setup.nodes.min,
+      durationMs: 120_000,
+      gapMsMax: 1_000,
+      actions: 'legal',
+      faults: true,
+      level: 'L2',
+    })
+    const json = facts
+      .flatMap(fact => (fact.node === null ? [] : [JSON.stringify(visibleAt(fact, fact.node))]))
+      .join('\n')
+    expect(json).toContain('"sent"')
+    expect(json).not.toMatch(/#\d|c\d+\/\d/)
   })
+})
+
+// Between them, these have leaders, roles and secret roles.
+describe.each(sampleMissions('election', 'lease', 'byzantine'))('$id', mission => {
+  test(
+    "a student sees only their own node's facts, on its clock, with only the allowed fields",
+    tierOf(mission),
+    () => {
+      const kindsCovered = new Set<FactKind>()
+      const errors: string[] = []
+      for (let seed = 1; seed <= SEEDS; seed++) {
+        const { facts } = playFuzzed(mission, seed, {
+          nodes: mission.setup.nodes.defaultCount,
+          durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
+          gapMsMax: 1_500,
+          actions: 'any',
+          faults: true,
+          level: 'L2',
+        })
+        for (const fact of facts) {
+          kindsCovered.add(fact.kind)
+          for (const node of ['A', 'B', 'Z']) {
+            const error = visibilityError(fact, node, visibleAt(fact, node))
+            if (error !== null) errors.push(error)
+          }
+          if (visibleTo(fact, { kind: 'all' }) !== fact)
+            errors.push(`who sees all does not see ${JSON.stringify(fact)}`)
+        }
+      }
+      expect(errors.slice(0, 5)).toEqual([])
+      const rare = possibleFactKinds(mission, ['expired', 'refused', 'resumed', 'lost', 'violated'])
+      if (thresholds.contactsCrashedNodes(mission.id)) rare.push('unreachable')
+      for (const kind of rare) expect(kindsCovered, `no round had a fact of kind ${kind}`).toContain(kind)
+    },
+  )
 
   test('the check detects an extra field and a fact of another node', () => {
     const { facts } = playFuzzed(mission, 1, {
@@ -116,23 +140,7 @@ describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
     expect(visibilityError(delivered, 'Z', visible)).toContain('Z sees')
   })
 
-  test('visible facts contain no global message or request ids', () => {
-    const { facts } = playFuzzed(mission, 7, {
-      nodes: mission.setup.nodes.min,
-      durationMs: 120_000,
-      gapMsMax: 1_000,
-      actions: 'legal',
-      faults: true,
-      level: 'L2',
-    })
-    const json = facts
-      .flatMap(fact => (fact.node === null ? [] : [JSON.stringify(visibleAt(fact, fact.node))]))
-      .join('\n')
-    expect(json).toContain('"sent"')
-    expect(json).not.toMatch(/#\d|c\d+\/\d/)
-  })
-
-  test('`self` contains only what the node may know', () => {
+  test('`self` contains only what the node may know', tierOf(mission), () => {
     playFuzzed(
       mission,
       9,

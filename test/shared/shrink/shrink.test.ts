@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { truncateAtFailure, findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -12,7 +12,7 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
-import { fastSample, sampleCases, sampleSize, seedsUpTo } from '../../sample-sizes.ts'
+import { sampleCases, sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }
@@ -27,9 +27,13 @@ const cases = Object.keys(election.protocol.misconceptions).flatMap(rules =>
   failuresOf(election, rules).map((failure): [string, Failure] => [rules, failure]),
 )
 
-describe.each(fastSample(cases, 2))('a run with random faults that exposes %s', (rules, failure) => {
-  const round = firstFailing(election, rules, failure)
-  const shrunk = shrunkOf(round, failure)
+describe.each(cases)('a run with random faults that exposes %s', (rules, failure) => {
+  let round: RunSpec
+  let shrunk: ShrinkResult
+  beforeAll(() => {
+    round = firstFailing(election, rules, failure)
+    shrunk = shrunkOf(round, failure)
+  })
 
   test('shrinks to at most a third of its inputs, still fails, and grows in no dimension', () => {
     expect(shrinkErrors(election, round, failure, shrunk)).toEqual([])

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { sampleMissions } from '../../missions.ts'
 import { createHarness } from './probe.ts'
 import { playFuzzed } from './fuzz.ts'
 import { sampleSize } from '../../sample-sizes.ts'
@@ -23,7 +23,7 @@ function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
 describe('happened-before', () => {
   test('agrees with vector clocks for every sampled pair of facts', () => {
     for (let seed = 1; seed <= sampleSize({ test: 3, soak: 12 }); seed++) {
-      for (const mission of Object.values(missions)) {
+      for (const mission of sampleMissions('election', 'lease', 'quorum-store')) {
         const { facts } = playFuzzed(mission, seed, {
           nodes: Math.max(4, mission.setup.nodes.min),
           durationMs: 30_000,
@@ -48,7 +48,7 @@ describe('happened-before', () => {
 
   test('never has a fault, a violation or a loss as a predecessor', () => {
     for (let seed = 1; seed <= sampleSize({ test: 5, soak: 20 }); seed++) {
-      for (const mission of Object.values(missions)) {
+      for (const mission of sampleMissions('election', 'lease', 'quorum-store')) {
         const { facts } = playFuzzed(mission, seed, {
           nodes: 5,
           durationMs: 30_000,

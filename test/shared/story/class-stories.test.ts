@@ -8,6 +8,7 @@ import { createHeader } from '#shared/recording/header.ts'
 import { playHeadlessRoundInSteps } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { memoize } from '../../memoize.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 
 const quorumStore = missions['quorum-store']!
@@ -30,16 +31,16 @@ const outline = (frames: readonly StoryFrame[]): string[] =>
     .map(({ chosen, steps }) => `${chosen?.source ?? 'own'}: ${steps.at(-1)?.kind}`)
 
 describe('classStoriesInSteps', () => {
-  const safe = play('good')
+  const safe = memoize(() => play('good'))
 
   test('tells the story of the cause on the ballot, and no other', () => {
-    const { chosen, stories } = debrief(quorumStore, safe, play('no-overlap'))
+    const { chosen, stories } = debrief(quorumStore, safe(), play('no-overlap'))
     expect(outline(stories.cause)).toEqual(['class: what-if'])
     expect(stories.cause[0]?.title).toBe(chosen?.slide.mistake)
   })
 
   test("follows the bots' example with the class's own safe round, which is told alone without a vote", () => {
-    const { stories } = debrief(quorumStore, safe)
+    const { stories } = debrief(quorumStore, safe())
     expect([outline(stories.cause), outline(stories.class)]).toEqual([
       ['bots: what-if', 'own: result'],
       ['own: result'],
@@ -47,7 +48,7 @@ describe('classStoriesInSteps', () => {
   })
 
   test('does not tell a mistake again after its possible future', () => {
-    const { stories } = debrief(quorumStore, safe, play('agreeing'))
+    const { stories } = debrief(quorumStore, safe(), play('agreeing'))
     expect([outline(stories.cause), outline(stories.class)]).toEqual([['future: what-if'], ['own: what-if']])
   })
 

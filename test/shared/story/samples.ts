@@ -36,8 +36,11 @@ export const sampleRound = (mission: Mission, seed: number, kind: StoryKind): Re
   })
 
 /** Returns a recording's results, and the story that a page opens with. */
-export function analyse(mission: Mission, recording: Recording) {
-  const results = runToCompletion(computeResultInSteps(recording, mission))
+export function analyse(
+  mission: Mission,
+  recording: Recording,
+  results = runToCompletion(computeResultInSteps(recording, mission)),
+) {
   return { results, story: runToCompletion(buildStoryInSteps(mission, recording, { results }))! }
 }
 

@@ -12,6 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { answerWhatIfInSteps } from '#shared/story/what-if.ts'
+import { scoreDecisionCards } from '../missions/card-students.ts'
 import { findCauseError } from './cause-errors.ts'
 import { analyse, sampleRound } from './samples.ts'
 
@@ -195,9 +196,10 @@ test('the story of a safe round has its worst fault and the rule that it provoke
 })
 
 test("a request's exchange has exactly the messages of its operation, also after an fsync or a retransmission", () => {
-  const { trace } = analyse(quorumStore, sampleRound(quorumStore, 1, 'safe')).results
+  const { trace } = scoreDecisionCards(quorumStore, { seed: 1, stage: 'guided' })
+  const requests = trace.facts.filter(fact => fact.kind === 'requested')
   const misfiled = trace.messages.filter(({ exchange, sent: { body } }) => {
-    const start = trace.facts.filter(fact => fact.kind === 'requested').find(({ request }) => request === exchange)
+    const start = requests.find(({ request }) => request === exchange)
     return !('operationId' in body) || body.operationId !== `${start?.node}${start?.local}`
   })
   expect([trace.messages.length > 100, misfiled]).toEqual([true, []])

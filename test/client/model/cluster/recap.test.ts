@@ -3,7 +3,6 @@ import { buildRecapInSteps } from '#client/model/cluster/recap.ts'
 import { openDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { sampledMissions } from '../../../missions.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../../../shared/missions/card-students.ts'
 
@@ -18,12 +17,6 @@ function recapOf(id: string, options: Partial<DecisionCardRoundOptions> = {}) {
 }
 
 describe('a recap', () => {
-  test.each(Object.keys(sampledMissions))('of %s shows the reviewed decision, in 10 to 15 s', { tags: 'slow' }, id => {
-    const { debrief, clips } = recapOf(id, careless)
-    expect(clips.filter(({ kind }) => kind === 'move').map(({ atMs }) => atMs)).toContain(debrief.reviews[0]!.atMs)
-    expect([10_000, 15_000]).toContain(clips.reduce((sum, { durationMs }) => sum + durationMs, 0))
-  })
-
   test('shows an isolated leader who made no mistake the other leader', () => {
     const { debrief, clips } = recapOf('replicated-log')
     const { still, nodes } = clips.find(({ kind }) => kind === 'leader')!

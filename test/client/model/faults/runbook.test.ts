@@ -12,7 +12,7 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { fastSample, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleCases, seedsUpTo } from '../../../sample-sizes.ts'
 import { faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
@@ -195,7 +195,7 @@ describe('runbook with jittered times and repeated fault types', () => {
     "%s: schedules each entry at its fault's jittered time throughout the round",
     (_, mission) => {
       const entries = mission.lesson.runbook
-      for (const seed of fastSample(seedsUpTo(20), 2)) {
+      for (const seed of sampleCases(seedsUpTo(20), 4)) {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
         const jitteredTimes = entries
           .filter(({ faultType }) => faultType !== undefined)

@@ -11,7 +11,7 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { sampleMissions } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
 
 const createRound = (id: string, seed: number): ReplayRound =>
@@ -36,11 +36,11 @@ function causalPastOf({ replayed: { facts } }: ReplayRound, node: string, until:
   return last === undefined ? new Set() : causalPast(facts, last.n)
 }
 
-const MOMENTS = sampleSize({ fast: 4, test: 15, soak: 200 })
+const MOMENTS = sampleSize({ test: 15, soak: 200 })
 
-test.each(Object.keys(sampledMissions))(
-  `%s: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
-  id => {
+test.each(sampleMissions('election'))(
+  `$id: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
+  ({ id }) => {
     const round = createRound(id, 7)
     const {
       facts,

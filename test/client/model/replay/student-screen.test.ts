@@ -19,7 +19,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { sampleMissions, tierOf } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
 
 interface TestPage {
@@ -159,7 +159,7 @@ const NODE_FAULTS: readonly Input[] = [
   },
 ]
 /** Random seek times per round. */
-const SAMPLE_COUNT = sampleSize({ fast: 2, test: 4, soak: 24 })
+const SAMPLE_COUNT = sampleSize({ test: 4, soak: 24 })
 
 /** Returns random times, each followed by two slightly later ones to mimic playback. */
 function sampleTimes(seed: number, endMs: SimMs): SimMs[] {
@@ -176,27 +176,32 @@ function sampleTimes(seed: number, endMs: SimMs): SimMs[] {
 }
 
 describe('replayed student screen', () => {
-  for (const [id, mission] of Object.entries(sampledMissions)) {
+  for (const mission of sampleMissions('election', 'lease', 'byzantine', 'quorum-store')) {
     for (const [seed, level] of [
       [3, 'L1'],
       [8, 'L2'],
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
-      test(`${id}, seed ${seed}, ${level}: equals the live screen through pauses, crashes and clock skew`, () => {
-        const { recording } = play(mission, {
-          seed,
-          level,
-          strategy: 'good',
-          minutes: 3,
-          chaos: seed !== 8,
-          extraInputs: NODE_FAULTS,
-        })
-        const replayed = replay(recording)
-        const atMs = sampleTimes(seed, replayed.endMs)
-        const expected = liveScreens(recording, mission, 0, atMs, replayed.facts)
-        const screens = replayedScreens(replayed, mission, 0, atMs)
-        for (const [at, ms] of atMs.entries()) expect({ ms, screen: screens[at] }).toEqual({ ms, screen: expected[at] })
-      })
+      test(
+        `${mission.id}, seed ${seed}, ${level}: equals the live screen through pauses, crashes and clock skew`,
+        tierOf(mission),
+        () => {
+          const { recording } = play(mission, {
+            seed,
+            level,
+            strategy: 'good',
+            minutes: 3,
+            chaos: seed !== 8,
+            extraInputs: NODE_FAULTS,
+          })
+          const replayed = replay(recording)
+          const atMs = sampleTimes(seed, replayed.endMs)
+          const expected = liveScreens(recording, mission, 0, atMs, replayed.facts)
+          const screens = replayedScreens(replayed, mission, 0, atMs)
+          for (const [at, ms] of atMs.entries())
+            expect({ ms, screen: screens[at] }).toEqual({ ms, screen: expected[at] })
+        },
+      )
     }
   }
 

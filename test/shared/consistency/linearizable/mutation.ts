@@ -1,7 +1,7 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { temporaryFolder } from '../../../cleanup.ts'
 import { REPO_ROOT } from '../../../tools/repo-root.ts'
 
 /**
@@ -14,38 +14,51 @@ export interface Mutation {
   to: string
 }
 
-const shared = join(REPO_ROOT, 'shared')
+const SOURCES = join(REPO_ROOT, 'shared', 'consistency')
+/** Matches an import of values from a relative path. */
+const RELATIVE_IMPORT = /^((?:import|export) (?:\{[^}]*\}|\*(?: as \w+)?) from )'(\.[^']+)'/gm
 
 /** Returns a pattern that matches `text` however it has been formatted. */
 const ignoringWhitespace = (text: string): RegExp =>
   new RegExp([...text.replace(/\s/g, '')].map(char => char.replace(/\W/, '\\$&')).join('\\s*'), 'g')
 
+function mutate(text: string, { file, from, to }: Mutation): string {
+  const matches = [...text.matchAll(ignoringWhitespace(from))]
+  if (matches.length !== 1) throw new Error(`${file} has ${matches.length} times: ${from}`)
+  return text.replace(matches[0]![0], () => to)
+}
+
 /**
- * Imports `file` from a temporary, mutated copy of `shared/consistency` and passes the module to `use`. Throws unless
- * each mutation matches exactly once, so that a test never runs against unchanged code.
+ * Imports `file` of `shared/consistency` with mutations, and passes the module to `use`. Only the mutated files and
+ * those that import them are copied. Throws unless each mutation matches exactly once in an imported file, so that a
+ * test never runs against unchanged code.
  */
 export async function withMutations<M, T>(
   file: string,
   mutations: readonly Mutation[],
   use: (module: M) => T,
 ): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-planted-'))
-  try {
-    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
-    for (const part of ['i18n', 'sim', 'consistency'])
-      cpSync(join(shared, part), join(folder, part), { recursive: true })
-    for (const mutation of mutations) {
-      const path = join(folder, 'consistency', mutation.file)
-      const text = readFileSync(path, 'utf8')
-      const matches = [...text.matchAll(ignoringWhitespace(mutation.from))]
-      if (matches.length !== 1) throw new Error(`${mutation.file} has ${matches.length} times: ${mutation.from}`)
-      writeFileSync(
-        path,
-        text.replace(matches[0]![0], () => mutation.to),
-      )
-    }
-    return use((await import(/* @vite-ignore */ pathToFileURL(join(folder, 'consistency', file)).href)) as M)
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
+  const folder = temporaryFolder('mutant')
+  /** The path from which each visited file is imported: its own, or that of its copy. */
+  const paths = new Map<string, string>()
+  function copyIfAffected(source: string): string {
+    if (paths.has(source) || !source.startsWith(SOURCES)) return paths.get(source) ?? source
+    const own = mutations.filter(mutation => join(SOURCES, mutation.file) === source)
+    let isAffected = own.length > 0
+    const text = own
+      .reduce(mutate, readFileSync(source, 'utf8'))
+      .replace(RELATIVE_IMPORT, (_all, clause, specifier) => {
+        const imported = copyIfAffected(join(dirname(source), specifier))
+        isAffected ||= imported.startsWith(folder)
+        return clause + JSON.stringify(pathToFileURL(imported).href)
+      })
+    const path = isAffected ? join(folder, `${paths.size}.ts`) : source
+    if (isAffected) writeFileSync(path, text)
+    paths.set(source, path)
+    return path
   }
+  const entry = copyIfAffected(join(SOURCES, file))
+  const unused = mutations.find(mutation => !paths.has(join(SOURCES, mutation.file)))
+  if (unused !== undefined) throw new Error(`${file} does not import ${unused.file}`)
+  return use((await import(/* @vite-ignore */ pathToFileURL(entry).href)) as M)
 }

@@ -6,7 +6,7 @@ import { compareOnline } from './compare.ts'
 import { withMutations } from '../linearizable/mutation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
-const COUNT = sampleSize({ fast: 200, test: 2_500, soak: 300_000 })
+const COUNT = sampleSize({ test: 2_500, soak: 300_000 })
 /** The extra seeds exposed rare bugs. */
 const SEEDS = seedsUpTo(COUNT, [4106, 4800, 2488, 20019])
 

@@ -14,12 +14,12 @@ import type { HistoryEvent, TrafficSpec } from './events.ts'
 import { classRound, generateRound } from './rounds.ts'
 import type { RoundSpec } from './rounds.ts'
 import { randomHistory, createRandom, SMALL_SIZES } from '../random.ts'
-import { fastSample, sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
 const register = models['register']!.create(null)
-const ROUNDS = sampleSize({ fast: 1, test: 3, soak: 12 })
-const HISTORIES = sampleSize({ fast: 250, test: 500, soak: 4_000 })
+const ROUNDS = sampleSize({ test: 3, soak: 12 })
+const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
 
 describe('long histories', () => {
   const baseline: TrafficSpec = {
@@ -59,7 +59,7 @@ describe('long histories', () => {
 })
 
 describe('rounds of a class in which a third of the requests expire', () => {
-  test.each(fastSample(['register', 'cas-register', 'kv', 'counter', 'mutex'], 2))(
+  test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
     'are accepted even if operations take effect minutes later: %s',
     type => {
       const model = models[type]!.create(models[type]!.defaultInit)
@@ -84,7 +84,7 @@ describe('rounds of a class in which a third of the requests expire', () => {
 })
 
 describe('checker state', () => {
-  test.each(fastSample(types, 3))('can be cloned at any point without changing the outcomes: %s', type => {
+  test.each(types)('can be cloned at any point without changing the outcomes: %s', type => {
     for (let seed = 1; seed <= HISTORIES / 8; seed++) {
       const {
         model: { init },
@@ -127,7 +127,7 @@ describe('checker state', () => {
 })
 
 describe('evidence', () => {
-  test.each(fastSample(types, 3))('is almost always a violation on its own, even with minimal retention: %s', type => {
+  test.each(types)('is almost always a violation on its own, even with minimal retention: %s', type => {
     let violations = 0
     let moved = 0
     let inconclusive = 0
@@ -150,42 +150,34 @@ describe('evidence', () => {
     expect(inconclusive).toBeLessThanOrEqual(violations / 20)
   })
 
-  test.each(fastSample(types, 3))(
-    'is linearizable without the offending response, even with minimal retention: %s',
-    type => {
-      const wrong: number[] = []
-      for (let seed = 1; seed <= HISTORIES; seed++) {
+  test.each(types)('is linearizable without the offending response, even with minimal retention: %s', type => {
+    const wrong: number[] = []
+    for (let seed = 1; seed <= HISTORIES; seed++) {
+      const {
+        model: { init },
+        operations,
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
+      const model = models[type]!.create(init)
+      const violatedPartitions = new Set<string>()
+      feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
+        if (outcome.verdict !== 'violated') return
         const {
-          model: { init },
-          operations,
-        } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.create(init)
-        const violatedPartitions = new Set<string>()
-        feedEvents(
-          model,
-          eventsOf(operations, seed),
-          createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }),
-          outcome => {
-            if (outcome.verdict !== 'violated') return
-            const {
-              evidence: { partition, operations: all, from, response },
-            } = outcome
-            // Later violations may depend on responses that only a synthetic operation explains.
-            if (violatedPartitions.has(partition)) return
-            violatedPartitions.add(partition)
-            const before = [
-              ...all.filter(item => item.id !== response.id),
-              ...(model.isReadOnly(response)
-                ? []
-                : [{ ...response, status: 'info' as const, ret: null, result: undefined }]),
-            ]
-            if (!bruteLinearizable(model, before, from)) wrong.push(seed)
-          },
-        )
-      }
-      expect(wrong).toEqual([])
-    },
-  )
+          evidence: { partition, operations: all, from, response },
+        } = outcome
+        // Later violations may depend on responses that only a synthetic operation explains.
+        if (violatedPartitions.has(partition)) return
+        violatedPartitions.add(partition)
+        const before = [
+          ...all.filter(item => item.id !== response.id),
+          ...(model.isReadOnly(response)
+            ? []
+            : [{ ...response, status: 'info' as const, ret: null, result: undefined }]),
+        ]
+        if (!bruteLinearizable(model, before, from)) wrong.push(seed)
+      })
+    }
+    expect(wrong).toEqual([])
+  })
 })
 
 describe('accepts a response that is correct only if an earlier write was hidden', () => {

@@ -10,7 +10,7 @@ import { compareWithOracle, expectMinimalWitness } from '../oracles/witness.ts'
 import { historyFromLines } from '../oracles/notation.ts'
 import { withMutations } from '../linearizable/mutation.ts'
 import type { Mutation } from '../linearizable/mutation.ts'
-import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const levels = { 'weak-causal': 'weak', causal: 'memory', 'causal-convergence': 'convergence' } as const
 type Id = keyof typeof levels
@@ -25,23 +25,20 @@ const oracleFor =
   (history: History): boolean =>
     causalByEnumeration(history, levels[id])
 
-test.each(fastSample(ids, 1))(
-  `%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`,
-  id => {
-    const { disagreement, counts } = compareWithOracle(causalChecks[id], oracleFor(id), generate, SEEDS)
-    expect(disagreement).toBeNull()
-    expect(counts['fine']).toBeGreaterThan(COUNT / 2)
-    const anomalies = [
-      'thin-air-read',
-      'write-co-read',
-      'write-co-init-read',
-      'cyclic-co',
-      'no-assignment',
-      ...(id === 'causal' ? ['cyclic-hb'] : id === 'causal-convergence' ? ['cyclic-cf'] : []),
-    ]
-    expect(anomalies.filter(anomaly => counts[anomaly] === undefined)).toEqual([])
-  },
-)
+test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
+  const { disagreement, counts } = compareWithOracle(causalChecks[id], oracleFor(id), generate, SEEDS)
+  expect(disagreement).toBeNull()
+  expect(counts['fine']).toBeGreaterThan(COUNT / 2)
+  const anomalies = [
+    'thin-air-read',
+    'write-co-read',
+    'write-co-init-read',
+    'cyclic-co',
+    'no-assignment',
+    ...(id === 'causal' ? ['cyclic-hb'] : id === 'causal-convergence' ? ['cyclic-cf'] : []),
+  ]
+  expect(anomalies.filter(anomaly => counts[anomaly] === undefined)).toEqual([])
+})
 
 /** The client's last read implies that it had seen a write before it read the initial value. */
 const initialReadLate = ['c1 w x 1', 'c1 w y 1', 'c1 w x 3', 'c2 w y 2', 'c2 r x 0', 'c2 r x 3', 'c2 r y 2']

@@ -21,7 +21,7 @@ const budget = { steps: 1_000_000 }
 const oracle = ({ model: { type, init }, operations }: History): boolean =>
   sequentialByEnumeration(models[type]!.create(init), operations)
 const COUNT = sampleSize({ test: 750, soak: 100_000 })
-const COUNT_OF_MODEL = sampleSize({ fast: 60, test: 300, soak: 100_000 })
+const COUNT_OF_MODEL = sampleSize({ test: 300, soak: 100_000 })
 const OPERATIONS = sampleSize({ test: 6, soak: 7 })
 /** The extra seeds exposed rare bugs. */
 const SEEDS = seedsUpTo(COUNT, [280, 405, 2124, 2664])

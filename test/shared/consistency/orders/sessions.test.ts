@@ -9,7 +9,7 @@ import { compareWithOracle } from '../oracles/witness.ts'
 import { historyFromLines } from '../oracles/notation.ts'
 import { withMutations } from '../linearizable/mutation.ts'
 import type { Mutation } from '../linearizable/mutation.ts'
-import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']
 type Id = keyof typeof sessionChecks
@@ -26,18 +26,15 @@ const oracleFor =
 const verdicts = (history: History): string[] =>
   ids.filter(id => sessionChecks[id].run(history, budget).verdict === 'violated')
 
-test.each(fastSample(ids, 1))(
-  `%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`,
-  id => {
-    const { disagreement, counts } = compareWithOracle(sessionChecks[id], oracleFor(id), generate, SEEDS)
-    expect(disagreement).toBeNull()
-    expect(counts['fine']).toBeGreaterThan(COUNT / 4)
-    expect(counts['thin-air']).toBeGreaterThan(COUNT / 40)
-    expect(['circle', 'no-assignment'].filter(anomaly => (counts[anomaly] ?? 0) > COUNT / 400)).toEqual(
-      id === 'monotonic-writes' ? [] : ['circle', 'no-assignment'],
-    )
-  },
-)
+test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
+  const { disagreement, counts } = compareWithOracle(sessionChecks[id], oracleFor(id), generate, SEEDS)
+  expect(disagreement).toBeNull()
+  expect(counts['fine']).toBeGreaterThan(COUNT / 4)
+  expect(counts['thin-air']).toBeGreaterThan(COUNT / 40)
+  expect(['circle', 'no-assignment'].filter(anomaly => (counts[anomaly] ?? 0) > COUNT / 400)).toEqual(
+    id === 'monotonic-writes' ? [] : ['circle', 'no-assignment'],
+  )
+})
 
 describe('the comparison detects mutations', { tags: 'slow' }, () => {
   test.each<[string, Id, Mutation]>([

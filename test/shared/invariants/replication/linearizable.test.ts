@@ -18,7 +18,7 @@ import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
 import type { InvariantHarness } from '../../missions/invariant-harness.ts'
 import { createHarness, probe, withOverrides } from '../../sim/probe.ts'
-import { fastSample, sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { withPlaceholderText } from '../scripted-run.ts'
 import { explain } from './linearizable-witness.ts'
 
@@ -249,89 +249,86 @@ describe('random client histories with minimal retention', () => {
     reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }
   }
 
-  test.each(fastSample(Object.keys(models), 2))(
-    'every violation is real, and has a witness or is marked too-far: %s',
-    type => {
-      let explained = 0
-      let tooFar = 0
-      const COUNT = sampleSize({ test: 250, soak: 5_000 })
-      const wrong: string[] = []
-      for (let seed = 1; seed <= COUNT; seed++) {
-        const {
-          model: { init },
-          operations,
-        } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.create(init)
-        const history: HistorySpec<GenericShape> = {
-          model: type,
-          init,
-          call: ({ request }) => request,
-          response: (_operation, { replied }) => replied,
-        }
-        const subject = linearizable(history, { ...ONLINE_LIMITS, retained: 2 })
-        const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
-        const checker = {
-          nowMs: 0,
-          reportViolation: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
-            replied.push({ key, values })
-          },
-          checkAt: () => undefined,
-        }
-        const state = subject.init({ nodes: ['A'], timings: {}, majority: 1 }, checker)
-        for (const [n, event] of eventsOf(operations, seed).entries()) {
-          const { id, client, f, key, arg } = event.operation
-          const head = {
-            n,
-            atMs: 1_000 * n,
-            node: 'A',
-            request: `c${client}/${id}`,
-            client,
-            local: id,
-            before: [],
-            because: [],
-          }
-          const fact =
-            event.kind === 'call'
-              ? {
-                  ...head,
-                  kind: 'requested',
-                  hop: 0,
-                  deadlineAtMs: 0,
-                  operation: { kind: 'any', request: { f, key, arg } },
-                }
-              : event.status === 'info'
-                ? { ...head, kind: 'expired' }
-                : {
-                    ...head,
-                    kind: 'replied',
-                    tookMs: 0,
-                    reply: { kind: 'any', replied: { status: event.status, result: event.result } },
-                  }
-          foldInto(subject, state, fact as unknown as Fact, checker)
-        }
-        if (replied.length > 0 && bruteLinearizable(model, operations)) wrong.push(`seed ${seed}: nothing is broken`)
-        for (const { values } of replied) {
-          const {
-            operations: witness,
-            from,
-            shape,
-          } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
-          if (!/client [1-9]/i.test(explain(values))) wrong.push(`seed ${seed}: nobody is named`)
-          if (shape === 'too-far') tooFar++
-          else explained++
-          if (
-            shape !== 'too-far' &&
-            (bruteLinearizable(model, witness, from) ||
-              !showsAnomaly(shape, type, { operations: witness, from, before: realTimeOrder }))
-          )
-            wrong.push(`seed ${seed}: the witness is not one`)
-        }
+  test.each(Object.keys(models))('every violation is real, and has a witness or is marked too-far: %s', type => {
+    let explained = 0
+    let tooFar = 0
+    const COUNT = sampleSize({ test: 250, soak: 5_000 })
+    const wrong: string[] = []
+    for (let seed = 1; seed <= COUNT; seed++) {
+      const {
+        model: { init },
+        operations,
+      } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
+      const model = models[type]!.create(init)
+      const history: HistorySpec<GenericShape> = {
+        model: type,
+        init,
+        call: ({ request }) => request,
+        response: (_operation, { replied }) => replied,
       }
-      expect(wrong).toEqual([])
-      expect(explained).toBeGreaterThan(COUNT / 10)
-      expect(tooFar).toBeLessThanOrEqual(explained / 20)
-    },
-  )
+      const subject = linearizable(history, { ...ONLINE_LIMITS, retained: 2 })
+      const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
+      const checker = {
+        nowMs: 0,
+        reportViolation: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
+          replied.push({ key, values })
+        },
+        checkAt: () => undefined,
+      }
+      const state = subject.init({ nodes: ['A'], timings: {}, majority: 1 }, checker)
+      for (const [n, event] of eventsOf(operations, seed).entries()) {
+        const { id, client, f, key, arg } = event.operation
+        const head = {
+          n,
+          atMs: 1_000 * n,
+          node: 'A',
+          request: `c${client}/${id}`,
+          client,
+          local: id,
+          before: [],
+          because: [],
+        }
+        const fact =
+          event.kind === 'call'
+            ? {
+                ...head,
+                kind: 'requested',
+                hop: 0,
+                deadlineAtMs: 0,
+                operation: { kind: 'any', request: { f, key, arg } },
+              }
+            : event.status === 'info'
+              ? { ...head, kind: 'expired' }
+              : {
+                  ...head,
+                  kind: 'replied',
+                  tookMs: 0,
+                  reply: { kind: 'any', replied: { status: event.status, result: event.result } },
+                }
+        foldInto(subject, state, fact as unknown as Fact, checker)
+      }
+      if (replied.length > 0 && bruteLinearizable(model, operations)) wrong.push(`seed ${seed}: nothing is broken`)
+      for (const { values } of replied) {
+        const {
+          operations: witness,
+          from,
+          shape,
+        } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
+        if (!/client [1-9]/i.test(explain(values))) wrong.push(`seed ${seed}: nobody is named`)
+        if (shape === 'too-far') tooFar++
+        else explained++
+        if (
+          shape !== 'too-far' &&
+          (bruteLinearizable(model, witness, from) ||
+            !showsAnomaly(shape, type, { operations: witness, from, before: realTimeOrder }))
+        )
+          wrong.push(`seed ${seed}: the witness is not one`)
+      }
+    }
+    expect(wrong).toEqual([])
+    expect(explained).toBeGreaterThan(COUNT / 10)
+    expect(tooFar).toBeLessThanOrEqual(explained / 20)
+  })
 })
 
 /**

@@ -10,32 +10,31 @@ import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
 import { MOVES_MAX } from '#shared/lesson/homework/limits.ts'
+import { missions } from '#shared/missions/index.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
 import { computeDecisionQuality } from '../../analysis/decisions.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { tierOf } from '../../../missions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 
 const rounds: [string, Level, role?: string][] = [
-  ...Object.keys(sampledMissions).map((id): [string, Level] => [id, 'L2']),
+  ...Object.keys(missions).map((id): [string, Level] => [id, 'L2']),
   // These cover typed timestamps and parameter changes.
   ['logical-clocks', 'L0'],
   ['exactly-once', 'L3', 'till'],
 ]
 
 describe.each(rounds)('the homework code for %s at %s', (id, level, role?: string) => {
-  const task = taskOf(id, { level, role })
-  const { solution, recording, digest } = solve(task)
-  const code = encodeSolution(task, solution)
-
-  test('is short and replays to the same inputs, digest and moves', () => {
+  test('is short and replays to the same inputs, digest and moves', tierOf(id), () => {
+    const task = taskOf(id, { level, role })
+    const { solution, recording, digest } = solve(task)
+    const code = encodeSolution(task, solution)
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task)
@@ -51,23 +50,6 @@ describe.each(rounds)('the homework code for %s at %s', (id, level, role?: strin
       inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
     )
   })
-
-  test('is rejected if any character is changed, dropped, doubled or swapped with the next', () => {
-    // The checksum is independent of the mission, so try all substitutions for one code and a few for the others.
-    const others = `${BASE32_ALPHABET}U`
-    const substitutions = id === 'heartbeat' ? others.length : sampleSize({ test: 2, soak: others.length })
-    const chars = code.replaceAll(' ', '')
-    const changed = chars.split('').flatMap((char, index) => {
-      const [before, after] = [chars.slice(0, index), chars.slice(index + 1)]
-      return [
-        ...Array.from({ length: substitutions }, (_, n) => before + others.charAt((index + n) % others.length) + after),
-        before + after,
-        before + after.slice(0, 1) + char + after.slice(1),
-        ...(index === 0 ? [] : [before + char + char + after]),
-      ]
-    })
-    expect(changed.filter(item => item !== chars && decodeSolution(item, [task]).ok)).toEqual([])
-  })
 })
 
 describe('homework code verification', () => {
@@ -79,6 +61,21 @@ describe('homework code verification', () => {
     return checked.ok ? 'accepted' : checked.refusal
   }
   const forged = (overrides: Partial<Solution>): string => encodeSolution(task, { ...solution, ...overrides })
+
+  test('rejects a code if any character is changed, dropped, doubled or swapped with the next', () => {
+    const others = `${BASE32_ALPHABET}U`
+    const chars = code.replaceAll(' ', '')
+    const changed = chars.split('').flatMap((char, index) => {
+      const [before, after] = [chars.slice(0, index), chars.slice(index + 1)]
+      return [
+        ...Array.from({ length: others.length }, (_, n) => before + others.charAt((index + n) % others.length) + after),
+        before + after,
+        before + after.slice(0, 1) + char + after.slice(1),
+        ...(index === 0 ? [] : [before + char + char + after]),
+      ]
+    })
+    expect(changed.filter(item => item !== chars && decodeSolution(item, [task]).ok)).toEqual([])
+  })
 
   test('tolerates wrapping, quoting, lower case, look-alikes and surrounding text', () => {
     const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> ')

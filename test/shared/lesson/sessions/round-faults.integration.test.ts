@@ -4,16 +4,18 @@ import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { faultPlanFor } from '#shared/lesson/sessions/round-faults.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 
 const NODES = 5
 const CLUSTERS = 10
+const CONTROL_CLUSTERS = sampleSize({ test: 3, soak: CLUSTERS })
 
 /** Counts the clusters in which a client sees a violation, if one student in each plays `strategy` at a human pace. */
-function countClustersWithWrongReplies(strategy: string, faults: SessionFaults): number {
+function countClustersWithWrongReplies(strategy: string, faults: SessionFaults, count = CLUSTERS): number {
   const mission = missions[firstLesson.mission.missionId] as Mission
   const faultSteps = faultPlanFor(faults, { clusterSize: NODES, earlierRounds: 0 })?.steps ?? []
-  return Array.from({ length: CLUSTERS }, (_, cluster) => cluster).filter(cluster => {
+  return Array.from({ length: count }, (_, cluster) => cluster).filter(cluster => {
     const strategyOf = (seat: number): string => (seat === cluster % NODES ? strategy : 'good')
     const options = { seed: cluster + 1, paceMs: 4_000, minutes: 9, strategyOf, faultSteps }
     const { watcher, facts } = playPacedClass(mission, options)
@@ -29,7 +31,9 @@ describe('with two partitions and a crash, a client sees a violation', () => {
   test('in most clusters with one student who waits for no quorum', () =>
     expect(countClustersWithWrongReplies('agreeing', faults)).toBeGreaterThan(CLUSTERS / 2))
 
-  test('only because of the faults', () => expect(countClustersWithWrongReplies('agreeing', 'none')).toBe(0))
+  test('only because of the faults', () =>
+    expect(countClustersWithWrongReplies('agreeing', 'none', CONTROL_CLUSTERS)).toBe(0))
 
-  test('in no cluster whose students all wait', () => expect(countClustersWithWrongReplies('good', faults)).toBe(0))
+  test('in no cluster whose students all wait', () =>
+    expect(countClustersWithWrongReplies('good', faults, CONTROL_CLUSTERS)).toBe(0))
 })

@@ -1,9 +1,8 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
@@ -12,6 +11,7 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts } from '#text/lesson/term'
+import { temporaryFolder } from '../../../cleanup.ts'
 import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { gradebookFor, exercises, POINTS, term } from './small-term.ts'
@@ -19,9 +19,7 @@ import { replay } from '../../../recordings.ts'
 
 /** Checks the exported files with third-party programs. */
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-files-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
+const folder = temporaryFolder()
 /** A spreadsheet cell: a number, text, empty, or an unwanted type such as a date or formula. */
 type CellValue = number | string | null | { type: string }
 

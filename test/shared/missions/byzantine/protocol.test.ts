@@ -77,9 +77,8 @@ function violationsOfEveryPlan(nodes: number, position?: string) {
 }
 
 describe('one traitor', () => {
-  test.each([4, 5, 6, 7].slice(0, sampleSize({ fast: 1, test: 2, soak: 4 })))(
-    'cannot split %i generals with any plan',
-    nodes => expect(violationsOfEveryPlan(nodes)).toEqual([]),
+  test.each([4, 5, 6, 7].slice(0, sampleSize({ test: 2, soak: 4 })))('cannot split %i generals with any plan', nodes =>
+    expect(violationsOfEveryPlan(nodes)).toEqual([]),
   )
 
   test('defeats three generals, and nobody is to blame', () => {

@@ -1,32 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
-import { expectSafeAndLive } from './correct-rules.ts'
+import { seedsUpTo } from '../../../sample-sizes.ts'
+import { expectSafeAndLive } from './bots.contract.ts'
 import { correctRulesPlan, playChecked } from './rounds.ts'
-import { searchedMissions } from '../../../missions.ts'
+import { tierOf } from '../../../missions.ts'
 
-const ROUNDS = sampleSize({ fast: 4, test: 12, soak: 10_000 })
-
-describe.each(Object.entries(searchedMissions))('%s', (id, { protocol: { misconceptions } }) => {
-  test(`correct bots violate no invariant and recover in time in ${ROUNDS} rounds of random faults`, () =>
-    expectSafeAndLive(id, 1, ROUNDS))
-
-  test('the same number of rounds detects a misconception that violates an invariant', { tags: 'slow' }, () => {
-    const isDetected = (rules: string): boolean => {
-      try {
-        expectSafeAndLive(id, 1, ROUNDS, rules)
-      } catch {
-        return true
-      }
-      return false
-    }
-    expect(
-      Object.keys(misconceptions).some(rules => misconceptions[rules]!.violates.length > 0 && isDetected(rules)),
-    ).toBe(true)
-  })
+test('the rounds of random faults detect a misconception that violates an invariant', () => {
+  const election = missions['election']!
+  const play = (seed: number) => playChecked('election', { ...correctRulesPlan(election, seed), rules: 'eager' })
+  expect(() => expectSafeAndLive(election, play)).toThrow('quorum-to-lead')
 })
 
-describe('the recovery metric of sharding', () => {
+describe('the recovery metric of sharding', tierOf('sharding'), () => {
   const recoveryMs = (seed: number, rules: string) =>
     playChecked('sharding', { ...correctRulesPlan(missions['sharding']!, seed), rules }).metrics['recovery']
 

@@ -9,32 +9,26 @@ import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { memoize } from '../../../memoize.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
+import { runMission } from '../../invariants/missions.ts'
+import { findUnexercised } from './misconceptions.contract.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { nodeCountForSeed } from './rounds.ts'
-import { sampledMissions, thresholds } from '../../../missions.ts'
+import { describeEachMission, thresholds } from '../../../missions.ts'
 
 /** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
 const ROUNDS = sampleSize({ test: 8, soak: 500 })
-/** Rounds of each misconception. In the fast tier, misconceptions.test.ts checks this on the rounds that it plays. */
+/** Rounds of each misconception. In the gate, the contract checks this on the rounds that it shares. */
 const MISCONCEPTION_ROUNDS = sampleSize({ test: 1, soak: 500 })
 const ROUND_MS = 300_000
 
-const testedMissions = Object.values(sampledMissions) as Mission[]
 const election = missions['election'] as Mission
 
-/** Plays a round with a coverage watcher. Calls `onViolation` before the watcher receives the violation. */
-function playWithCoverage(
-  mission: Mission,
-  plan: HeadlessOptions,
-  onViolation: (invariant: string, coverage: CoverageWatcher) => void = () => {},
-): CoverageWatcher {
+function playWithCoverage(mission: Mission, plan: HeadlessOptions): CoverageWatcher {
   const coverage = watchCoverage(mission, roundStartOf(plan))
-  playHeadlessRound(mission, plan, fact => {
-    if (fact.kind === 'violated') onViolation(fact.invariant, coverage)
-    coverage.onFact(fact)
-  })
+  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => coverage.onFact(fact))
   return coverage
 }
 
@@ -42,12 +36,8 @@ function playWithCoverage(
 const findUnexercisedViolations = (mission: Mission): string[] =>
   Object.keys(mission.protocol.misconceptions).flatMap(rules =>
     seedsUpTo(MISCONCEPTION_ROUNDS).flatMap(seed => {
-      const errors: string[] = []
       const plan = misconceptionPlan(mission, rules, seed)
-      playWithCoverage(mission, plan, (invariant, coverage) => {
-        if (coverage.outcomeOf(invariant, 0).state === 'untried') errors.push(`${invariant}: ${rules}, seed ${seed}`)
-      })
-      return errors
+      return findUnexercised(mission, plan, runMission(mission, plan)).map(id => `${id}: ${rules}, seed ${seed}`)
     }),
   )
 
@@ -103,11 +93,11 @@ function findNeverExercised(mission: Mission): string[] {
       chaos: 'default',
       ...(position !== undefined && { position }),
     })
-  const coverages = seedsUpTo(ROUNDS).map(seed => play(seed))
+  const coverageOf = memoize(play)
   return Object.entries(mission.scoring.invariants)
     .filter(([id, { position }]) =>
       position === undefined
-        ? coverages.every(coverage => coverage.outcomeOf(id, ROUND_MS).state !== 'kept')
+        ? seedsUpTo(ROUNDS).every(seed => coverageOf(seed).outcomeOf(id, ROUND_MS).state !== 'kept')
         : play(1, position).outcomeOf(id, ROUND_MS).state === 'untried',
     )
     .map(([id]) => id)
@@ -133,7 +123,7 @@ const withInvariant = (mission: Mission, id: string, overrides: Partial<Invarian
   },
 })
 
-describe.each(testedMissions.map(mission => [mission.id, mission] as const))('%s', (_id, mission) => {
+describeEachMission(mission => {
   if (MISCONCEPTION_ROUNDS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
       expect(findUnexercisedViolations(mission)).toEqual([]))
@@ -141,26 +131,27 @@ describe.each(testedMissions.map(mission => [mission.id, mission] as const))('%s
     expect(findCreditedWhileIdle(mission)).toEqual([]))
   test("correct bots exercise every invariant under the mission's fault plan", () =>
     expect(findNeverExercised(mission), 'invariants that correct bots never both exercised and kept').toEqual([]))
-  test('the simulation never evaluates coverage, and coverage changes no fact', () => {
-    const { facts, digest } = playAndDigest(mission)
-    const before = JSON.stringify(facts)
-    const fail = (): never => {
-      throw new Error('the simulation looked at trials')
-    }
-    const invariants = Object.entries(mission.scoring.invariants).map(([id, invariant]) => [
-      id,
-      { ...invariant, coverage: { init: fail, folds: { sent: fail, acted: fail }, open: fail } },
-    ])
-    const withoutCoverage = playAndDigest({
-      ...mission,
-      scoring: { ...mission.scoring, invariants: Object.fromEntries(invariants) as Mission['scoring']['invariants'] },
-    })
-    expect(withoutCoverage.digest).toBe(digest)
-    const coverage = watchCoverage(mission, roundStartOf({ seed: 1, nodes: 5 }))
-    for (const fact of facts) coverage.onFact(fact)
-    expect(JSON.stringify(facts)).toBe(before)
-    expect(JSON.stringify(withoutCoverage.facts)).toBe(before)
+})
+
+test('the simulation never evaluates coverage, and coverage changes no fact', () => {
+  const { facts, digest } = playAndDigest(election)
+  const before = JSON.stringify(facts)
+  const fail = (): never => {
+    throw new Error('the simulation looked at trials')
+  }
+  const invariants = Object.entries(election.scoring.invariants).map(([id, invariant]) => [
+    id,
+    { ...invariant, coverage: { init: fail, folds: { sent: fail, acted: fail }, open: fail } },
+  ])
+  const withoutCoverage = playAndDigest({
+    ...election,
+    scoring: { ...election.scoring, invariants: Object.fromEntries(invariants) as Mission['scoring']['invariants'] },
   })
+  expect(withoutCoverage.digest).toBe(digest)
+  const coverage = watchCoverage(election, roundStartOf({ seed: 1, nodes: 5 }))
+  for (const fact of facts) coverage.onFact(fact)
+  expect(JSON.stringify(facts)).toBe(before)
+  expect(JSON.stringify(withoutCoverage.facts)).toBe(before)
 })
 
 describe('the same number of rounds detects', () => {

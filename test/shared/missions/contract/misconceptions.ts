@@ -33,7 +33,7 @@ export function playUntilViolation(
 ): Fact[] | null {
   const facts: Fact[] = []
   let isViolated = false
-  playHeadlessRound(mission, plan, fact => {
+  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => {
     if (isViolated || facts.length >= factsMax) return
     facts.push(fact)
     if (fact.kind === 'violated' && fact.invariant === invariant) isViolated = true
@@ -51,7 +51,7 @@ export function checkObjective(
   if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a metric ${id}`)
   const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))
-  playHeadlessRound(mission, plan, fact => metric.fold(state, fact))
+  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => metric.fold(state, fact))
   const value = metric.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)
   return { value, isMissed: meetsObjective(metric, value) === false }
@@ -81,7 +81,7 @@ function findShortestMissUnder(
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan: HeadlessOptions = { ...misconceptionPlan(mission, rules, seed), chaos }
     const facts: Fact[] = []
-    playHeadlessRound(mission, plan, fact => facts.push(fact))
+    playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
     if (facts.length >= (best?.facts.length ?? Infinity)) continue
     if (
       checkObjective(mission, plan, metric).isMissed &&

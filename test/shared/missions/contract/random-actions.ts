@@ -4,19 +4,13 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
+import { deepFreeze } from '../../../memoize.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
 import { nodeCountForSeed } from './rounds.ts'
 
-/** Deep-freezes the entries of immutable lists, which all copies of the disk share, so that a mutation throws. */
-function freezeListEntries(lists: readonly unknown[]): void {
-  const freeze = (value: unknown): void => {
-    if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return
-    Object.freeze(value)
-    for (const part of Object.values(value)) freeze(part)
-  }
-  for (const list of lists) for (const entry of list as readonly unknown[]) freeze(entry)
-}
+export const FUZZED_ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 
 /**
  * Plays one round of random legal actions per seed, varying the help level and faults. Throws if a run throws or breaks
@@ -50,12 +44,10 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
               !(mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? '').endsWith('.')
             )
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
+            // All copies of a disk share the entries of its immutable lists.
             if (fact.kind === 'stored')
-              freezeListEntries(
-                (mission.protocol.immutableLists ?? []).map(
-                  part => (fact.disk as { readonly [part: string]: unknown })[part],
-                ),
-              )
+              for (const part of mission.protocol.immutableLists ?? [])
+                (fact.disk as { readonly [part: string]: unknown[] })[part]!.forEach(deepFreeze)
             if (fact.kind !== 'acted') return
             const { self, isUp } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
             if (self === null || !isUp) throw new Error(`${fact.node} acted and is not there`)

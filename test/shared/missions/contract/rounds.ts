@@ -1,15 +1,21 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
+import { historyOf } from '#shared/export/history.ts'
 import { adversaryBetween } from '#shared/missions/kit/stages.ts'
 import { faults } from '#shared/faults/index.ts'
-import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { createWorld, nodeIds } from '#shared/sim/create-world.ts'
+import { clusterInfoOf, createWorld, nodeIds } from '#shared/sim/create-world.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
+import type { World } from '#shared/sim/model/world.ts'
+import { DEFAULT_STEP_BUDGET, checkHistory } from '../../consistency/check-history.ts'
+import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
 
 /** Returns a registered mission. Throws if the id is unknown. */
@@ -55,7 +61,11 @@ export function adversaryPlan(mission: Mission, seed: Seed, durationMs = 600_000
   return { ...round, durationMs, chaos, stage: seed % 4 < 2 ? 'guided' : 'unguided' }
 }
 
-export interface RoundOutcome {
+/** A finished round of bots. */
+export interface RoundOutcome extends RunFacts {
+  plan: HeadlessOptions
+  inputs: Input[]
+  world: World
   violations: FactOf<'violated'>[]
   metrics: { readonly [id: string]: number | null }
 }
@@ -67,25 +77,29 @@ export function metricsWithBounds(mission: Mission): [id: string, Metric][] {
 
 /**
  * Plays a round of bots and checks its facts against the simulation model. A thrown error includes the command that
- * reproduces it.
+ * reproduces it. `mission` may replace the registered mission with a variant.
  */
-export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
-  const mission = missionOf(id)
-  const violations: FactOf<'violated'>[] = []
+export function playChecked(id: string, plan: HeadlessOptions, mission = missionOf(id)): RoundOutcome {
+  const facts: Fact[] = []
   const ids = nodeIds(plan.nodes)
   const settings = headlessRoundSettings(mission, plan)
   const historyChecker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
   const cluster = { nodes: ids, timings: mission.setup.timings(settings.level), majority: (ids.length >> 1) + 1 }
   const metrics = metricsWithBounds(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
-    const { sim } = playHeadlessRound(mission, plan, (fact: Fact) => {
+    const { sim, inputs } = playHeadlessRound(mission, { ...plan, skipDigest: true }, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
-      if (fact.kind === 'violated') violations.push(fact)
+      facts.push(fact)
       historyChecker.check(fact)
     })
     historyChecker.finish(sim.world)
     return {
-      violations,
+      plan,
+      inputs,
+      facts,
+      world: sim.world,
+      cluster: clusterInfoOf(mission, roundStartOf(plan)),
+      violations: facts.filter(fact => fact.kind === 'violated'),
       metrics: Object.fromEntries(
         metrics.map(({ name, metric, state }) => [name, metric.value(state, plan.durationMs)]),
       ),
@@ -100,4 +114,10 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
 /** Formats a violation for a test failure message. */
 export function formatViolation(id: string, violation: FactOf<'violated'>): string {
   return `${violation.invariant}: ${missionOf(id).scoring.invariants[violation.invariant]?.sentence(violation.values) ?? violation.key}`
+}
+
+/** Returns the verdict of the linearizability checker on the history of a round's clients. */
+export function linearizabilityOf({ workload }: Mission, { facts }: RunFacts): string {
+  const history = historyOf(facts, workload.history ?? fail('a linearizable mission needs a history'))
+  return checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict
 }

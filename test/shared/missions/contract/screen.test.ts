@@ -1,13 +1,13 @@
 // Checks the properties that the student's screen must have in every mission.
 
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { describeEachMission } from '../../../missions.ts'
 
 const NODES = 5
 const ROUND_MS = 240_000
@@ -47,7 +47,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
   return snapshots
 }
 
-describe.each(Object.entries(sampledMissions))('%s', (_, mission) => {
+describeEachMission(mission => {
   let snapshots: Snapshot[] = []
   beforeAll(() => {
     snapshots = playSnapshots(mission)

@@ -1,21 +1,19 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { toFaultInput } from '#shared/chaos/plan-runner.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { ActionSpec, Rule, Mission } from '#shared/sim/model/mission.ts'
-import type { NodeEvent, Self, MissionTypes } from '#shared/sim/model/types.ts'
+import type { ActionSpec } from '#shared/sim/model/mission.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { suggestedFaultsOf } from '#client/model/faults/groups.ts'
 import { disallowedReason } from '#client/model/faults/preview.ts'
-import { playFuzzed } from '../../sim/fuzz.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
 
 const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length
 const SENTENCE_PATTERN = /^["A-Z].*[.!?]"?$/
@@ -158,78 +156,32 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
   })
 
-  test('shows at most six buttons at once, each with a distinct label', () => {
-    const buttons = (self: Self): string[] =>
-      actions
-        .filter(([, spec]) => !('message' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
-        .map(([, spec]) => spec.label(self))
-    let max = 0
-    for (let seed = 1; seed <= sampleSize({ fast: 3, test: 6, soak: 20 }); seed++) {
-      playFuzzed(
-        mission,
-        seed,
-        {
-          nodes: mission.setup.nodes.min,
-          durationMs: 60_000,
-          gapMsMax: 800,
-          actions: 'legal',
-          faults: true,
-          level: 'L0',
-        },
-        sim => fact => {
-          const node = sim.world.nodes.find(item => item.self.id === fact.node)
-          if (node === undefined || !node.isUp) return
-          const labels = buttons(node.self)
-          max = Math.max(max, labels.length)
-          if (new Set(labels).size !== labels.length || labels.includes(''))
-            throw new Error(`buttons of ${node.self.id}: ${labels.join(', ')}`)
-          for (const message of node.self.inbox) {
-            const cards = actions.filter(([, spec]) => 'message' in spec.fields && spec.isOffered(node.self, message))
-            if (cards.length > 3)
-              throw new Error(`too many choices on a card: ${cards.map(([kind]) => kind).join(', ')}`)
-          }
-        },
-      )
-    }
-    expect(max).toBeGreaterThan(0)
-    expect(max).toBeLessThanOrEqual(6)
+  const { guided, unguided, challenge } = mission.stages
+
+  test('each of the first two stages has several plots, and shares none with the other', () => {
+    const plans = [...guided.plans, ...unguided.plans].map(plan => JSON.stringify(plan))
+    expect(Math.min(guided.plans.length, unguided.plans.length)).toBeGreaterThan(1)
+    expect(new Set(plans).size).toBe(plans.length)
   })
 
-  test('allows every decision that a correct bot makes', () => {
-    let checkedCount = 0
-    const withCheck = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
-      rule.category !== 'decision'
-        ? rule
-        : {
-            ...rule,
-            act(self, event: NodeEvent, rng) {
-              const chosen = rule.act(self, event, rng)
-              for (const action of chosen) {
-                checkedCount++
-                if (mission.protocol.judge(self, event, action) !== null)
-                  throw new Error(
-                    `${self.id} chose ${JSON.stringify(action)} at ${JSON.stringify(event)}, which its mission does not allow: ${JSON.stringify(self)}`,
-                  )
-              }
-              return chosen
-            },
-          }
-    const checkedMission: Mission = {
-      ...mission,
-      protocol: {
-        ...mission.protocol,
-        rules: Object.fromEntries(
-          Object.entries(mission.protocol.rules).map(([name, rule]) => [name, withCheck(rule)]),
-        ),
-      },
-    }
-    const rounds = sampleSize({ fast: 1, test: 6, soak: 30 })
-    for (let seed = 1; seed <= rounds; seed++)
-      playHeadlessRound(
-        checkedMission,
-        { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
-        () => {},
-      )
-    expect(checkedCount).toBeGreaterThan(16 * rounds)
+  test('every lesson has a partition', () => {
+    const hasPartitions = ({ plans }: typeof guided): boolean =>
+      plans.every(plan => plan.some(step => step.do === 'fault' && step.type === 'partition'))
+    expect([guided, unguided].some(hasPartitions)).toBe(true)
   })
+
+  test('the challenge is explained briefly', () => {
+    expect(countTokens(challenge.title)).toBeLessThanOrEqual(6)
+    expect(countTokens(challenge.brief)).toBeLessThanOrEqual(50)
+    expect(countTokens(challenge.explanation)).toBeLessThanOrEqual(40)
+  })
+
+  test('every objective of the challenge has a brief hint', () => {
+    const { violations: _violations, ...hints } = challenge.hints
+    expect(Object.keys(hints).toSorted()).toEqual(Object.keys(challenge.goal).toSorted())
+    for (const hint of Object.values(challenge.hints)) expect(countTokens(hint), hint).toBeLessThanOrEqual(16)
+  })
+
+  test('has a file that runs its contract tests', () =>
+    expect(readFileSync(`test/shared/missions/${id}/contract.test.ts`, 'utf8')).toContain(`('${id}')`))
 })

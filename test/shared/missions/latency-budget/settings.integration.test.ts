@@ -34,6 +34,7 @@ const planOf = (minutes: number): HeadlessOptions => ({
   rules: 'good',
   chaos: 'default',
   level: 'L3',
+  skipDigest: true,
 })
 
 const LANGUAGES = [mission, spanishMissions['latency-budget']!]

@@ -6,7 +6,7 @@ import { playManualRounds, playManualRound } from './manual-rounds.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
 const mission = missions['logical-clocks'] as Mission
-const ROUNDS = sampleSize({ fast: 10, test: 40, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 40, soak: 10_000 })
 
 test(`in ${ROUNDS} rounds with typed timestamps, the invariants report exactly the violations that the oracle finds`, () => {
   const { rounds, correct, typed, mistakes } = playManualRounds(1, ROUNDS)

@@ -218,7 +218,7 @@ test('a client sends its last placed operation and its timestamp, even after com
     last.clear()
     playHeadlessRound(
       missions['logical-clocks'] as Mission,
-      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' },
+      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', skipDigest: true },
       fact => {
         if (fact.kind === 'replied') {
           const reply = fact.reply as Reply

@@ -37,10 +37,14 @@ export function measureLatency(readQuorum: number, writeQuorum: number): Latency
   const latenciesMs: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
   for (let seed = 1; seed <= SEEDS; seed++) {
     const kinds = new Map<string, Operation['kind']>()
-    playHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
-      if (fact.kind === 'requested') kinds.set(fact.request, (fact.operation as Operation).kind)
-      if (fact.kind === 'replied') latenciesMs[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
-    })
+    playHeadlessRound(
+      mission,
+      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none', skipDigest: true },
+      fact => {
+        if (fact.kind === 'requested') kinds.set(fact.request, (fact.operation as Operation).kind)
+        if (fact.kind === 'replied') latenciesMs[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
+      },
+    )
   }
   return {
     readQuorum,

@@ -156,7 +156,7 @@ describe('changing R and W', () => {
   })
 
   test('causes no severe violation if the quorums overlap before and after', () => {
-    for (const seed of seedsUpTo(sampleSize({ fast: 3, test: 12, soak: 500 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 12, soak: 500 })))
       for (const [first, then] of [
         [
           [5, 1],

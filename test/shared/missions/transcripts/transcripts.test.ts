@@ -53,7 +53,7 @@ const BEGINNING_MS = 45_000
 
 function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
-  playHeadlessRound(mission, plan, fact => facts.push(fact))
+  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
   const metric = mission.scoring.metrics[id]
   const [wrong, good] = [checkObjective(mission, plan, id), checkObjective(mission, { ...plan, rules: 'good' }, id)]
   return textOf(

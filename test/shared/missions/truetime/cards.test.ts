@@ -3,7 +3,7 @@ import { isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { answerCorrectly, playDecisionCards } from '../card-students.ts'
+import { answerCorrectly, playDecisionCards, runDecisionCards } from '../card-students.ts'
 import { computeDecisionQuality, isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['truetime']!
@@ -12,7 +12,7 @@ describe('the cards of truetime', () => {
   test('have no option that is right on more than three in four of its kind, or on fewer than one in eight', () => {
     const rightOptions: { [step: string]: string[] } = {}
     for (const seed of [1, 2, 3])
-      playDecisionCards(mission, {
+      runDecisionCards(mission, {
         seed,
         strategy(turn) {
           const { self, situation } = turn

@@ -20,7 +20,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { contractErrors } from '../../invariants/contract.ts'
 
 const mission = missions['truetime']!
-const SEEDS = seedsUpTo(sampleSize({ fast: 1, test: 3, soak: 200 }))
+const SEEDS = seedsUpTo(sampleSize({ test: 3, soak: 200 }))
 const ROUND = { nodes: 7, durationMs: 180_000, rules: 'good', chaos: 'default' } as const
 
 const planOf = (...steps: readonly PlanStep[]) =>

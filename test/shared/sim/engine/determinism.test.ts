@@ -14,7 +14,7 @@ import { createHistoryChecker } from '../history-checker.ts'
 import { probe } from '../probe.ts'
 import { playFuzzed } from '../fuzz.ts'
 import type { FuzzOptions } from '../fuzz.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { describeEachMission } from '../../../missions.ts'
 
 interface Run {
   facts: Fact[]
@@ -82,7 +82,7 @@ const viaRecording: Play = (mission, seed, settings, inputs) => {
   return inOneGo(mission, header.seed, header.settings, inputsOf({ entries }))
 }
 
-const SEEDS = sampleSize({ fast: 2, test: 5, soak: 500 })
+const SEEDS = sampleSize({ test: 5, soak: 500 })
 
 function optionsFor(seed: number, nodesMin = 3): FuzzOptions {
   return {
@@ -132,12 +132,11 @@ function firstDifference(mission: Mission, from: number, count: number): string 
 }
 
 /** The probe mission allows clock faults and undetected corruption, which others may forbid. */
-const missions: { readonly [id: string]: Mission } = { ...sampledMissions, probe: probe as unknown as Mission }
+const probeMission = probe as unknown as Mission
 
-test.each(Object.entries(missions))(
-  `%s: ${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`,
-  (_id, mission) => expect(firstDifference(mission, 1, SEEDS)).toBeNull(),
-)
+const title = `${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`
+test(`probe: ${title}`, () => expect(firstDifference(probeMission, 1, SEEDS)).toBeNull())
+describeEachMission(mission => test(title, () => expect(firstDifference(mission, 1, SEEDS)).toBeNull()))
 
 test('detects a mission that keeps state outside the world', () => {
   const serve = probe.protocol.rules['serve']! as unknown as Rule<MissionTypes>
@@ -148,10 +147,10 @@ test('detects a mission that keeps state outside the world', () => {
     return times === 5 ? [] : serve.act(self, event, rng)
   }
   const withHiddenState = {
-    ...missions['probe']!,
+    ...probeMission,
     protocol: {
-      ...missions['probe']!.protocol,
-      rules: { ...missions['probe']!.protocol.rules, serve: { ...serve, act } },
+      ...probeMission.protocol,
+      rules: { ...probeMission.protocol.rules, serve: { ...serve, act } },
     },
   }
   expect(firstDifference(withHiddenState, 1, SEEDS)).toMatch(/^seed \d+, viaClones/)

@@ -38,6 +38,7 @@ describe('hashes', () => {
         expect(hashOneOffText(whole)).toBe(slowHash(whole))
         expect(hashOneOffText(`${whole}.`)).toBe(slowHash(`${whole}.`))
       }),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 
@@ -86,6 +87,7 @@ describe('hashes', () => {
         const reversed = Object.fromEntries(Object.entries(item).reverse())
         expect(mixAction(h, { ...reversed, kind: item.kind })).toBe(mixValue(h, item))
       }),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 
@@ -138,15 +140,18 @@ describe('attempt counters', () => {
           expect(countAttempt(attempts, key)).toBe(counts.get(key))
         }
       }),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 
   test('stay within their size limit and retain recent messages', () => {
     const attempts = createAttemptCounters()
-    for (let n = 0; n < 5 * ATTEMPT_COUNTERS_MAX; n++) {
-      expect(countAttempt(attempts, finalizeHash(n) | 0)).toBe(1)
-      expect(countAttempt(attempts, finalizeHash(Math.max(0, n - 500)) | 0)).toBeGreaterThan(1)
-    }
+    const miscounted = Array.from({ length: 5 * ATTEMPT_COUNTERS_MAX }, (_, n) => n).filter(
+      n =>
+        countAttempt(attempts, finalizeHash(n) | 0) !== 1 ||
+        countAttempt(attempts, finalizeHash(Math.max(0, n - 500)) | 0) <= 1,
+    )
+    expect(miscounted).toEqual([])
     expect(attempts.reduce((total, bucket) => total + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPT_COUNTERS_MAX)
   })
 })
@@ -187,5 +192,6 @@ test('highestAckedByMajority agrees with sorting', () => {
       const sorted = Object.values(ackTimes).sort((a, b) => b - a)
       expect(highestAckedByMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
     }),
+    propertyRuns({ test: 100, soak: 10_000 }),
   )
 })

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -10,7 +10,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { sampledMissions, thresholds } from '../../../missions.ts'
+import { describeEachMission, thresholds } from '../../../missions.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */
 interface MessageOutcome {
@@ -53,7 +53,11 @@ function outcomesOf(
       })
     }
   }
-  const sim = startSimulation({ mission, faults: registry, sink }, plan.seed, headlessRoundSettings(mission, plan))
+  const sim = startSimulation(
+    { mission, faults: registry, sink, skipDigest: true },
+    plan.seed,
+    headlessRoundSettings(mission, plan),
+  )
   for (const input of inputs) sim.submit(input)
   return { outcomes, deliveries }
 }
@@ -81,6 +85,7 @@ function compareWithoutOneFault(
       durationMs: 240_000,
       rules: 'good',
       chaos: 'random',
+      skipDigest: true,
     }
     const { inputs } = playHeadlessRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
@@ -132,7 +137,7 @@ function sequentialDrawRegistry(): FaultRegistry {
   )
 }
 
-describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
+describeEachMission(mission => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
     const { changed, compared, unchangedShare } = compareWithoutOneFault(mission)
     expect(changed).toEqual([])

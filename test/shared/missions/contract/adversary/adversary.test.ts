@@ -2,18 +2,7 @@ import { expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ElectionTypes } from '#shared/missions/election/state.ts'
-import { runAdversary, expectSafeAgainstAdversary } from './adversary.ts'
-import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
-import { searchedMissions } from '../../../../missions.ts'
-
-const ROUNDS = sampleSize({ fast: 3, test: 10, soak: 10_000 })
-/** The listed seeds expose the planted bugs below, which few seeds do. */
-const SEEDS = seedsUpTo(ROUNDS, [20, 30, 12, 15])
-
-test.each(Object.keys(searchedMissions))(
-  `%s: correct bots violate no invariant in ${ROUNDS} rounds against an omniscient adversary`,
-  id => expectSafeAgainstAdversary(id, SEEDS),
-)
+import { ADVERSARY_SEEDS, runAdversary } from './adversary.ts'
 
 /** Subtle bugs that survive thousands of rounds of random faults, and that the adversary must find. */
 const plantedBugs: [string, Mission<ElectionTypes>][] = [
@@ -63,7 +52,7 @@ const plantedBugs: [string, Mission<ElectionTypes>][] = [
 
 test.each(plantedBugs)('the adversary exposes a node that %s', (_bug, buggyMission) => {
   const found = new Set<string>()
-  for (const seed of SEEDS) {
+  for (const seed of ADVERSARY_SEEDS) {
     for (const violation of runAdversary(buggyMission as unknown as Mission, seed)) found.add(violation.invariant)
     if (found.size > 0) break
   }

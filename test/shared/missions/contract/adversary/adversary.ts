@@ -11,11 +11,14 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { createRandomInt } from '../../../sim/fuzz.ts'
 import type { RandomInt } from '../../../sim/fuzz.ts'
 import { formatViolation, nodeCountForSeed, missionOf } from '../rounds.ts'
 import { randomWorkloadOf } from '../../../sim/probe.ts'
 
+/** The listed seeds expose the planted bugs of adversary.test.ts, which few seeds do. */
+export const ADVERSARY_SEEDS = seedsUpTo(sampleSize({ test: 10, soak: 10_000 }), [20, 30, 12, 15])
 const DURATION_MS = 300_000
 /** How often the adversary inspects the cluster. */
 const POLL_INTERVAL_MS = 500
@@ -124,6 +127,7 @@ export function runAdversary(mission: Mission, seed: Seed): FactOf<'violated'>[]
     {
       mission: loadedMission,
       faults,
+      skipDigest: true,
       sink: fact => {
         leaders.onFact(fact)
         if (fact.kind === 'violated') violations.push(fact)

@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os'
 import { test } from 'vitest'
 import { createFileWorkerPool, formatSearchResults, expectNoViolations, searchMisconceptions } from './seed-search.ts'
-import { searchedMissions } from '../../../../missions.ts'
+import { describeEachMission } from '../../../../missions.ts'
 
 const SEEDS = 10_000
 const workerPool = createFileWorkerPool(availableParallelism())
 
-for (const id of Object.keys(searchedMissions)) {
-  test(`${id}: correct rules violate no invariant in ${SEEDS} rounds of random faults`, () =>
+describeEachMission(({ id }) => {
+  test(`correct rules violate no invariant in ${SEEDS} rounds of random faults`, () =>
     expectNoViolations(workerPool, id, SEEDS))
-  test(`${id}: random faults expose every misconception, and each shrinks to a third of its inputs or a few`, async () => {
+  test(`random faults expose every misconception, and each shrinks to a third of its inputs or a few`, async () => {
     console.log(formatSearchResults(await searchMisconceptions(workerPool, id)).join('\n'))
   })
-}
+})

@@ -2,9 +2,6 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { createFileWorkerPool, searchMisconceptions } from './seed-search.ts'
-import { sampledMissions } from '../../../../missions.ts'
-
-const workerPool = createFileWorkerPool(1)
 
 for (const [id, mission] of Object.entries(missions)) {
   test.each(Object.keys(mission.protocol.misconceptions))(
@@ -13,11 +10,9 @@ for (const [id, mission] of Object.entries(missions)) {
   )
 }
 
-for (const id of Object.keys(sampledMissions)) {
-  // `npm run soak` searches for every misconception, and also plays 10,000 rounds of correct rules.
-  test(
-    `${id}: random faults expose the first misconception, which shrinks to a third of its inputs or a few`,
-    { tags: 'slow' },
-    async () => expect((await searchMisconceptions(workerPool, id, 1)).length).toBeGreaterThan(0),
-  )
-}
+// The search and the shrinker ignore missions, and the transcripts pin a failure of every misconception.
+test(
+  'random faults expose a misconception, which shrinks to a third of its inputs or a few',
+  { tags: 'slow' },
+  async () => expect(await searchMisconceptions(createFileWorkerPool(1), 'election', 1)).not.toEqual([]),
+)

@@ -2,7 +2,7 @@
 // misconception. Rounds last five minutes and use the default cluster size, as in `netsplit sim`.
 
 import type { Piscina } from 'piscina'
-import { afterAll, expect } from 'vitest'
+import { expect } from 'vitest'
 import { createWorkerPool, shrinkOnWorker } from '#server/cli/swarm/jobs.ts'
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { formatTable } from '#server/cli/print.ts'
@@ -13,6 +13,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
+import { closeLater } from '../../../../cleanup.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { formatViolation, reproCommand, missionOf } from '../rounds.ts'
 
@@ -36,7 +37,7 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
  */
 export function createFileWorkerPool(threads: number): Piscina {
   const workerPool = createWorkerPool(threads)
-  afterAll(() => workerPool.destroy())
+  closeLater(() => workerPool.destroy())
   return workerPool
 }
 

@@ -1,25 +1,21 @@
 // What every mission must provide to the student's screens.
 
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { announcementKey } from '#client/model/announcement.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
-import { missions } from '#shared/missions/index.ts'
-import { mark, rect, text } from '#shared/sim/model/view/shapes.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { isAdversary } from '#shared/sim/model/secret-roles.ts'
-import type { Level } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
-import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
+import { memoize } from '../../../memoize.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
-import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
-import { spanishMissions } from '../spanish-missions.ts'
+import { PLAYER_NAMES, showMoment } from '../play-samples.ts'
+import type { PlaySample } from '../play-samples.ts'
+import { missionsIn } from '../spanish-missions.ts'
 import { messageKey } from '#shared/analysis/decisions/events.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
-import { sampledMissions } from '../../../missions.ts'
+import type { RoundSet } from './round-set.ts'
 
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 const SCREEN_WORDS_MAX = 60
@@ -58,34 +54,12 @@ function findCardErrors({ facts, rule, options }: Situation): string[] {
   ]
 }
 
-const cases = Object.keys(sampledMissions).flatMap(id =>
-  Object.entries({ English: missions[id]!, Spanish: spanishMissions[id]! }).map(
-    ([language, mission]) => [id, language, mission, mission.play] as [string, string, Mission, MissionPlay],
-  ),
-)
-
-describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
-  const { min, defaultCount, max } = mission.setup.nodes
-  const setups = fastSample<[number, Level]>(
-    [
-      [defaultCount, 'L2'],
-      [max, 'L2'],
-      [min, 'L1'],
-      [defaultCount, 'L0'],
-    ],
-    1,
+function declareScreenTests(mission: Mission, rounds: RoundSet): void {
+  const { play } = mission
+  const samples = memoize(() =>
+    rounds.screens().flatMap(({ moments }) => moments.map(moment => showMoment(mission, moment))),
   )
-  const sample = () =>
-    seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed =>
-      setups.flatMap(([nodes, level]) => samplePlay(mission, seed, nodes, level).map(one => ({ ...one, level }))),
-    )
-  let cached: ReturnType<typeof sample> | undefined
-  const samples = () => (cached ??= sample())
-  // In the soak, the samples of all missions together would exhaust the heap.
-  afterAll(() => {
-    cached = undefined
-  })
-  const boardOf = ({ self, situations }: ReturnType<typeof sample>[number], size = WIDE_BOARD) =>
+  const boardOf = ({ self, situations }: PlaySample, size = WIDE_BOARD) =>
     play.board(self, { size, situation: situations[0] ?? null, explored: {}, names: PLAYER_NAMES })
 
   test('the board fits both sizes without overlapping text', () => {
@@ -204,78 +178,9 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
     expect(explanations).not.toEqual([])
     expect(unique(errors)).toEqual([])
   })
+}
 
-  test('the illustrations fit both sizes', () => {
-    const errorsAt = (size: typeof WIDE_BOARD) =>
-      (play.illustrate?.(size, undefined) ?? []).flatMap(({ board }) => findBoardErrors(board, size))
-    expect(SIZES.flatMap(errorsAt)).toEqual([])
-  })
-
-  test('the closing card has five terms and three exam questions', () => {
-    const { terms, exams } = play.closing
-    expect(terms).toHaveLength(5)
-    expect(new Set(exams.map(({ question }) => question)).size).toBe(3)
-    for (const { answers } of exams) expect([2, 3, 4]).toContain(new Set(answers).size)
-  })
-
-  describe.each(mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles))(
-    'the coach (%s)',
-    role => {
-      const lessons = play.coach(role).map(lesson => {
-        const node = runScript(mission, createScriptedNode(mission, role), lesson.script)
-        return { lesson, node, situation: situationsOf(mission, COACH_LEVEL, node.self)[0]! }
-      })
-
-      test('has three lessons, whose right options and detours are the allowed ones', () => {
-        expect(lessons.filter(({ node }) => !isAdversary(mission, node.self))).toHaveLength(3)
-        for (const { lesson, node, situation } of lessons) {
-          const explained = situation.options.filter(option =>
-            actionsOf([option]).every(({ kind }) => kind !== lesson.draftKind),
-          )
-          const allowed = explained.filter(option => isOptionAllowed(mission, node.self, situation, option))
-          const detours = Object.keys(lesson.otherOptions).filter(id => lesson.otherOptions[id]?.isDetour)
-          expect(allowed.map(({ id }) => id).toSorted()).toEqual([lesson.rightOption, ...detours].toSorted())
-          // Only an adversary has no wrong option.
-          expect(allowed.length === explained.length).toBe(isAdversary(mission, node.self))
-          expect([lesson.rightOption, ...Object.keys(lesson.otherOptions)].toSorted()).toEqual(
-            explained.map(({ id }) => id).toSorted(),
-          )
-        }
-      })
-
-      test('draws each risk, and shows an effect of the right option', () => {
-        for (const { lesson, node, situation } of lessons) {
-          const contextOf = (size = WIDE_BOARD) => ({ size, situation, explored: {}, names: {} })
-          const wrongIds = Object.keys(lesson.otherOptions).filter(id => !lesson.otherOptions[id]?.isDetour)
-          expect(
-            wrongIds.flatMap(id =>
-              SIZES.flatMap(size => findBoardErrors(lesson.drawRisk(node.self, contextOf(size), id), size)),
-            ),
-          ).toEqual([])
-          const acts = actionsOf(situation.options.filter(({ id }) => id === lesson.rightOption)).slice(0, 1)
-          const after = runScript(mission, node, [...acts.map(act => ({ act })), ...lesson.sequel])
-          expect(play.board(after.self, { ...contextOf(), situation: null })).not.toEqual(
-            play.board(node.self, contextOf()),
-          )
-        }
-      })
-    },
-  )
-})
-
-test('finds a shape outside the board, small text and overlapping text', () => {
-  const shapes = [
-    rect([380, 0], 20, 10, {}),
-    text([50, 20], 'one thing', { sizePx: 13 }),
-    text([70, 25], 'another', { sizePx: 12 }),
-  ]
-  expect(findBoardErrors({ summary: 'A test.', marks: [mark('m', [0, 0], shapes)] }, COMPACT_BOARD)).toEqual([
-    expect.stringMatching(/outside/),
-    expect.stringMatching(/too small/),
-    expect.stringMatching(/overlaps/),
-  ])
-})
-
-test('counts words, but not numbers or node names', () => {
-  expect(countWords(['B holds **v3**: x = 205 for 12 s.', 'Wait a moment'])).toBe(5)
-})
+/** Declares the tests of a mission's boards, cards and explanations, in every language. */
+export function playContract({ id }: Mission, rounds: RoundSet): void {
+  describe.each(Object.entries(missionsIn))('in %s', (_language, missions) => declareScreenTests(missions[id]!, rounds))
+}

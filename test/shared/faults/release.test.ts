@@ -3,17 +3,14 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { startSimulation, resumeSimulation } from '#shared/sim/simulation.ts'
+import type { World } from '#shared/sim/model/world.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
 
-/** CPU time budget for one cluster. A room halts all its clusters synchronously, which blocks the server. */
-const RELEASE_MS_MAX = 80
-const TRIES = 3
-const UNTIL_MS = 390_000
+const UNTIL_MS = 90_000
 
-test('releases thousands of held messages quickly, in the order in which they were held', () => {
+test('a halt releases held messages in their order, and visits each only a few times', () => {
   const mission = missions['election'] as Mission
   const allNodes = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
   const links = { from: allNodes, to: allNodes }
@@ -44,17 +41,20 @@ test('releases thousands of held messages quickly, in the order in which they we
   sim.runUntil(UNTIL_MS)
   const packetId = (packet: { message: string; copy: number }): string => `${packet.message} ${packet.copy}`
   const held = sim.world.heldMessages.map(({ packet }) => packetId(packet))
-  expect(held.length).toBeGreaterThan(5_000)
-  const cpuTimesMs = Array.from({ length: TRIES }, () => {
-    const other = resumeSimulation(deps, cloneJson(sim.world))
-    facts.length = 0
-    // Measure CPU time, because other processes may share the machine.
-    const before = process.cpuUsage()
-    other.submit({ kind: 'halt', atMs: UNTIL_MS })
-    const { user, system } = process.cpuUsage(before)
-    expect(facts.flatMap(fact => (fact.kind === 'released' ? [packetId(fact)] : []))).toEqual(held)
-    expect(other.world.heldMessages).toEqual([])
-    return (user + system) / 1_000
-  })
-  expect(Math.min(...cpuTimesMs)).toBeLessThan(RELEASE_MS_MAX)
+  expect(held.length).toBeGreaterThan(500)
+  // Removing the messages one by one takes quadratic time, during which the server is blocked.
+  let readCount = 0
+  const countReads = (messages: World['heldMessages']) =>
+    new Proxy(messages, {
+      get(target, key) {
+        if (/^\d/.test(String(key))) readCount++
+        return Reflect.get(target, key)
+      },
+    })
+  let list = countReads(sim.world.heldMessages)
+  Object.defineProperty(sim.world, 'heldMessages', { get: () => list, set: value => (list = countReads(value)) })
+  sim.submit({ kind: 'halt', atMs: UNTIL_MS })
+  expect(facts.flatMap(fact => (fact.kind === 'released' ? [packetId(fact)] : []))).toEqual(held)
+  expect(list).toEqual([])
+  expect(readCount).toBeLessThan(20 * held.length)
 })

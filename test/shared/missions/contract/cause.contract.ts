@@ -3,33 +3,35 @@
 import { describe, expect, test } from 'vitest'
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
 import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
-import { missions } from '#shared/missions/index.ts'
-import type { TracedCause } from '#shared/sim/model/view/cause.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { inLanguage } from '../../../in-language.ts'
-import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { memoize } from '../../../memoize.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors } from '../board-errors.ts'
-import { LENGTH_MAX, sampleCauses } from '../cause-samples.ts'
-import { spanishMissions } from '../spanish-missions.ts'
-import { sampledMissions } from '../../../missions.ts'
+import { LENGTH_MAX, causesOf, distinctCauses, sampleCauses } from '../cause-samples.ts'
+import { missionsIn } from '../spanish-missions.ts'
+import type { RoundSet } from './round-set.ts'
 
 const EXPLAINED_SHARE_MIN = 0.8
 
 const unique = (errors: readonly string[]): string[] => [...new Set(errors)].slice(0, 10)
 
-describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
-  const { defaultCount, max } = missions[id]!.setup.nodes
-  let cached: TracedCause[] | undefined
-  const causes = () =>
-    (cached ??= [
-      ...sampleCauses(missions[id]!, seedsUpTo(sampleSize({ test: 1, soak: 10 })), defaultCount),
-      ...sampleCauses(missions[id]!, seedsUpTo(sampleSize({ test: 0, soak: 5 })), max),
-    ])
+/** Declares the tests of the slides that explain a violation, in every language. */
+export function causeContract(mission: Mission, rounds: RoundSet): void {
+  const { defaultCount, max } = mission.setup.nodes
+  const causes = memoize(() => {
+    const misled = Object.keys(mission.protocol.misconceptions).map(name => rounds.misledClass(name))
+    return [
+      ...[...misled, rounds.carelessClasses()[0]].flatMap(round => distinctCauses(causesOf(mission, round))),
+      ...sampleCauses(mission, seedsUpTo(sampleSize({ test: 1, soak: 10 })).slice(1), defaultCount),
+      ...sampleCauses(mission, seedsUpTo(sampleSize({ test: 0, soak: 5 })), max),
+    ]
+  })
 
-  describe.each([
-    ['en', missions[id]!],
-    ['es', spanishMissions[id]!],
-  ] as const)('in %s', (language, mission) => {
-    const slides = () => causes().flatMap(cause => inLanguage(language, () => buildCauseSlide(mission, cause)) ?? [])
+  describe.each(Object.entries(missionsIn))('in %s', (language, translated) => {
+    const slides = memoize(() =>
+      causes().flatMap(cause => inLanguage(language, () => buildCauseSlide(translated[mission.id]!, cause)) ?? []),
+    )
 
     test('explains most violations', () => {
       expect(slides().length / causes().length).toBeGreaterThanOrEqual(EXPLAINED_SHARE_MIN)
@@ -59,4 +61,4 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
       }
     })
   })
-})
+}

@@ -1,20 +1,20 @@
 // What the story of a round must be in every mission. The soak checks 50 rounds and 50 violations of each.
 
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { findUnlabelled, layoutSequence } from '#client/model/sequence/layout.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { buildStoryInSteps } from '#shared/story/story.ts'
 import type { RoundStory } from '#shared/story/story.ts'
 import { answerWhatIfInSteps } from '#shared/story/what-if.ts'
 import { findOverlaps } from '../../../client/model/sequence/examples.ts'
 import { inLanguage } from '../../../in-language.ts'
-import { sampledMissions } from '../../../missions.ts'
-import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findCauseError } from '../../story/cause-errors.ts'
 import { analyse, sampleRound } from '../../story/samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
-import { missionOf } from './rounds.ts'
+import type { RoundSet } from './round-set.ts'
 
 const VIOLATION_COUNT = sampleSize({ test: 2, soak: 50 })
 const SAFE_COUNT = sampleSize({ test: 1, soak: 8 })
@@ -41,8 +41,8 @@ type Summary = ReturnType<typeof summarize>
 const idsOf = ({ messages, requests, faults, marks }: SequenceDiagram): string[] =>
   [...messages, ...requests, ...faults, ...marks].map(({ id }) => id)
 
-describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
-  const mission = missionOf(id)
+/** Declares the tests of a mission's stories. */
+export function storyContract(mission: Mission, rounds: RoundSet): void {
   const stories: Summary[] = []
   const translations: Summary[] = []
   const violations = (): Summary[] => stories.filter(({ blame }) => blame !== null)
@@ -52,7 +52,7 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
   function add({ story, results }: ReturnType<typeof analyse>): void {
     const summary = summarize(story)
     if (stories.length % THOROUGH_EVERY === 0) {
-      const steps = buildStoryInSteps(spanishMissions[id]!, story.reality.recording, { results })
+      const steps = buildStoryInSteps(spanishMissions[mission.id]!, story.reality.recording, { results })
       translations.push(summarize(inLanguage('es', () => runToCompletion(steps))!))
       for (const question of story.questions)
         summary.diagrams.push(runToCompletion(answerWhatIfInSteps(story.reality, question)).step.diagram)
@@ -61,7 +61,11 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
   }
 
   beforeAll(() => {
-    for (const seed of seedsUpTo(SAFE_COUNT)) add(analyse(mission, sampleRound(mission, seed, 'safe')))
+    add(analyse(mission, rounds.faultlessClass().recording, rounds.faultlessClass().watcher))
+    for (const seed of seedsUpTo(SAFE_COUNT).slice(1)) add(analyse(mission, sampleRound(mission, seed, 'safe')))
+    for (const { recording, watcher } of rounds.carelessClasses())
+      if (violations().length < VIOLATION_COUNT && watcher.causes().length > 0)
+        add(analyse(mission, recording, watcher))
     for (const seed of seedsUpTo(VIOLATION_COUNT * ROUNDS_PER_VIOLATION_MAX))
       if (violations().length < VIOLATION_COUNT) add(analyse(mission, sampleRound(mission, seed, 'violation')))
   }, 1_800_000)
@@ -116,4 +120,4 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
   test('a named fault touched the story, and none is denied that lost or delayed its messages', () => {
     expect(errorsOf(({ causeError }) => (causeError === null ? [] : [causeError]))).toEqual([])
   })
-})
+}

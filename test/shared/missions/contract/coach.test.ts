@@ -1,0 +1,98 @@
+// What every mission must provide to the student's screens before and after a round.
+
+import { describe, expect, test } from 'vitest'
+import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { isAdversary } from '#shared/sim/model/secret-roles.ts'
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { MissionPlay } from '#shared/sim/model/view/play.ts'
+import { mark, rect, text } from '#shared/sim/model/view/shapes.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
+import { countWords, findBoardErrors } from '../board-errors.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+
+const SIZES = [WIDE_BOARD, COMPACT_BOARD]
+
+const cases = Object.keys(missions).flatMap(id =>
+  Object.entries({ English: missions[id]!, Spanish: spanishMissions[id]! }).map(
+    ([language, mission]) => [id, language, mission, mission.play] as [string, string, Mission, MissionPlay],
+  ),
+)
+
+describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
+  test('the illustrations fit both sizes', () => {
+    const errorsAt = (size: typeof WIDE_BOARD) =>
+      (play.illustrate?.(size, undefined) ?? []).flatMap(({ board }) => findBoardErrors(board, size))
+    expect(SIZES.flatMap(errorsAt)).toEqual([])
+  })
+
+  test('the closing card has five terms and three exam questions', () => {
+    const { terms, exams } = play.closing
+    expect(terms).toHaveLength(5)
+    expect(new Set(exams.map(({ question }) => question)).size).toBe(3)
+    for (const { answers } of exams) expect([2, 3, 4]).toContain(new Set(answers).size)
+  })
+
+  describe.each(mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles))(
+    'the coach (%s)',
+    role => {
+      const lessons = play.coach(role).map(lesson => {
+        const node = runScript(mission, createScriptedNode(mission, role), lesson.script)
+        return { lesson, node, situation: situationsOf(mission, COACH_LEVEL, node.self)[0]! }
+      })
+
+      test('has three lessons, whose right options and detours are the allowed ones', () => {
+        expect(lessons.filter(({ node }) => !isAdversary(mission, node.self))).toHaveLength(3)
+        for (const { lesson, node, situation } of lessons) {
+          const explained = situation.options.filter(option =>
+            actionsOf([option]).every(({ kind }) => kind !== lesson.draftKind),
+          )
+          const allowed = explained.filter(option => isOptionAllowed(mission, node.self, situation, option))
+          const detours = Object.keys(lesson.otherOptions).filter(id => lesson.otherOptions[id]?.isDetour)
+          expect(allowed.map(({ id }) => id).toSorted()).toEqual([lesson.rightOption, ...detours].toSorted())
+          // Only an adversary has no wrong option.
+          expect(allowed.length === explained.length).toBe(isAdversary(mission, node.self))
+          expect([lesson.rightOption, ...Object.keys(lesson.otherOptions)].toSorted()).toEqual(
+            explained.map(({ id }) => id).toSorted(),
+          )
+        }
+      })
+
+      test('draws each risk, and shows an effect of the right option', () => {
+        for (const { lesson, node, situation } of lessons) {
+          const contextOf = (size = WIDE_BOARD) => ({ size, situation, explored: {}, names: {} })
+          const wrongIds = Object.keys(lesson.otherOptions).filter(id => !lesson.otherOptions[id]?.isDetour)
+          expect(
+            wrongIds.flatMap(id =>
+              SIZES.flatMap(size => findBoardErrors(lesson.drawRisk(node.self, contextOf(size), id), size)),
+            ),
+          ).toEqual([])
+          const acts = actionsOf(situation.options.filter(({ id }) => id === lesson.rightOption)).slice(0, 1)
+          const after = runScript(mission, node, [...acts.map(act => ({ act })), ...lesson.sequel])
+          expect(play.board(after.self, { ...contextOf(), situation: null })).not.toEqual(
+            play.board(node.self, contextOf()),
+          )
+        }
+      })
+    },
+  )
+})
+
+test('finds a shape outside the board, small text and overlapping text', () => {
+  const shapes = [
+    rect([380, 0], 20, 10, {}),
+    text([50, 20], 'one thing', { sizePx: 13 }),
+    text([70, 25], 'another', { sizePx: 12 }),
+  ]
+  expect(findBoardErrors({ summary: 'A test.', marks: [mark('m', [0, 0], shapes)] }, COMPACT_BOARD)).toEqual([
+    expect.stringMatching(/outside/),
+    expect.stringMatching(/too small/),
+    expect.stringMatching(/overlaps/),
+  ])
+})
+
+test('counts words, but not numbers or node names', () => {
+  expect(countWords(['B holds **v3**: x = 205 for 12 s.', 'Wait a moment'])).toBe(5)
+})

@@ -1,0 +1,36 @@
+// The contracts that need rounds. Each mission's contract.test.ts declares all of them, so that one worker plays the
+// mission's rounds once. The test files of this directory check what needs no shared round.
+
+import { describe } from 'vitest'
+import { tierOf } from '../../../missions.ts'
+import { botsContract } from './bots.contract.ts'
+import { causeContract } from './cause.contract.ts'
+import { debriefContract } from './debrief.contract.ts'
+import { misconceptionsContract } from './misconceptions.contract.ts'
+import { mistakesContract } from './mistakes.contract.ts'
+import { playContract } from './play.contract.ts'
+import { createRoundSet } from './round-set.ts'
+import { missionOf } from './rounds.ts'
+import { scoringContract } from './scoring.contract.ts'
+import { stagesContract } from './stages.contract.ts'
+import { storyContract } from './story.contract.ts'
+
+const CONTRACTS = {
+  bots: botsContract,
+  misconceptions: misconceptionsContract,
+  stages: stagesContract,
+  play: playContract,
+  mistakes: mistakesContract,
+  scoring: scoringContract,
+  debrief: debriefContract,
+  cause: causeContract,
+  story: storyContract,
+}
+
+/** Declares the contract tests of a registered mission, in the tier that plays it. */
+export function describeContract(id: string): void {
+  const mission = missionOf(id)
+  const rounds = createRoundSet(mission)
+  for (const [name, declare] of Object.entries(CONTRACTS))
+    describe(`${id}: ${name}`, tierOf(mission), () => declare(mission, rounds))
+}

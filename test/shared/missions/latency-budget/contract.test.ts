@@ -1,0 +1,3 @@
+import { describeContract } from '../contract/index.ts'
+
+describeContract('latency-budget')
