@@ -125,7 +125,7 @@ describe('the targets of the stage', () => {
     [540, 360],
     [440, 240],
     [1300, 640],
-  ])('include a place for every link of 3 to 7 nodes at %i by %i', (width, height) => {
+  ])('include a place for every link of 3 to 7 nodes at %i by %i', { tags: 'slow' }, (width, height) => {
     const missed: string[] = []
     for (let count = 3; count <= 7; count++)
       for (let isolated = 0; isolated <= count / 2; isolated++)

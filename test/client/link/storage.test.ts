@@ -219,7 +219,7 @@ describe('recording info', () => {
   })
 })
 
-describe('gzipped recording', () => {
+describe('gzipped recording', { tags: 'slow' }, () => {
   /** Loads the file and returns the final state. */
   async function load(file: File): Promise<LoadState> {
     let last: LoadState = { state: 'idle' }

@@ -76,6 +76,6 @@ test('reports a damaged code once, although the mail holds it twice', async () =
 test.each([
   ['markers', 'NSPLIT TILPSN '.repeat(250_000)],
   ['mails', encodedMail('a').concat('\n').repeat(25_000)],
-])('gives up on a flood of %s', async (_name, text) => {
+])('gives up on a flood of %s', { tags: 'slow' }, async (_name, text) => {
   expect(await readCodes(text)).toBeNull()
 })

@@ -96,7 +96,7 @@ for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine
   })
 }
 
-test('a reload during a pause preserves its duration and the held button', async () => {
+test('a reload during a pause preserves its duration and the held button', { tags: 'slow' }, async () => {
   for (let seed = 1; seed < 40; seed++) {
     let solo = startSolo(choiceOf('heartbeat', seed))
     while (!solo.isOver.value && (solo.game.student.pausedForMs() ?? 0) < 5_000)

@@ -68,7 +68,7 @@ describe('a wait', () => {
     expect(answersOf(mapWaits(waiting(), wait => [{ ...wait, action }])).wrong).toBe(0)
   })
 
-  test('is sound if it was sound during the grace period', () => {
+  test('is sound if it was sound during the grace period', { tags: 'slow' }, () => {
     // The answer changes as replies arrive, and a slow student sometimes presses Wait just after that.
     let wrongAtPressCount = 0
     const strategy: Strategy = turn => {
@@ -97,7 +97,7 @@ describe('a wait', () => {
   })
 })
 
-describe('a press that meets a warning', () => {
+describe('a press that meets a warning', { tags: 'slow' }, () => {
   test('is a wrong answer, and the next press on its card does not count', () => {
     const decisions = playAlone({ paceMs: 1_000, blindStrategy: keys => keys }).quality.decisions()
     const index = decisions.findIndex(({ kind }) => kind === 'warned')
@@ -127,7 +127,7 @@ describe('a student who plays alone', () => {
     }))
 })
 
-test('time in the queue is not lateness', () => {
+test('time in the queue is not lateness', { tags: 'slow' }, () => {
   const { quality } = scoreDecisionCards(missions['crdt']!, { seed: 1, paceMs: 5_000 })
   expect(quality.excusedMistakes().map(({ kind }) => kind)).toContain('late')
   expect(countMoves(quality.decisions()).late).toBe(0)
@@ -137,7 +137,7 @@ test.each(Object.values(missions))('waiting is not also an action of $id', missi
   for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
 })
 
-describe('a faultless student who lengthens the timeout', () => {
+describe('a faultless student who lengthens the timeout', { tags: 'slow' }, () => {
   test.each([
     [25_000, { stars: 3 }],
     [40_000, { stars: 1, shortfall: 'few-answers' }],

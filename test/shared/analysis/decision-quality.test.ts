@@ -72,7 +72,7 @@ test.each<[string, string, Level, string]>([
   },
 )
 
-describe('decision quality edge cases', () => {
+describe('decision quality edge cases', { tags: 'slow' }, () => {
   const playFirstSeat = (options: Partial<PlayOptions>, mission = election): SeatDecisionQuality =>
     play(mission, { seed: 3, level: 'L2', strategy: 'idle', chaos: false, ...options }).quality as SeatDecisionQuality
 

@@ -56,7 +56,7 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
   return sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? null
 }
 
-describe('time series metrics', () => {
+describe('time series metrics', { tags: 'slow' }, () => {
   test.each([1, 2, 3, 4, 5, 6])('match a brute-force computation from the facts, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
     const metrics = metricsOf(foldAll(facts, nodes), mission)

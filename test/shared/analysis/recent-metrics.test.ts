@@ -38,16 +38,20 @@ test.each([
   ],
   ['logical-clocks', 'messages', [{ kind: 'set-retransmit-interval', retransmitIntervalMs: 2_000 }]],
   ['quorum-store', 'write-time', [{ kind: 'set-quorum-sizes', readQuorum: 1, writeQuorum: 1 }]],
-])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, metricId, actions) => {
-  const { sim, after } = startLongRound(id)
-  const before = after(0)
-  for (const seat of [0, 1, 2])
-    for (const action of actions) sim.submit({ kind: 'act', atMs: WARM_UP_MS, seat, action })
-  const now = after(RECENT_WINDOW_MS)
-  const moved = (scope: 'overall' | 'recent'): number =>
-    Math.abs((now[scope][metricId] ?? NaN) - (before[scope][metricId] ?? NaN))
-  expect(moved('recent')).toBeGreaterThan(4 * moved('overall'))
-})
+])(
+  '%s: a late parameter change shows in the recent %s, but barely in the overall value',
+  { tags: 'slow' },
+  (id, metricId, actions) => {
+    const { sim, after } = startLongRound(id)
+    const before = after(0)
+    for (const seat of [0, 1, 2])
+      for (const action of actions) sim.submit({ kind: 'act', atMs: WARM_UP_MS, seat, action })
+    const now = after(RECENT_WINDOW_MS)
+    const moved = (scope: 'overall' | 'recent'): number =>
+      Math.abs((now[scope][metricId] ?? NaN) - (before[scope][metricId] ?? NaN))
+    expect(moved('recent')).toBeGreaterThan(4 * moved('overall'))
+  },
+)
 
 test('a leaderless period enters and leaves the recent window', () => {
   const { sim, after } = startLongRound('election')

@@ -129,7 +129,7 @@ describe('the grace period', () => {
   })
 })
 
-test('a recording gives the same result and causes as the live round', () => {
+test('a recording gives the same result and causes as the live round', { tags: 'slow' }, () => {
   const { watcher, recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 1_000, strategyOf: () => 'no-overlap' })
   const replayed = runToCompletion(computeResultInSteps(recording, quorumStore))
   expect(watcher.causes()).not.toEqual([])
@@ -139,7 +139,7 @@ test('a recording gives the same result and causes as the live round', () => {
 test.each([
   [185_000, 'away'],
   [200_000, null],
-])('students who leave a round of four minutes after %i ms lack: %s', (atMs, shortfall) => {
+])('students who leave a round of four minutes after %i ms lack: %s', { tags: 'slow' }, (atMs, shortfall) => {
   const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000 })
   const leaving = [0, 1, 2, 3, 4].map((seat): Input => ({
     kind: 'seat',

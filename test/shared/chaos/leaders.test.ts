@@ -58,7 +58,7 @@ test.each<[string, Mission]>([
   ['in Spanish', spanish],
   ['with the term written out', withBadges(({ label }) => ({ label: `Mandato ${label.slice(1)}` }))],
   ['with no word on any node', withBadges(() => ({ label: '', summary: null, isLeader: false, fill: 'empty' }))],
-])('the leader selector picks the same nodes %s', (_how, mission) => {
+])('the leader selector picks the same nodes %s', { tags: 'slow' }, (_how, mission) => {
   for (const seed of SEEDS) expect(play(mission, seed), `seed ${seed}`).toEqual(play(english, seed))
 })
 

@@ -286,7 +286,7 @@ function playCluster(seed: number, persisted: readonly Input[] = [], killedMs = 
   return inputs
 }
 
-describe('a plan restored from a recording', () => {
+describe('a plan restored from a recording', { tags: 'slow' }, () => {
   test('produces the same inputs at the same times, wherever it was interrupted', () => {
     let differing = 0
     const seenIds = new Set<string>()

@@ -122,7 +122,7 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
   }),
 )
 
-describe('plan files', () => {
+describe('plan files', { tags: 'slow' }, () => {
   test('round-trip through encoding and parsing', () => {
     const runs = propertyRuns({ test: 500, soak: 5_000 })
     let accepted = 0
@@ -595,7 +595,7 @@ describe('parsing corrupted plans', () => {
     expect(refused).toBeGreaterThan(1_500)
   })
 
-  test('never throws on mutated text or arbitrary values', () => {
+  test('never throws on mutated text or arbitrary values', { tags: 'slow' }, () => {
     const text = encodePlan(plan)
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, deleteCount, inserted) => {

@@ -254,7 +254,7 @@ describe('ClassRecord', () => {
     expect(unwrap(startBriefing(missions, closed, ['s0'])).question).toBeUndefined()
   })
 
-  test('rejects invalid settings, names and students with a reason', () => {
+  test('rejects invalid settings, names and students with a reason', { tags: 'slow' }, () => {
     const record = createClass(2)
     expect(
       rejectionOf(configureRound(missions, record, { missionId: '__proto__', level: 'L1', clusterSize: 5 })),

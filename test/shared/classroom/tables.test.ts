@@ -33,7 +33,7 @@ const seatings = (count: number) =>
     return { ...now, size, before, clusters: formClusters(now.students, size, before, now.tables)! }
   })
 
-describe('formClusters', () => {
+describe('formClusters', { tags: 'slow' }, () => {
   test('seats everybody once, in clusters with distinct names of which none is empty', () => {
     const property = fc.property(seatings(STUDENTS_MAX), ({ students, size, clusters }) => {
       expect(clusters.flatMap(studentsIn).toSorted()).toEqual(students.toSorted())
@@ -119,14 +119,18 @@ describe('tables in a class', () => {
   const sit = (record: ClassRecord, number: number, ...ids: string[]) =>
     ids.reduce((next, id) => unwrap(chooseTable(missions, next, id, { number, enteredAtMs: 0 })), record)
 
-  test('gives full tables a cluster each, in whatever order they enter their numbers in the briefing', () => {
-    const tableOf = (id: string): number => 1 + Math.floor(Number(id.slice(1)) / 5)
-    const property = fc.property(fc.shuffledSubarray(idsOf(20), { minLength: 20 }), order => {
-      const { clusters } = order.reduce((record, id) => sit(record, tableOf(id), id), brief(lobbyOf(20)))
-      expect(clusters.map(cluster => groupBy(studentsIn(cluster), tableOf).size)).toEqual([1, 1, 1, 1])
-    })
-    fc.assert(property, RUNS)
-  })
+  test(
+    'gives full tables a cluster each, in whatever order they enter their numbers in the briefing',
+    { tags: 'slow' },
+    () => {
+      const tableOf = (id: string): number => 1 + Math.floor(Number(id.slice(1)) / 5)
+      const property = fc.property(fc.shuffledSubarray(idsOf(20), { minLength: 20 }), order => {
+        const { clusters } = order.reduce((record, id) => sit(record, tableOf(id), id), brief(lobbyOf(20)))
+        expect(clusters.map(cluster => groupBy(studentsIn(cluster), tableOf).size)).toEqual([1, 1, 1, 1])
+      })
+      fc.assert(property, RUNS)
+    },
+  )
 
   test("keeps the instructor's move in the next round", () => {
     const briefing = brief(sit(sit(lobbyOf(10), 1, 's0', 's1', 's2'), 2, 's3', 's4', 's5'))

@@ -51,26 +51,30 @@ test.each([
   ['set', 'sequential', programOrder],
   ['unordered-queue', 'linearizable', realTimeOrder],
   ['unordered-queue', 'sequential', programOrder],
-])('%s, %s: agrees with exhaustive search, and each witness is a violation on its own', (type, check, before) => {
-  let violated = 0
-  for (const seed of seedsUpTo(COUNT, [1440])) {
-    const history = randomHistory(
-      type,
-      seed,
-      { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
-      type === 'set' || seed % 2 === 0 ? referenceObjects[type] : distinctItemQueue(),
-    )
-    const init = history.model.init as readonly Json[]
-    const result = checkHistory(history, check, { steps: 1_000_000 })
-    expect(result.verdict, `seed ${seed}`).toBe(hasValidOrder(init, history.operations, before) ? 'fine' : 'violated')
-    if (result.verdict !== 'violated') continue
-    violated++
-    expect(hasValidOrder(init, result.witness.operations, before), `seed ${seed}`).toBe(false)
-    const mustBeNamed = type === 'set' && check === 'linearizable'
-    expect(mustBeNamed && result.witness.anomaly === 'no-order', `seed ${seed}`).toBe(false)
-  }
-  expect(violated).toBeGreaterThan(COUNT / 10)
-})
+])(
+  '%s, %s: agrees with exhaustive search, and each witness is a violation on its own',
+  { tags: 'slow' },
+  (type, check, before) => {
+    let violated = 0
+    for (const seed of seedsUpTo(COUNT, [1440])) {
+      const history = randomHistory(
+        type,
+        seed,
+        { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
+        type === 'set' || seed % 2 === 0 ? referenceObjects[type] : distinctItemQueue(),
+      )
+      const init = history.model.init as readonly Json[]
+      const result = checkHistory(history, check, { steps: 1_000_000 })
+      expect(result.verdict, `seed ${seed}`).toBe(hasValidOrder(init, history.operations, before) ? 'fine' : 'violated')
+      if (result.verdict !== 'violated') continue
+      violated++
+      expect(hasValidOrder(init, result.witness.operations, before), `seed ${seed}`).toBe(false)
+      const mustBeNamed = type === 'set' && check === 'linearizable'
+      expect(mustBeNamed && result.witness.anomaly === 'no-order', `seed ${seed}`).toBe(false)
+    }
+    expect(violated).toBeGreaterThan(COUNT / 10)
+  },
+)
 
 /** Generates a long history in which many responses are lost, as in a Jepsen test. */
 function longHistory(type: string, values: number): History {

@@ -283,7 +283,7 @@ test('adds rows for other clients only up to the limit, but still fills existing
   expect(drawn(known)).toMatchObject({ rows: { length: 3 }, bars: 16, more: 'And 8 more operations meanwhile' })
 })
 
-describe('diagrams of arbitrary histories', () => {
+describe('diagrams of arbitrary histories', { tags: 'slow' }, () => {
   const value = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.constantFrom('</text><script>alert(1)</script>', '" onload="x', ']]>', '&amp;', '\u0000\u202e', '\ud800'),

@@ -80,7 +80,7 @@ function contractErrors(type: string, model: Model): string[] {
 }
 
 describe('models satisfy the Model contract', () => {
-  test.each(types)('%s', type => {
+  test.each(types)('%s', { tags: 'slow' }, type => {
     const kind = kindOf(type)
     for (const init of referenceObjects[type]?.inits ?? []) {
       expect(kind.validateInit(init)).toBeNull()

@@ -31,7 +31,7 @@ describe('chooseCauseInSteps', () => {
   /** Several nodes answer without a quorum, later. */
   const frequent = memoize(() => play(1, 'agreeing', 5))
 
-  test('explains a violation that a client saw', () => {
+  test('explains a violation that a client saw', { tags: 'slow' }, () => {
     expect(choose(quorumStore, [play(1, 'good'), early()])).toMatchObject({
       source: 'class',
       origin: { recording: early().recording },
@@ -57,7 +57,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [early(), frequent(), repeated])?.origin?.recording).toBe(frequent().recording)
   })
 
-  test('prefers a case that a client saw to a future of a more frequent mistake', () => {
+  test('prefers a case that a client saw to a future of a more frequent mistake', { tags: 'slow' }, () => {
     const lucky = [1, 2].map(() => ({ ...play(3, 'agreeing'), recording: { ...play(3, 'agreeing').recording } }))
     expect(choose(quorumStore, [...lucky, early()])).toMatchObject({
       source: 'class',
@@ -92,7 +92,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(mission, [frequent(), early()])?.origin?.recording).toBe(early().recording)
   })
 
-  test('shows a failing future of a wrong move that no client noticed', () => {
+  test('shows a failing future of a wrong move that no client noticed', { tags: 'slow' }, () => {
     const lucky = play(3, 'agreeing')
     expect(lucky.watcher.occurrences().filter(({ effect }) => effect.severity === 'severe')).toEqual([])
     expect(choose(quorumStore, [lucky])).toMatchObject({
@@ -102,7 +102,7 @@ describe('chooseCauseInSteps', () => {
     })
   })
 
-  describe('in a mission that is about liveness', () => {
+  describe('in a mission that is about liveness', { tags: 'slow' }, () => {
     const heartbeat = missions['heartbeat']!
     const playHeartbeat = (strategy: string): Round =>
       playPacedClass(heartbeat, { seed: 1, paceMs: 3_000, minutes: 1.5, strategyOf: () => strategy })
@@ -133,7 +133,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [])).toBeNull()
   })
 
-  test('lets a page in another language recognise the vote, and no other question', () => {
+  test('lets a page in another language recognise the vote, and no other question', { tags: 'slow' }, () => {
     const { slide } = choose(quorumStore, [early()])!
     const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early()]))!.slide)
     expect(spanish.options[spanish.right.option]).toBe('Nodo A')

@@ -75,12 +75,12 @@ describe('the reviewed decision', () => {
   )
   const seatWithComplaint = (): number => [0, 1, 2].find(seat => reviewWithComplaint(seat))!
 
-  test('comes with the complaint that it led to', () => {
+  test('comes with the complaint that it led to', { tags: 'slow' }, () => {
     const { complaint, atMs } = reviewWithComplaint(seatWithComplaint())!
     expect(complaint?.atMs).toBeGreaterThanOrEqual(atMs)
   })
 
-  test('comes without a complaint that its mistake cannot cause', () => {
+  test('comes without a complaint that its mistake cannot cause', { tags: 'slow' }, () => {
     const mission = {
       ...quorumStore,
       play: { ...quorumStore.play, complaintCauses: { writeMissed: [], readUndone: [] } },
@@ -139,7 +139,7 @@ test('at L3 the debrief reviews no decision, and measures the last settings', ()
   ])
 })
 
-describe('a retry', () => {
+describe('a retry', { tags: 'slow' }, () => {
   afterEach(() => {
     vi.useRealTimers()
     vi.unstubAllGlobals()

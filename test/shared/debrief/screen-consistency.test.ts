@@ -5,7 +5,7 @@ import { playWithStudents } from './students.ts'
 
 const election = missions['election']!
 
-test('never offers a bet that cannot be settled before the round ends', () => {
+test('never offers a bet that cannot be settled before the round ends', { tags: 'slow' }, () => {
   const leftMs = Array.from({ length: 12 }, (_, seed) =>
     inputsOf(playWithStudents(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
       input.kind === 'bet'

@@ -10,7 +10,7 @@ const all = { key: null }
 const { elle } = exportFormats
 
 describe('Elle export', () => {
-  test('satisfies jepsen.history and rw-register for random rounds', () => {
+  test('satisfies jepsen.history and rw-register for random rounds', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 30; seed++) {
       const text = exportText(elle.write(randomRound(shop, seed), all))
       expect([...historyErrors(text, 3), ...transactionErrors(text)], `seed ${seed}`).toEqual([])

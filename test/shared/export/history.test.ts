@@ -167,46 +167,50 @@ describe('historyOf', () => {
   })
 })
 
-test('histories of 30 random rounds fit their model, with unique positions and sequential clients', () => {
-  for (let seed = 1; seed <= 30; seed++) {
-    const round = randomRound(shop, seed)
-    const { model, operations } = historyOf(round.facts, spec)
-    expect(model).toEqual({ type: 'cas-register', init: null })
-    expect(
-      operations.map(item => models[model.type]?.validate(item) ?? null).filter(error => error !== null),
-      `seed ${seed}`,
-    ).toEqual([])
-    const positions = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret]))
-    expect(new Set(positions).size, `seed ${seed}`).toBe(positions.length)
-    expect(operations.map(({ id }) => id)).toEqual(operations.map((_, index) => index))
-    expect(
-      operations.every(
-        ({ call, ret, status }) => (ret === null) === (status === 'info') && (ret === null || ret > call),
-      ),
-      `seed ${seed}`,
-    ).toBe(true)
-    for (const [index, item] of operations.entries()) {
-      const before = operations.slice(0, index).findLast(({ client }) => client === item.client)
-      expect(before?.ret ?? -1, `seed ${seed}`).toBeLessThan(item.call)
+test(
+  'histories of 30 random rounds fit their model, with unique positions and sequential clients',
+  { tags: 'slow' },
+  () => {
+    for (let seed = 1; seed <= 30; seed++) {
+      const round = randomRound(shop, seed)
+      const { model, operations } = historyOf(round.facts, spec)
+      expect(model).toEqual({ type: 'cas-register', init: null })
+      expect(
+        operations.map(item => models[model.type]?.validate(item) ?? null).filter(error => error !== null),
+        `seed ${seed}`,
+      ).toEqual([])
+      const positions = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret]))
+      expect(new Set(positions).size, `seed ${seed}`).toBe(positions.length)
+      expect(operations.map(({ id }) => id)).toEqual(operations.map((_, index) => index))
+      expect(
+        operations.every(
+          ({ call, ret, status }) => (ret === null) === (status === 'info') && (ret === null || ret > call),
+        ),
+        `seed ${seed}`,
+      ).toBe(true)
+      for (const [index, item] of operations.entries()) {
+        const before = operations.slice(0, index).findLast(({ client }) => client === item.client)
+        expect(before?.ret ?? -1, `seed ${seed}`).toBeLessThan(item.call)
+      }
+      const answered = round.facts.flatMap(fact => (fact.kind === 'replied' ? [fact.reply.kind] : []))
+      // Operations that the client abandoned before any node processed them.
+      const taken = new Set(round.facts.flatMap(fact => (fact.kind === 'requested' ? [fact.request] : [])))
+      const neverProcessed = round.facts.filter(
+        fact =>
+          (fact.kind === 'expired' || fact.kind === 'unreachable') &&
+          !taken.has(fact.request) &&
+          round.facts.some(item => item.kind === 'asked' && item.request === fact.request),
+      )
+      expect(
+        operations.filter(({ status }) => status === 'fail'),
+        `seed ${seed}`,
+      ).toHaveLength(answered.filter(kind => kind === 'closed').length + neverProcessed.length)
+      expect(operations.filter(({ status }) => status === 'ok')).toHaveLength(
+        answered.filter(kind => kind !== 'closed' && kind !== 'unsure').length,
+      )
     }
-    const answered = round.facts.flatMap(fact => (fact.kind === 'replied' ? [fact.reply.kind] : []))
-    // Operations that the client abandoned before any node processed them.
-    const taken = new Set(round.facts.flatMap(fact => (fact.kind === 'requested' ? [fact.request] : [])))
-    const neverProcessed = round.facts.filter(
-      fact =>
-        (fact.kind === 'expired' || fact.kind === 'unreachable') &&
-        !taken.has(fact.request) &&
-        round.facts.some(item => item.kind === 'asked' && item.request === fact.request),
-    )
-    expect(
-      operations.filter(({ status }) => status === 'fail'),
-      `seed ${seed}`,
-    ).toHaveLength(answered.filter(kind => kind === 'closed').length + neverProcessed.length)
-    expect(operations.filter(({ status }) => status === 'ok')).toHaveLength(
-      answered.filter(kind => kind !== 'closed' && kind !== 'unsure').length,
-    )
-  }
-})
+  },
+)
 
 describe('JSON export', () => {
   interface File {

@@ -74,7 +74,7 @@ function readBack(from: string, clients: number): ParsedOperation[] {
 }
 
 describe('Jepsen export satisfies jepsen.history and Knossos', () => {
-  test('for random rounds of a mission with a history model, with all keys or one', () => {
+  test('for random rounds of a mission with a history model, with all keys or one', { tags: 'slow' }, () => {
     for (const seed of seeds) {
       const round = randomRound(shop, seed)
       const exported = exportText(jepsen.write(round, all))
@@ -408,7 +408,7 @@ describe('Jepsen export contents', () => {
     expect(ofX.length).toBeGreaterThan(50)
   })
 
-  test('parses back to the same clients, operations, keys, outcomes and order', () => {
+  test('parses back to the same clients, operations, keys, outcomes and order', { tags: 'slow' }, () => {
     for (const seed of seeds) {
       const round = randomRound(shop, seed)
       const { operations } = historyOf(round.facts, round.mission.workload.history as HistorySpec<MissionTypes>)

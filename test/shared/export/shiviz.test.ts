@@ -46,6 +46,7 @@ describe('ShiViz export', () => {
     ['shop', shop],
   ] as const)(
     'of %s: 8 random rounds parse completely, and the clocks match happened-before exactly',
+    { tags: 'slow' },
     (_name, mission) => {
       for (let seed = 1; seed <= 8; seed++) {
         const round = randomRound(mission, seed, mission === election ? 40_000 : 12_000)
@@ -112,39 +113,45 @@ describe('ShiViz export', () => {
   test('has two lines per event and a trailing newline', () =>
     expect(file.split('\n')).toHaveLength(2 + 2 * readLog(file).length + 1))
 
-  test('the validators detect a missing event, a clock jump, and a missing or extra dependency', () => {
-    const events = readLog(file)
-    expect(logErrors(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
-    const own = events.find(({ clock, node }) => (clock[node] ?? 0) > 3) as LogEvent
-    expect(
-      logErrors(events.map(item => (item === own ? { ...item, clock: { ...item.clock, [item.node]: 99 } } : item)))
-        .length,
-    ).toBeGreaterThan(0)
-    const second = events.findIndex(({ clock, node }) => Object.keys(clock).length > 1 && (clock[node] ?? 0) > 1)
-    const forgot = events[second] as LogEvent
-    expect(
-      logErrors(
-        events.map((item, index) =>
-          index === second ? { ...forgot, clock: { [forgot.node]: forgot.clock[forgot.node] ?? 0 } } : item,
-        ),
-      ).length,
-    ).toBeGreaterThan(0)
-    const learnt = events.find(({ clock }) => Object.keys(clock).length > 1) as LogEvent
-    expect(
-      disagreements(
-        events.map(item => (item === learnt ? { ...item, clock: { [item.node]: item.clock[item.node] ?? 0 } } : item)),
-        round.facts,
-      ).length,
-    ).toBeGreaterThan(0)
-    const alone = events.find(({ clock }) => Object.keys(clock).length === 1) as LogEvent
-    const otherNodeEvent = events.find(({ node }) => node !== alone.node) as LogEvent
-    expect(
-      disagreements(
-        events.map(item => (item === alone ? { ...item, clock: { ...item.clock, [otherNodeEvent.node]: 1 } } : item)),
-        round.facts,
-      ).length,
-    ).toBeGreaterThan(0)
-  })
+  test(
+    'the validators detect a missing event, a clock jump, and a missing or extra dependency',
+    { tags: 'slow' },
+    () => {
+      const events = readLog(file)
+      expect(logErrors(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
+      const own = events.find(({ clock, node }) => (clock[node] ?? 0) > 3) as LogEvent
+      expect(
+        logErrors(events.map(item => (item === own ? { ...item, clock: { ...item.clock, [item.node]: 99 } } : item)))
+          .length,
+      ).toBeGreaterThan(0)
+      const second = events.findIndex(({ clock, node }) => Object.keys(clock).length > 1 && (clock[node] ?? 0) > 1)
+      const forgot = events[second] as LogEvent
+      expect(
+        logErrors(
+          events.map((item, index) =>
+            index === second ? { ...forgot, clock: { [forgot.node]: forgot.clock[forgot.node] ?? 0 } } : item,
+          ),
+        ).length,
+      ).toBeGreaterThan(0)
+      const learnt = events.find(({ clock }) => Object.keys(clock).length > 1) as LogEvent
+      expect(
+        disagreements(
+          events.map(item =>
+            item === learnt ? { ...item, clock: { [item.node]: item.clock[item.node] ?? 0 } } : item,
+          ),
+          round.facts,
+        ).length,
+      ).toBeGreaterThan(0)
+      const alone = events.find(({ clock }) => Object.keys(clock).length === 1) as LogEvent
+      const otherNodeEvent = events.find(({ node }) => node !== alone.node) as LogEvent
+      expect(
+        disagreements(
+          events.map(item => (item === alone ? { ...item, clock: { ...item.clock, [otherNodeEvent.node]: 1 } } : item)),
+          round.facts,
+        ).length,
+      ).toBeGreaterThan(0)
+    },
+  )
 
   test('keeps a description with line breaks and braces as one event', () => {
     const hostile = {

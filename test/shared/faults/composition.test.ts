@@ -87,14 +87,18 @@ const types = Object.keys(faults)
 const STEP = sampleSize({ test: 4, soak: 1 })
 const FIVE_FAULT_RUNS = sampleSize({ test: 15, soak: 60 })
 
-test.each(types)('%s gives the same outcomes in either start order with other faults and itself', type => {
-  types.forEach((other, n) => {
-    if ((types.indexOf(type) + n) % STEP !== 0) return
-    const next = randomIntegers(`pair ${type} ${other}`)
-    const [subject, two] = [randomFault('one', type, next), randomFault('two', other, next)]
-    expect(outcomesOf([subject, two], n), `${JSON.stringify([subject, two])}`).toEqual(outcomesOf([two, subject], n))
-  })
-})
+test.each(types)(
+  '%s gives the same outcomes in either start order with other faults and itself',
+  { tags: 'slow' },
+  type => {
+    types.forEach((other, n) => {
+      if ((types.indexOf(type) + n) % STEP !== 0) return
+      const next = randomIntegers(`pair ${type} ${other}`)
+      const [subject, two] = [randomFault('one', type, next), randomFault('two', other, next)]
+      expect(outcomesOf([subject, two], n), `${JSON.stringify([subject, two])}`).toEqual(outcomesOf([two, subject], n))
+    })
+  },
+)
 
 /** Returns a set of five faults whose outcomes differ between three start orders, or null if none is found. */
 function findOrderDependence(testRegistry?: FaultRegistry, candidateTypes = types): string | null {

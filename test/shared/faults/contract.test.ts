@@ -38,16 +38,18 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
   test.each(mutants)('the effect check detects a mutant with %s', (_name, mutate) => {
     expect(() => contract.ensureEffects(withMutant(faultRegistry, id, mutate), id, definition)).toThrow(Deviation)
   })
-  test('leaves no effect after it expires, is healed or is halted', () =>
-    contract.ensureRecovery(faultRegistry, id, definition))
+  test('leaves no effect after it expires, is healed or is halted', { tags: 'slow' }, () =>
+    contract.ensureRecovery(faultRegistry, id, definition),
+  )
   test('fails the recovery checks while it is still active', () => {
     const { nothingLeft, base } = contract.recoveryChecksMidFault(faultRegistry, id, definition)
     expect(nothingLeft).toThrow(Deviation)
     // A clock fault delays no message.
     expect(deviates(base)).toBe(fault.clock === undefined)
   })
-  test('does not change earlier facts when it ends early', () =>
-    contract.ensurePastUnchanged(faultRegistry, id, definition))
+  test('does not change earlier facts when it ends early', { tags: 'slow' }, () =>
+    contract.ensurePastUnchanged(faultRegistry, id, definition),
+  )
   test('refuses invalid parameters with an error message', () => contract.ensureRefuses(faultRegistry, id, definition))
   test('has complete sentences, presets and a valid default duration', () => {
     for (const text of [describeFault(id, definition.sample), labelledFaults[id]?.compositionHelp])

@@ -9,7 +9,7 @@ import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
 describe.each(Object.entries(definitions))('%s', (id, { checks }) => {
   test('has checks', () => expect(Object.keys(checks)).not.toEqual([]))
   describe.each(Object.entries(checks))('%s', (_what, { verify, mutants }) => {
-    test('matches the definition', () => verify(faults))
+    test('matches the definition', { tags: 'slow' }, () => verify(faults))
     test('has mutants', () => expect(Object.keys(mutants)).not.toEqual([]))
     test.each(Object.entries(mutants))('detects the mutant: %s', { tags: 'slow' }, (_defect, mutate) => {
       expect(() => verify(withMutant(faults, id, mutate))).toThrow(Deviation)

@@ -52,7 +52,7 @@ describe.each(setups)('%s', (_name, setup) => {
     for (const fact of facts) if (fact.kind === 'fault-started') coverage.types.add(fact.type)
   }
 
-  test(`${plans} plans, halted midway, leave no effect except clock offsets`, () => {
+  test(`${plans} plans, halted midway, leave no effect except clock offsets`, { tags: 'slow' }, () => {
     for (let seed = 1; seed <= plans; seed++) {
       const run = runAndHalt(setup, seed)
       record(run)

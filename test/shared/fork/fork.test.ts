@@ -54,7 +54,7 @@ const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 20 })
 const ROUNDS = sampleSize({ test: 1, soak: 3 })
 const FUTURES = sampleSize({ test: 1, soak: 20 })
 
-describe.each(sampleMissions('election'))('a fork of $id', mission => {
+describe.each(sampleMissions('election'))('a fork of $id', { tags: 'slow' }, mission => {
   const { id } = mission
 
   test(`without changes reproduces the round, at ${FORKS_PER_ROUND} fork times`, () => {
@@ -188,7 +188,7 @@ describe.each(sampleMissions('election'))('a fork of $id', mission => {
   })
 })
 
-test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
+test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', { tags: 'slow' }, () => {
   const mission = missions['logical-clocks']!
   const SEEDS = sampleSize({ test: 3, soak: 12 })
   let checked = 0

@@ -35,7 +35,7 @@ test('countSafeFutures counts only the violations between the fork and the end o
   ]).toEqual([3, 0, 3])
 })
 
-describe.each(sampleMissions('election'))('futures of $id', mission => {
+describe.each(sampleMissions('election'))('futures of $id', { tags: 'slow' }, mission => {
   const { id } = mission
 
   test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {

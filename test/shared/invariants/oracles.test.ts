@@ -5,7 +5,7 @@ import { sampleSize } from '../../sample-sizes.ts'
 const SEEDS = sampleSize({ test: 300, soak: 100_000 })
 
 describe.each(comparisons)('$id compared with its definition', ({ search, undetectedMutations }) => {
-  test('agrees on random runs, and every violation satisfies the contract', () => {
+  test('agrees on random runs, and every violation satisfies the contract', { tags: 'slow' }, () => {
     const { error, violatingRuns } = search(SEEDS)
     expect(error).toBeNull()
     // The comparison is meaningful only if it covers both violating and valid runs.

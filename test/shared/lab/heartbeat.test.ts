@@ -60,7 +60,7 @@ describe('the heartbeat experiment', () => {
     expect([...counts]).toContain(String(point?.suspectedPolls))
   })
 
-  test('a longer timeout never raises the suspicion rate or lowers the detection time', () => {
+  test('a longer timeout never raises the suspicion rate or lowers the detection time', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1_000 }),
@@ -133,7 +133,7 @@ describe('netsplit lab', () => {
     return { status: outcome?.status ?? -1, out: [...(outcome?.out ?? [])].join(''), err: outcome?.err ?? '' }
   }
 
-  test('prints the suspicion rate as JSON, deterministically', async () => {
+  test('prints the suspicion rate as JSON, deterministically', { tags: 'slow' }, async () => {
     const commandLine = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
     const first = await run(commandLine)
     const report = JSON.parse(first.out) as {

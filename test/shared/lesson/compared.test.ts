@@ -43,7 +43,7 @@ test('the columns are named as on the course map, and the card lists those missi
   expect(conceptCardRegistry.compared.missions).toEqual(COLUMNS)
 })
 
-describe('with clocks that jump and drift', () => {
+describe('with clocks that jump and drift', { tags: 'slow' }, () => {
   const withClockFaults = (id: string): Mission => ({
     ...missionOf(id),
     faults: {
@@ -88,7 +88,7 @@ describe('with clocks that jump and drift', () => {
   })
 })
 
-test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
+test.each(COLUMNS)('%s stays safe when each message takes a minute', { tags: 'slow' }, id => {
   const params = {
     from: ['all'],
     to: ['all'],

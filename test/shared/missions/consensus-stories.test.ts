@@ -79,7 +79,7 @@ describe('replicated-log', () => {
       `)
   })
 
-  test('a stale read is traced to the early commit of the entry that it missed', () => {
+  test('a stale read is traced to the early commit of the entry that it missed', { tags: 'slow' }, () => {
     const recording = sampleRound(replicatedLog, 11, 'violation')
     const results = runToCompletion(computeResultInSteps(recording, replicatedLog))
     const cause = results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')
@@ -137,7 +137,7 @@ describe('paxos', () => {
   })
 })
 
-describe('byzantine', () => {
+describe('byzantine', { tags: 'slow' }, () => {
   test('a lieutenant that obeys a lying commander splits the armies', () => {
     expect(sentencesOf(byzantine, 'obeys-the-commander', { seed: 2, durationMs: 320_000 })).toMatchInlineSnapshot(`
       [

@@ -51,7 +51,7 @@ const currentValue = (mission: Mission, sim: Simulation, { name, action }: Slide
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
 
-describe.each(Object.keys(missions))('tunable parameters of %s', id => {
+describe.each(Object.keys(missions))('tunable parameters of %s', { tags: 'slow' }, id => {
   const mission = missionOf(id)
 
   test("exist, and retain a student's value while rules run and across a crash and a power failure", () => {

@@ -25,7 +25,7 @@ function firstSlide(mission: Mission, invariant: string, options: Partial<PacedC
   }
 }
 
-describe('explainCause', () => {
+describe('explainCause', { tags: 'slow' }, () => {
   test('pictures a client that timed out at an idle node', () => {
     const slide = firstSlide(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
     expect(slide).toMatchObject({

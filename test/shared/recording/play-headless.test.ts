@@ -126,7 +126,7 @@ describe('the digest', () => {
     return digest.hex
   }
 
-  test('changes when a fact is removed, duplicated, delayed, given other causes or reordered', () => {
+  test('changes when a fact is removed, duplicated, delayed, given other causes or reordered', { tags: 'slow' }, () => {
     const facts = round()
     const digestsSoFar = new Set([digestOf(facts)])
     const differs = (changed: readonly Fact[], what: string): void => {

@@ -44,7 +44,7 @@ function withWatermarks(recording: Recording): Recording {
 }
 
 describe('a recording replays to the same facts', () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %i: fact by fact, with every digest', seed => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])('seed %i: fact by fact, with every digest', { tags: 'slow' }, seed => {
     const { recording, facts } = record({ seed, durationMs: 300_000 })
     const replayed = replay(recording)
     expect(replayed.facts).toEqual(facts)

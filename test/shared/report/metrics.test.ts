@@ -175,7 +175,7 @@ test('the comparison detects a missing client timeout', () => {
   expect(errors.timeout).not.toBe(countOutcomes(replayed.facts).timeout)
 })
 
-test('counts a wrong answer for each violation that cites a reply, however old', () => {
+test('counts a wrong answer for each violation that cites a reply, however old', { tags: 'slow' }, () => {
   const fullMission = missions['quorum-store']!
   const replayed = replay(
     recordHeadlessRound(fullMission, {

@@ -24,54 +24,58 @@ import { replay } from '../../recordings.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
 
-test('a round has the same result live, in its report, on the command line, in the term table and as homework', async () => {
-  const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
-  const options: DecisionCardRoundOptions = {
-    ...exercise,
-    stage: HOMEWORK_STAGE,
-    isSolo: true,
-    blindStrategy: keys => keys,
-  }
-  const recording = playDecisionCards(mission, options)
-  const live = scoreDecisionCards(mission, options).result()
-  expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
+test(
+  'a round has the same result live, in its report, on the command line, in the term table and as homework',
+  { tags: 'slow' },
+  async () => {
+    const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
+    const options: DecisionCardRoundOptions = {
+      ...exercise,
+      stage: HOMEWORK_STAGE,
+      isSolo: true,
+      blindStrategy: keys => keys,
+    }
+    const recording = playDecisionCards(mission, options)
+    const live = scoreDecisionCards(mission, options).result()
+    expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
 
-  const named = { report: buildReport(replay(recording), mission), recordingInfo: null }
-  expect(JSON.parse(reportJson(named))).toHaveProperty('result', live)
-  expect(named.report.metrics.clients).toMatchObject({
-    answered: live.availability.served,
-    ended: live.availability.ended,
-  })
-  const [headings = [], row = []] = readCsv([...reportCsv('clusters', [named], '', csvDialectFor('en'))].join(''))
-  const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
-  expect(
-    [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>
-      Number(row[headings.indexOf(label)]),
-    ),
-  ).toEqual([
-    live.stars,
-    live.availability.served,
-    live.availability.ended,
-    live.safety.causes,
-    live.safety.violations,
-    live.moves.right,
-    live.moves.wrong,
-    live.moves.late,
-  ])
+    const named = { report: buildReport(replay(recording), mission), recordingInfo: null }
+    expect(JSON.parse(reportJson(named))).toHaveProperty('result', live)
+    expect(named.report.metrics.clients).toMatchObject({
+      answered: live.availability.served,
+      ended: live.availability.ended,
+    })
+    const [headings = [], row = []] = readCsv([...reportCsv('clusters', [named], '', csvDialectFor('en'))].join(''))
+    const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
+    expect(
+      [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>
+        Number(row[headings.indexOf(label)]),
+      ),
+    ).toEqual([
+      live.stars,
+      live.availability.served,
+      live.availability.ended,
+      live.safety.causes,
+      live.safety.violations,
+      live.moves.right,
+      live.moves.wrong,
+      live.moves.late,
+    ])
 
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-result-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 'round.jsonl')
-  writeFileSync(file, encodeRecording(recording))
-  expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
-    result: live,
-    causes: named.report.causes,
-  })
+    const folder = mkdtempSync(join(tmpdir(), 'netsplit-result-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const file = join(folder, 'round.jsonl')
+    writeFileSync(file, encodeRecording(recording))
+    expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
+      result: live,
+      causes: named.report.causes,
+    })
 
-  expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)
-  const moves = extractMoves(mission, recording)
-  expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
-})
+    expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)
+    const moves = extractMoves(mission, recording)
+    expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
+  },
+)
 
 test(
   'a round of bots has the same result in `sim`, in a run of many seeds and in its report',

@@ -96,7 +96,7 @@ describe('seat reports', () => {
     expect(own?.messages.handled).toBeGreaterThan(5)
   })
 
-  test('attribute a violation only to nodes with an action in its witness', () => {
+  test('attribute a violation only to nodes with an action in its witness', { tags: 'slow' }, () => {
     const wrong = buildReport(
       replay(
         recordHeadlessRound(mission, { seed: 9, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
@@ -219,7 +219,7 @@ function roundWithoutClients(): Report {
   return buildReport(replay(recordInputs(heartbeat, 1, settings, [{ kind: 'end', atMs: 60_000 }])), heartbeat)
 }
 
-test('every metric has either a value or a reason for its absence', () => {
+test('every metric has either a value or a reason for its absence', { tags: 'slow' }, () => {
   const heartbeat = roundWithoutClients()
   const clocks = botRound(1, 'logical-clocks')
   expect(metricValuesOf([heartbeat])).toMatchObject({
@@ -287,7 +287,7 @@ test('formats values with units, and never rounds up to 100%', () => {
   ])
 })
 
-test('a request that drew a complaint is served neither in the result nor in the metrics', () => {
+test('a request that drew a complaint is served neither in the result nor in the metrics', { tags: 'slow' }, () => {
   const store = missions['quorum-store']!
   const round = replay(
     playDecisionCards(store, { seed: 2, stage: 'guided', strategy: answerCarelessly(60), untilMs: 120_000 }),

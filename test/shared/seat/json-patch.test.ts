@@ -6,7 +6,7 @@ import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 
-test('an independent JSON Patch library turns `before` into `after` with the patch', () => {
+test('an independent JSON Patch library turns `before` into `after` with the patch', { tags: 'slow' }, () => {
   const keys = fc.constantFrom('a', 'b', 'a/b', 'm~n', '', '0', 'constructor')
   const { value } = fc.letrec<{ value: unknown }>(tie => ({
     value: fc.oneof(

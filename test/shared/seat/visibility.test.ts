@@ -235,7 +235,7 @@ function traceNode(
   return trace
 }
 
-test('events elsewhere change nothing for a student until their effects reach the node', () => {
+test('events elsewhere change nothing for a student until their effects reach the node', { tags: 'slow' }, () => {
   const mission = missions['election'] as Mission
   const elsewhere: ((atMs: number) => Input)[] = [
     atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'start-election' } }),

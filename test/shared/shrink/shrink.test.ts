@@ -27,7 +27,7 @@ const cases = Object.keys(election.protocol.misconceptions).flatMap(rules =>
   failuresOf(election, rules).map((failure): [string, Failure] => [rules, failure]),
 )
 
-describe.each(cases)('a run with random faults that exposes %s', (rules, failure) => {
+describe.each(cases)('a run with random faults that exposes %s', { tags: 'slow' }, (rules, failure) => {
   let round: RunSpec
   let shrunk: ShrinkResult
   beforeAll(() => {

@@ -46,7 +46,7 @@ describe('happened-before', () => {
     }
   })
 
-  test('never has a fault, a violation or a loss as a predecessor', () => {
+  test('never has a fault, a violation or a loss as a predecessor', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= sampleSize({ test: 5, soak: 20 }); seed++) {
       for (const mission of sampleMissions('election', 'lease', 'quorum-store')) {
         const { facts } = playFuzzed(mission, seed, {

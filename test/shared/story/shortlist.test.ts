@@ -37,7 +37,7 @@ describe('shortlistClusters', () => {
     ['one client noticed', [...times(59, unnoticed), noOverlap]],
     ['another mistake is more frequent', [...times(9, noQuorum), ...times(51, noOverlap)]],
     ['only the last cluster erred', [...times(59, good), unnoticed]],
-  ])('leads to the cause that all 60 recordings would: %s', (_, clusters) => {
+  ])('leads to the cause that all 60 recordings would: %s', { tags: 'slow' }, (_, clusters) => {
     const originOf = (rounds: Played[]) => runToCompletion(chooseCauseInSteps(mission, rounds))?.origin
     const shortlist = shortlistClusters(mission, clusters)
     expect(shortlist).toHaveLength(SHORTLIST_LENGTH)

@@ -195,17 +195,21 @@ test('the story of a safe round has its worst fault and the rule that it provoke
   `)
 })
 
-test("a request's exchange has exactly the messages of its operation, also after an fsync or a retransmission", () => {
-  const { trace } = scoreDecisionCards(quorumStore, { seed: 1, stage: 'guided' })
-  const requests = trace.facts.filter(fact => fact.kind === 'requested')
-  const misfiled = trace.messages.filter(({ exchange, sent: { body } }) => {
-    const start = requests.find(({ request }) => request === exchange)
-    return !('operationId' in body) || body.operationId !== `${start?.node}${start?.local}`
-  })
-  expect([trace.messages.length > 100, misfiled]).toEqual([true, []])
-})
+test(
+  "a request's exchange has exactly the messages of its operation, also after an fsync or a retransmission",
+  { tags: 'slow' },
+  () => {
+    const { trace } = scoreDecisionCards(quorumStore, { seed: 1, stage: 'guided' })
+    const requests = trace.facts.filter(fact => fact.kind === 'requested')
+    const misfiled = trace.messages.filter(({ exchange, sent: { body } }) => {
+      const start = requests.find(({ request }) => request === exchange)
+      return !('operationId' in body) || body.operationId !== `${start?.node}${start?.local}`
+    })
+    expect([trace.messages.length > 100, misfiled]).toEqual([true, []])
+  },
+)
 
-test('a corrected node loses the same messages to the adversary', () => {
+test('a corrected node loses the same messages to the adversary', { tags: 'slow' }, () => {
   const { steps } = analyse(quorumStore, sampleRound(quorumStore, 11, 'violation')).story
   const [real, fork] = steps.slice(-2).map(({ diagram }) => diagram.messages.filter(({ fate }) => fate === 'lost'))
   expect([real?.length, fork]).toEqual([4, real])

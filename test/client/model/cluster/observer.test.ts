@@ -79,32 +79,36 @@ function naiveLegs(
 
 describe('ClusterObserver', () => {
   const seeds = [1, 2, 3, 5, 19, 34, 48]
-  test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
-    const facts = simulate(seed, 'random')
-    const legs = naiveLegs(facts)
-    const observer = createClusterObserver(ids, election)
-    observer.add(facts)
-    for (let nowMs = 299_900; nowMs > 0; nowMs -= 1_370) {
-      const expected = naiveState(facts, nowMs)
-      const scene = observer.sceneAt(nowMs, badges, options)
-      expect(scene.nodes.map(node => node.state)).toEqual(expected.states)
-      expect(
-        observer
-          .faultsAt(nowMs)
-          .map(fault => fault.id)
-          .toSorted(),
-      ).toEqual(expected.faults)
-      const visible = scene.packets.filter(
-        packet => packet.fate !== 'lost' && packet.departMs <= nowMs && packet.arriveMs >= nowMs,
-      )
-      expect(visible.map(packet => `${packet.key.split('/')[0]} ${packet.heldAt ?? 'flies'}`).toSorted()).toEqual(
-        legs
-          .filter(leg => leg.fromMs <= nowMs && leg.toMs >= nowMs)
-          .map(leg => `${leg.copyKey} ${leg.where}`)
-          .toSorted(),
-      )
-    }
-  })
+  test.each(seeds)(
+    'matches a naive scan of the facts at any time, seeking backwards: seed %i',
+    { tags: 'slow' },
+    seed => {
+      const facts = simulate(seed, 'random')
+      const legs = naiveLegs(facts)
+      const observer = createClusterObserver(ids, election)
+      observer.add(facts)
+      for (let nowMs = 299_900; nowMs > 0; nowMs -= 1_370) {
+        const expected = naiveState(facts, nowMs)
+        const scene = observer.sceneAt(nowMs, badges, options)
+        expect(scene.nodes.map(node => node.state)).toEqual(expected.states)
+        expect(
+          observer
+            .faultsAt(nowMs)
+            .map(fault => fault.id)
+            .toSorted(),
+        ).toEqual(expected.faults)
+        const visible = scene.packets.filter(
+          packet => packet.fate !== 'lost' && packet.departMs <= nowMs && packet.arriveMs >= nowMs,
+        )
+        expect(visible.map(packet => `${packet.key.split('/')[0]} ${packet.heldAt ?? 'flies'}`).toSorted()).toEqual(
+          legs
+            .filter(leg => leg.fromMs <= nowMs && leg.toMs >= nowMs)
+            .map(leg => `${leg.copyKey} ${leg.where}`)
+            .toSorted(),
+        )
+      }
+    },
+  )
 
   test('the test seeds hold messages at both ends of a link', () => {
     expect(new Set(seeds.flatMap(seed => naiveLegs(simulate(seed, 'random')).map(leg => leg.where)))).toEqual(

@@ -16,7 +16,7 @@ function recapOf(id: string, options: Partial<DecisionCardRoundOptions> = {}) {
   return { debrief, clips, captions: clips.map(({ caption }) => caption) }
 }
 
-describe('a recap', () => {
+describe('a recap', { tags: 'slow' }, () => {
   test('shows an isolated leader who made no mistake the other leader', () => {
     const { debrief, clips } = recapOf('replicated-log')
     const { still, nodes } = clips.find(({ kind }) => kind === 'leader')!

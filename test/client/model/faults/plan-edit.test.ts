@@ -75,23 +75,27 @@ describe('editing pending steps', () => {
       70_000, 80_001, 90_000, 200_000,
     ])
   })
-  test('the visible steps always fit in one valid plan, even for a long round or random faults', () => {
-    for (const mission of Object.values(missions)) {
-      const nodes = mission.setup.nodes.max
-      for (const steps of [
-        jitterSteps(mission.faults.plan, 1),
-        ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
-      ]) {
-        const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]
-        for (const nowMs of [0, 100_000, 1_000_000]) {
-          const visibleSteps = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
-          const replacement = pendingStepsToPlan('x'.repeat(80), visibleSteps, [], nowMs)
-          expect(visibleSteps.length).toBeGreaterThan(8)
-          expect(parsePlan(missions, replacement, { mission, nodes })).toMatchObject({ ok: true })
+  test(
+    'the visible steps always fit in one valid plan, even for a long round or random faults',
+    { tags: 'slow' },
+    () => {
+      for (const mission of Object.values(missions)) {
+        const nodes = mission.setup.nodes.max
+        for (const steps of [
+          jitterSteps(mission.faults.plan, 1),
+          ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
+        ]) {
+          const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]
+          for (const nowMs of [0, 100_000, 1_000_000]) {
+            const visibleSteps = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
+            const replacement = pendingStepsToPlan('x'.repeat(80), visibleSteps, [], nowMs)
+            expect(visibleSteps.length).toBeGreaterThan(8)
+            expect(parsePlan(missions, replacement, { mission, nodes })).toMatchObject({ ok: true })
+          }
         }
       }
-    }
-  })
+    },
+  )
   test('converts to a valid plan with the same steps at the same absolute times', () => {
     const replacement = pendingStepsToPlan('Rest', pending, [], 50_000)
     expect(parsePlan(missions, replacement, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: replacement })

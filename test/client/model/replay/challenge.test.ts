@@ -6,14 +6,18 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { replay } from '../../../recordings.ts'
 import { playDecisionCards } from '../../../shared/missions/card-students.ts'
 
-test.each(['quorum-store', 'crdt'])("the replay of %s's challenge shows the student's goal", missionId => {
-  const mission = missionOf({ missionId })
-  const recording = playDecisionCards(mission, { seed: 1, stage: 'challenge', isSolo: true, untilMs: 60_000 })
-  const round = runToCompletion(buildReplayRound(replay(recording)))
-  const screen = replayStudentScreen(round, 'A')
-  const { student } = screen.game
-  screen.seek(30_000)
-  expect(student.seat.value?.stage).toBe('challenge')
-  screen.seek(60_000)
-  expect(student.standing.value).toMatchObject({ challenge: round.result!.challenge })
-})
+test.each(['quorum-store', 'crdt'])(
+  "the replay of %s's challenge shows the student's goal",
+  { tags: 'slow' },
+  missionId => {
+    const mission = missionOf({ missionId })
+    const recording = playDecisionCards(mission, { seed: 1, stage: 'challenge', isSolo: true, untilMs: 60_000 })
+    const round = runToCompletion(buildReplayRound(replay(recording)))
+    const screen = replayStudentScreen(round, 'A')
+    const { student } = screen.game
+    screen.seek(30_000)
+    expect(student.seat.value?.stage).toBe('challenge')
+    screen.seek(60_000)
+    expect(student.standing.value).toMatchObject({ challenge: round.result!.challenge })
+  },
+)

@@ -17,7 +17,7 @@ function draw(node: string | null, fromCache = false) {
   return paginate(trace, node).map(page => drawPage(round, trace, page))
 }
 
-describe("the pages of a round's diagram", () => {
+describe("the pages of a round's diagram", { tags: 'slow' }, () => {
   test("show only a selected node's messages", () => {
     const messages = draw('B').flatMap(diagram => diagram.messages)
     expect(new Set(messages.map(({ from, to }) => from === 'B' || to === 'B'))).toEqual(new Set([true]))

@@ -40,6 +40,7 @@ const MOMENTS = sampleSize({ test: 15, soak: 200 })
 
 test.each(sampleMissions('election'))(
   `$id: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
+  { tags: 'slow' },
   ({ id }) => {
     const round = createRound(id, 7)
     const {

@@ -77,7 +77,7 @@ describe('buildReplayRound', () => {
     expect(round.mistakes.map(({ atMs }) => atMs)).toContain(round.causes[0]!.atMs)
   })
 
-  test('fits overlapping faults into few rows that still cover every faulty moment', () => {
+  test('fits overlapping faults into few rows that still cover every faulty moment', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= sampleSize({ test: 6, soak: 30 }); seed++) {
       const { bands, observer } = createRound({ seed, durationMs: 600_000 })
       expect(Math.max(0, ...assignBandRows(bands))).toBeLessThan(BAND_ROWS_MAX)

@@ -24,7 +24,7 @@ const createRound = (recording: Recording, cluster: string): ReplayRound =>
   runToCompletion(buildReplayRound(replay({ ...recording, header: { ...recording.header, cluster } })))
 const heron = createRound(play(election, { seed: 7, level: 'L1', strategy: 'good' }).recording, 'Heron')
 
-describe('comparing two clusters', () => {
+describe('comparing two clusters', { tags: 'slow' }, () => {
   test('finds the first differing decision under the same seed', () => {
     const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
     const acts = [heron, other].map(({ replayed }) => inputsOf(replayed.recording).filter(({ kind }) => kind === 'act'))

@@ -81,7 +81,7 @@ describe('layoutSequence', () => {
     expect(listLabels(busy).map(({ text }) => text)).toContain('term 68')
   })
 
-  test('reports the labels without room, rather than overlap them', () => {
+  test('reports the labels without room, rather than overlap them', { tags: 'slow' }, () => {
     const messages = Array.from({ length: 60 }, (_, n) => message('A', 'B', 3_000, `append entry ${n}`, { id: `${n}` }))
     const crowded = layoutSequence({ ...STALE_READ, messages })
     expect(findUnlabelled(crowded)).not.toEqual([])

@@ -97,7 +97,7 @@ const op = (
   result: f === 'read' && status === 'ok' ? value : undefined,
 })
 
-describe('the zone algorithm for registers with distinct values', () => {
+describe('the zone algorithm for registers with distinct values', { tags: 'slow' }, () => {
   test(`agrees with brute force on ${COUNT} small random histories, and each witness is a violation`, () => {
     const compared = compareZones(decideByZones, COUNT)
     expect(compared).toMatchObject({ seed: null })

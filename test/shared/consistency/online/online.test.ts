@@ -10,7 +10,7 @@ const COUNT = sampleSize({ test: 2_500, soak: 300_000 })
 /** The extra seeds exposed rare bugs. */
 const SEEDS = seedsUpTo(COUNT, [4106, 4800, 2488, 20019])
 
-describe('the online checker agrees with brute force', () => {
+describe('the online checker agrees with brute force', { tags: 'slow' }, () => {
   test.each(Object.keys(models))(`on ${COUNT} histories, and on every prefix of some: %s`, type => {
     const compared = compareOnline(type, online, SEEDS, sampleSize({ test: 20, soak: 1 }))
     expect(compared.seed).toBeNull()

@@ -21,7 +21,7 @@ const register = models['register']!.create(null)
 const ROUNDS = sampleSize({ test: 3, soak: 12 })
 const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
 
-describe('long histories', () => {
+describe('long histories', { tags: 'slow' }, () => {
   const baseline: TrafficSpec = {
     clients: 30,
     keys: 10,
@@ -61,6 +61,7 @@ describe('long histories', () => {
 describe('rounds of a class in which a third of the requests expire', () => {
   test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
     'are accepted even if operations take effect minutes later: %s',
+    { tags: 'slow' },
     type => {
       const model = models[type]!.create(models[type]!.defaultInit)
       const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
@@ -70,21 +71,25 @@ describe('rounds of a class in which a third of the requests expire', () => {
     },
   )
 
-  test.each(['register', 'kv'])('are accepted with 60 percent lost, and with a single key: %s', type => {
-    const model = models[type]!.create(models[type]!.defaultInit)
-    const lost = { ...classRound, lostPercent: 60 }
-    const hot: RoundSpec = { ...classRound, keys: 1, responseMs: [2_000, 12_000], deadlineMs: 20_000 }
-    const verdicts = [lost, hot].flatMap(round =>
-      Array.from({ length: sampleSize({ test: 1, soak: 4 }) }, (_, seed) =>
-        onlineVerdict(feedEvents(model, generateRound(type, seed + 1, round))),
-      ),
-    )
-    expect(verdicts.filter(item => item !== 'fine')).toEqual([])
-  })
+  test.each(['register', 'kv'])(
+    'are accepted with 60 percent lost, and with a single key: %s',
+    { tags: 'slow' },
+    type => {
+      const model = models[type]!.create(models[type]!.defaultInit)
+      const lost = { ...classRound, lostPercent: 60 }
+      const hot: RoundSpec = { ...classRound, keys: 1, responseMs: [2_000, 12_000], deadlineMs: 20_000 }
+      const verdicts = [lost, hot].flatMap(round =>
+        Array.from({ length: sampleSize({ test: 1, soak: 4 }) }, (_, seed) =>
+          onlineVerdict(feedEvents(model, generateRound(type, seed + 1, round))),
+        ),
+      )
+      expect(verdicts.filter(item => item !== 'fine')).toEqual([])
+    },
+  )
 })
 
 describe('checker state', () => {
-  test.each(types)('can be cloned at any point without changing the outcomes: %s', type => {
+  test.each(types)('can be cloned at any point without changing the outcomes: %s', { tags: 'slow' }, type => {
     for (let seed = 1; seed <= HISTORIES / 8; seed++) {
       const {
         model: { init },
@@ -126,7 +131,7 @@ describe('checker state', () => {
   })
 })
 
-describe('evidence', () => {
+describe('evidence', { tags: 'slow' }, () => {
   test.each(types)('is almost always a violation on its own, even with minimal retention: %s', type => {
     let violations = 0
     let moved = 0
@@ -284,7 +289,7 @@ describe('limits', () => {
     ['configurations', { configurations: 1, waiting: 4 }],
     ['indeterminate', { indeterminate: 1 }],
     ['steps', { steps: 3 }],
-  ])('%s: exceeding the limit gives unknown, never a wrong verdict', (_what, limit) => {
+  ])('%s: exceeding the limit gives unknown, never a wrong verdict', { tags: 'slow' }, (_what, limit) => {
     const count = { fine: 0, violated: 0, unknown: 0 }
     for (const type of types) {
       for (let seed = 1; seed <= HISTORIES / 4; seed++) {

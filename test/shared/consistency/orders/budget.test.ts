@@ -23,7 +23,7 @@ describe.each(checks)('%s: step budget', (id, check) => {
     )
   })
 
-  test('returns a valid witness if the budget runs out during minimisation', () => {
+  test('returns a valid witness if the budget runs out during minimisation', { tags: 'slow' }, () => {
     const history = historyFromLines(
       'c1 w x 1',
       'c1 w x 2',

@@ -25,25 +25,29 @@ const oracleFor =
   (history: History): boolean =>
     causalByEnumeration(history, levels[id])
 
-test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
-  const { disagreement, counts } = compareWithOracle(causalChecks[id], oracleFor(id), generate, SEEDS)
-  expect(disagreement).toBeNull()
-  expect(counts['fine']).toBeGreaterThan(COUNT / 2)
-  const anomalies = [
-    'thin-air-read',
-    'write-co-read',
-    'write-co-init-read',
-    'cyclic-co',
-    'no-assignment',
-    ...(id === 'causal' ? ['cyclic-hb'] : id === 'causal-convergence' ? ['cyclic-cf'] : []),
-  ]
-  expect(anomalies.filter(anomaly => counts[anomaly] === undefined)).toEqual([])
-})
+test.each(ids)(
+  `%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`,
+  { tags: 'slow' },
+  id => {
+    const { disagreement, counts } = compareWithOracle(causalChecks[id], oracleFor(id), generate, SEEDS)
+    expect(disagreement).toBeNull()
+    expect(counts['fine']).toBeGreaterThan(COUNT / 2)
+    const anomalies = [
+      'thin-air-read',
+      'write-co-read',
+      'write-co-init-read',
+      'cyclic-co',
+      'no-assignment',
+      ...(id === 'causal' ? ['cyclic-hb'] : id === 'causal-convergence' ? ['cyclic-cf'] : []),
+    ]
+    expect(anomalies.filter(anomaly => counts[anomaly] === undefined)).toEqual([])
+  },
+)
 
 /** The client's last read implies that it had seen a write before it read the initial value. */
 const initialReadLate = ['c1 w x 1', 'c1 w y 1', 'c1 w x 3', 'c2 w y 2', 'c2 r x 0', 'c2 r x 3', 'c2 r y 2']
 
-test(`causal memory agrees with per-client serializations on ${COUNT} longer histories`, () => {
+test(`causal memory agrees with per-client serializations on ${COUNT} longer histories`, { tags: 'slow' }, () => {
   const counts: { [verdict: string]: number } = {}
   for (let seed = 0; seed < COUNT; seed++) {
     const history = replicatedHistory(seed, sampleSize({ test: 8, soak: 10 }))
@@ -207,13 +211,17 @@ describe('verdicts of each causal level', () => {
   })
 })
 
-test('with 30 clients, last-writer-wins replicas converge and others provide only causal memory', () => {
-  const workload = { clients: 30, operations: 5_000, keys: 10, values: null, lostPercent: 3 }
-  const verdicts = (lastWriterWins: boolean): string[] =>
-    ids.map(id => causalChecks[id].run(replicaHistory(1, workload, lastWriterWins), { steps: 20_000_000 }).verdict)
-  expect(verdicts(true)[2]).toBe('fine')
-  expect(verdicts(false)).toEqual(['fine', 'fine', 'violated'])
-})
+test(
+  'with 30 clients, last-writer-wins replicas converge and others provide only causal memory',
+  { tags: 'slow' },
+  () => {
+    const workload = { clients: 30, operations: 5_000, keys: 10, values: null, lostPercent: 3 }
+    const verdicts = (lastWriterWins: boolean): string[] =>
+      ids.map(id => causalChecks[id].run(replicaHistory(1, workload, lastWriterWins), { steps: 20_000_000 }).verdict)
+    expect(verdicts(true)[2]).toBe('fine')
+    expect(verdicts(false)).toEqual(['fine', 'fine', 'violated'])
+  },
+)
 
 test('gives unknown, with a reason, for a non-register history', () => {
   const history = historyFromLines('c1 w x 1')

@@ -36,6 +36,7 @@ test(`agrees with the definition on ${COUNT} small register histories, with mini
 
 test.each(Object.keys(models))(
   `%s: agrees with the definition on ${COUNT_OF_MODEL} small histories, with minimal witnesses`,
+  { tags: 'slow' },
   type => {
     const { disagreement, counts } = compareWithOracle(
       sequential,
@@ -155,7 +156,7 @@ describe('the comparison detects mutations of the search', { tags: 'slow' }, () 
   })
 })
 
-test(`stronger models imply weaker ones on ${SEEDS.length} histories`, () => {
+test(`stronger models imply weaker ones on ${SEEDS.length} histories`, { tags: 'slow' }, () => {
   const stronger: readonly (readonly [string, string])[] = [
     ['linearizable', 'sequential'],
     ['sequential', 'causal'],

@@ -26,15 +26,19 @@ const oracleFor =
 const verdicts = (history: History): string[] =>
   ids.filter(id => sessionChecks[id].run(history, budget).verdict === 'violated')
 
-test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
-  const { disagreement, counts } = compareWithOracle(sessionChecks[id], oracleFor(id), generate, SEEDS)
-  expect(disagreement).toBeNull()
-  expect(counts['fine']).toBeGreaterThan(COUNT / 4)
-  expect(counts['thin-air']).toBeGreaterThan(COUNT / 40)
-  expect(['circle', 'no-assignment'].filter(anomaly => (counts[anomaly] ?? 0) > COUNT / 400)).toEqual(
-    id === 'monotonic-writes' ? [] : ['circle', 'no-assignment'],
-  )
-})
+test.each(ids)(
+  `%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`,
+  { tags: 'slow' },
+  id => {
+    const { disagreement, counts } = compareWithOracle(sessionChecks[id], oracleFor(id), generate, SEEDS)
+    expect(disagreement).toBeNull()
+    expect(counts['fine']).toBeGreaterThan(COUNT / 4)
+    expect(counts['thin-air']).toBeGreaterThan(COUNT / 40)
+    expect(['circle', 'no-assignment'].filter(anomaly => (counts[anomaly] ?? 0) > COUNT / 400)).toEqual(
+      id === 'monotonic-writes' ? [] : ['circle', 'no-assignment'],
+    )
+  },
+)
 
 describe('the comparison detects mutations', { tags: 'slow' }, () => {
   test.each<[string, Id, Mutation]>([

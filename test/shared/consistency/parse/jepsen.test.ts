@@ -313,6 +313,7 @@ const verdictOf = (history: History): string =>
 
 test.each(Object.keys(referenceObjects))(
   "%s: random histories keep their verdict when printed in Jepsen's format and parsed",
+  { tags: 'slow' },
   type => {
     const verdicts = new Set<string>()
     for (let seed = 0; seed < 300; seed++) {

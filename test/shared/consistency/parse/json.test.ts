@@ -273,7 +273,7 @@ describe('strict JSON parser', () => {
   test('treats "__proto__" as an ordinary name', () =>
     expect(Object.keys(valueOf('{"__proto__":1}') as object)).toEqual(['__proto__']))
 
-  test('parses a string of nine million characters and an array of 500,001 numbers', () => {
+  test('parses a string of nine million characters and an array of 500,001 numbers', { tags: 'slow' }, () => {
     const long = 'x'.repeat(9_000_000)
     expect(valueOf(JSON.stringify(long)) === long).toBe(true)
     expect(valueOf(`[${'1,'.repeat(500_000)}1]`)).toHaveLength(500_001)

@@ -135,7 +135,7 @@ const ignoringIndex2 = (checker: InvariantCheck): InvariantCheck => ({
 describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s on arbitrary facts', id => {
   const checker = mission.scoring.invariants[id]!
 
-  test('agrees with the oracle', () => {
+  test('agrees with the oracle', { tags: 'slow' }, () => {
     const { seed, violatingRuns } = compareWithOracle(id, checker, SEEDS)
     expect(seed).toBeNull()
     expect(violatingRuns).toBeGreaterThan(100)

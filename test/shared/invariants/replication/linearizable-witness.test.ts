@@ -12,7 +12,7 @@ import { seedsUpTo } from '../../../sample-sizes.ts'
 const SEEDS = seedsUpTo(300)
 
 describe('every linearizability witness is minimal and reproduces its violation', () => {
-  test.each(Object.keys(models))('in small random rounds: %s', type => {
+  test.each(Object.keys(models))('in small random rounds: %s', { tags: 'slow' }, type => {
     const errors: string[] = []
     let violations = 0
     for (const seed of SEEDS) {
@@ -28,18 +28,22 @@ describe('every linearizability witness is minimal and reproduces its violation'
     expect(violations).toBeGreaterThan((SEEDS.length * 4) / 15)
   })
 
-  test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
-    const rounds = [1, 2, 3, 4].map(seed =>
-      checkWitnesses(
-        genericInvariant(type, models[type]!.defaultInit),
-        generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
-      ),
-    )
-    expect(rounds.flatMap(({ errors }) => errors)).toEqual([])
-    const sizes = rounds.flatMap(item => item.sizes).sort((a, b) => a - b)
-    expect(sizes.length).toBeGreaterThan(3)
-    expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
-  })
+  test.each(['register', 'cas-register', 'kv'])(
+    'in class-sized rounds, where witnesses are small: %s',
+    { tags: 'slow' },
+    type => {
+      const rounds = [1, 2, 3, 4].map(seed =>
+        checkWitnesses(
+          genericInvariant(type, models[type]!.defaultInit),
+          generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
+        ),
+      )
+      expect(rounds.flatMap(({ errors }) => errors)).toEqual([])
+      const sizes = rounds.flatMap(item => item.sizes).sort((a, b) => a - b)
+      expect(sizes.length).toBeGreaterThan(3)
+      expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
+    },
+  )
 
   test('detects an invariant that retains too little history', () => {
     const invariant = genericInvariant('register', null, {

@@ -243,7 +243,7 @@ describe('linearizable', () => {
     expect(() => linearizable({ ...spec, model: 'stack' })).toThrow('there is no model stack'))
 })
 
-describe('random client histories with minimal retention', () => {
+describe('random client histories with minimal retention', { tags: 'slow' }, () => {
   interface GenericShape extends MissionTypes {
     operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
     reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }

@@ -131,7 +131,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
     expect(contractErrors(id, invariantOf(id), round)).toEqual([])
   })
 
-  test('agrees with the definition on 1,000 random runs', () => {
+  test('agrees with the definition on 1,000 random runs', { tags: 'slow' }, () => {
     let violatingRuns = 0
     for (let seed = 0; seed < 1_000; seed++) {
       const random = createRng(seed)

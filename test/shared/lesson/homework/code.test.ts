@@ -52,7 +52,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level, role?: strin
   })
 })
 
-describe('homework code verification', () => {
+describe('homework code verification', { tags: 'slow' }, () => {
   const task = taskOf('election', { seed: 1, sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
   const code = encodeSolution(task, solution)

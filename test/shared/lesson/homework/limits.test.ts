@@ -25,18 +25,26 @@ test.for([
 test.for([
   ['in one second', fullSecond, 5],
   ['in one round', Array.from({ length: MOVES_MAX }, (_, n) => n * 20), 110_000],
-] as const)('the page accepts no more moves %s than a code may have', async ([, timesMs, untilMs]) => {
-  const inputs = movesAt(timesMs.slice(1)).map(move => ({ kind: 'act', seat: 0, ...move }) as const)
-  const { settings } = setUpSoloRound(task.mission, task.exercise, 0)
-  const round = { mission: task.mission, seed: 1, settings, steps: [], seat: 0, name: '', cluster: '' }
-  const link = createLocalConnection({ ...round, played: { inputs, untilMs } }, {}, () => undefined)
-  await Promise.resolve()
-  const results = [await link.request('act', { action }), await link.request('act', { action })]
-  link.close()
-  expect(results.map(({ ok }) => ok)).toEqual([true, false])
-})
+] as const)(
+  'the page accepts no more moves %s than a code may have',
+  { tags: 'slow' },
+  async ([, timesMs, untilMs]) => {
+    const inputs = movesAt(timesMs.slice(1)).map(move => ({ kind: 'act', seat: 0, ...move }) as const)
+    const { settings } = setUpSoloRound(task.mission, task.exercise, 0)
+    const round = { mission: task.mission, seed: 1, settings, steps: [], seat: 0, name: '', cluster: '' }
+    const link = createLocalConnection({ ...round, played: { inputs, untilMs } }, {}, () => undefined)
+    await Promise.resolve()
+    const results = [await link.request('act', { action }), await link.request('act', { action })]
+    link.close()
+    expect(results.map(({ ok }) => ok)).toEqual([true, false])
+  },
+)
 
-test('a replayed attempt has its digests, so the instructor can watch it without a second replay', () => {
-  const played = runToCompletion(replayAttemptInSteps(task.mission, { ...task.exercise, minutes: 10 }, movesAt([5])))
-  expect(played.ok && isVerified(replay(played.outcome.recording))).toBe(true)
-})
+test(
+  'a replayed attempt has its digests, so the instructor can watch it without a second replay',
+  { tags: 'slow' },
+  () => {
+    const played = runToCompletion(replayAttemptInSteps(task.mission, { ...task.exercise, minutes: 10 }, movesAt([5])))
+    expect(played.ok && isVerified(replay(played.outcome.recording))).toBe(true)
+  },
+)

@@ -145,7 +145,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
     expect(titlesIn('es')[id]).not.toBe(sheetTitle(id))
   })
 
-  test('rejects hostile content with its path, or evaluates it safely', () => {
+  test('rejects hostile content with its path, or evaluates it safely', { tags: 'slow' }, () => {
     const example = exampleIn('en')
     const results = HOSTILE_MUTATIONS.flatMap(replace => Array.from(mutations(example, replace), parseSheetWork))
     const errors = results.flatMap(result => (result.ok ? [] : [result.error]))
@@ -160,7 +160,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
       expect(parseSheetWork(value).ok).toBe(false)
   })
 
-  test('prefills from any seat in rounds of its missions, and from no others', () => {
+  test('prefills from any seat in rounds of its missions, and from no others', { tags: 'slow' }, () => {
     const fromRounds = rounds().flatMap(round =>
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
         variant => {

@@ -11,7 +11,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
-describe('belief and truth timelines', () => {
+describe('belief and truth timelines', { tags: 'slow' }, () => {
   const studentSetups = seedsUpTo(sampleSize({ test: 1, soak: 15 })).flatMap(seed => [
     { seed },
     { seed, seats: [0, 1, 2, 3, 4], mistakePercent: 10 },

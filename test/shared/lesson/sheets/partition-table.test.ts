@@ -196,7 +196,7 @@ describe('the partition table', () => {
     ['unguided', 1],
     ['unguided', 2],
     ['unguided', 3],
-  ] as const)('is prefilled from the %s stage with seed %i', (stage, seed) => {
+  ] as const)('is prefilled from the %s stage with seed %i', { tags: 'slow' }, (stage, seed) => {
     const prefill = partitionTableWorksheet.prefill(botsRound('quorum-store', { stage, seed, durationMs: 180_000 }))
     expect(partitionTableWorksheet.prefillSchema.parse(prefill).states[0]?.isExample).toBe(false)
   })

@@ -63,41 +63,50 @@ describe('the slowest request of a round', () => {
     ),
   )
 
-  test.each(rounds)('%s, seed %i: its phases add up, and each flight is a message about it', (missionId, seed) => {
-    const { facts, rounds: own } = playedRound(missionId, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 })
-    const {
-      protocol: { messages },
-    } = missions[missionId]!
-    const sentFactOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
-    let flights = 0
-    for (const round of own) {
-      const prefill = timeBudgetWorksheet.prefill(round)
-      if (prefill === null) continue
-      const replies = facts.filter(
-        (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
-      )
-      const [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
-      let atMs = prefill.atMs
-      for (const { kind, ms, node } of timeBudgetWorksheet.prefillSchema.parse(prefill).steps) {
-        atMs += ms
-        const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
-        expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
-        if (kind !== 'question' && kind !== 'answer') continue
-        const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node]
-        const bodies = facts
-          .filter(fact => fact.kind === 'delivered' && fact.atMs === atMs && fact.node === to && fact.from === from)
-          .map(sentFactOf)
-          .filter(sent => sent.atMs === atMs - ms)
-          .map(({ body }) => body)
-          .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
-        // Two of the missions include the request number in their messages.
-        expect(bodies.filter(body => !('request' in body) || body.request === slowest!.local)).not.toEqual([])
-        flights++
+  test.each(rounds)(
+    '%s, seed %i: its phases add up, and each flight is a message about it',
+    { tags: 'slow' },
+    (missionId, seed) => {
+      const { facts, rounds: own } = playedRound(missionId, {
+        seed,
+        level: 'L1',
+        seats: [0, 1, 2],
+        durationMs: 120_000,
+      })
+      const {
+        protocol: { messages },
+      } = missions[missionId]!
+      const sentFactOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
+      let flights = 0
+      for (const round of own) {
+        const prefill = timeBudgetWorksheet.prefill(round)
+        if (prefill === null) continue
+        const replies = facts.filter(
+          (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
+        )
+        const [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
+        let atMs = prefill.atMs
+        for (const { kind, ms, node } of timeBudgetWorksheet.prefillSchema.parse(prefill).steps) {
+          atMs += ms
+          const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
+          expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
+          if (kind !== 'question' && kind !== 'answer') continue
+          const [from, to] = kind === 'question' ? [round.node, node] : [node, round.node]
+          const bodies = facts
+            .filter(fact => fact.kind === 'delivered' && fact.atMs === atMs && fact.node === to && fact.from === from)
+            .map(sentFactOf)
+            .filter(sent => sent.atMs === atMs - ms)
+            .map(({ body }) => body)
+            .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
+          // Two of the missions include the request number in their messages.
+          expect(bodies.filter(body => !('request' in body) || body.request === slowest!.local)).not.toEqual([])
+          flights++
+        }
+        expect([prefill.atMs, atMs]).toEqual([slowest!.atMs - slowest!.tookMs, slowest!.atMs])
       }
-      expect([prefill.atMs, atMs]).toEqual([slowest!.atMs - slowest!.tookMs, slowest!.atMs])
-    }
-    expect(flights).toBeGreaterThan(0)
-  })
+      expect(flights).toBeGreaterThan(0)
+    },
+  )
 
   test('is null if no client was served', () =>
     expect(timeBudgetWorksheet.prefill(playedRound('heartbeat', { durationMs: 15_000 }).rounds[0]!)).toBeNull())

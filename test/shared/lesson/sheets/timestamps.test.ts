@@ -97,36 +97,40 @@ describe('selectFourRequests', () => {
     { seed, seats: [0, 1, 2, 3, 4], mistakePercent: 10 },
   ])
 
-  test.each(studentSetups)("agrees on concurrency with the mission's vector clocks and with all facts: %o", setup => {
-    const { facts, rounds } = playedRound('logical-clocks', { ...setup, durationMs: 200_000 })
-    const knowledge = new CausalHistory(facts, rounds[0]!.header.nodes)
-    const entries = facts
-      .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
-      .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
-    for (const round of rounds.slice(0, 2)) {
-      const prefill = timestampsWorksheet.prefillSchema.parse(timestampsWorksheet.prefill(round))
-      const creations = prefill.createdAtMs.map((atMs, request) => {
-        const creator = prefill.nodes[prefill.events[creationIndexOf(prefill, request)]!.lane]
-        const isMatch = (entry: Entry, fact: FactOf<'acted'>) =>
-          entry.id === (fact.action as { id?: string }).id &&
-          entry.order === prefill.order &&
-          entry.verb === prefill.verbs[request]
-        const acts = facts.filter(
-          (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === creator,
+  test.each(studentSetups)(
+    "agrees on concurrency with the mission's vector clocks and with all facts: %o",
+    { tags: 'slow' },
+    setup => {
+      const { facts, rounds } = playedRound('logical-clocks', { ...setup, durationMs: 200_000 })
+      const knowledge = new CausalHistory(facts, rounds[0]!.header.nodes)
+      const entries = facts
+        .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
+        .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
+      for (const round of rounds.slice(0, 2)) {
+        const prefill = timestampsWorksheet.prefillSchema.parse(timestampsWorksheet.prefill(round))
+        const creations = prefill.createdAtMs.map((atMs, request) => {
+          const creator = prefill.nodes[prefill.events[creationIndexOf(prefill, request)]!.lane]
+          const isMatch = (entry: Entry, fact: FactOf<'acted'>) =>
+            entry.id === (fact.action as { id?: string }).id &&
+            entry.order === prefill.order &&
+            entry.verb === prefill.verbs[request]
+          const acts = facts.filter(
+            (fact): fact is FactOf<'acted'> => fact.kind === 'acted' && fact.atMs === atMs && fact.node === creator,
+          )
+          const act = acts.find(
+            fact => fact.action.kind === 'create-operation' && entries.some(entry => isMatch(entry, fact)),
+          )!
+          return { n: act.n, timestamp: entries.find(entry => isMatch(entry, act))!.timestamp }
+        })
+        const drawn = concurrentPairs(computeTimestamps(prefill))
+        expect(drawn).toContain(true)
+        expect(drawn).toEqual(
+          PAIRS.map(([a, b]) => compareVectors(creations[a]!.timestamp, creations[b]!.timestamp) === 'concurrent'),
         )
-        const act = acts.find(
-          fact => fact.action.kind === 'create-operation' && entries.some(entry => isMatch(entry, fact)),
-        )!
-        return { n: act.n, timestamp: entries.find(entry => isMatch(entry, act))!.timestamp }
-      })
-      const drawn = concurrentPairs(computeTimestamps(prefill))
-      expect(drawn).toContain(true)
-      expect(drawn).toEqual(
-        PAIRS.map(([a, b]) => compareVectors(creations[a]!.timestamp, creations[b]!.timestamp) === 'concurrent'),
-      )
-      expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(creations[a]!.n, creations[b]!.n)))
-    }
-  })
+        expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(creations[a]!.n, creations[b]!.n)))
+      }
+    },
+  )
 
   test('returns null for a ten-second round', () =>
     expect(timestampsWorksheet.prefill(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())

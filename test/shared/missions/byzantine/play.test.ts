@@ -16,6 +16,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { texts } from '#text/missions/byzantine'
+import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../card-students.ts'
@@ -26,7 +27,7 @@ const mission = missions['byzantine']!
 const LANGUAGES = [mission, spanishMissions['byzantine']!]
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 
-describe('the traitor', () => {
+describe('the traitor', tierOf(mission), () => {
   test('is never a lone student who is a lieutenant in the first four battles, but may be any student in a class', () => {
     const turnsOfA = (studentCount: number): number[] =>
       seedsUpTo(40).flatMap(seed => {
@@ -79,35 +80,39 @@ describe('the traitor', () => {
   })
 })
 
-test.each(Object.entries(mission.setup.positions!))('the boards of %s fit both sizes', (position, { nodes }) => {
-  const settings = {
-    ...createSettings(
-      mission,
-      2,
-      nodes,
-      200_000,
-      'L2',
-      nodeIds(nodes).map(() => 'bot'),
-    ),
-    position,
-  }
-  const sim = startSimulation({ mission, faults }, 2, settings)
-  const errors = new Set<string>()
-  for (let atMs = 1_000; atMs < 200_000; atMs += 11_000) {
-    sim.runUntil(atMs)
-    for (const self of sim.ids
-      .map((_, seat) => sim.self(seat))
-      .filter(one => one.id === 'A' || isTraitor(one as Self) || isCommander(one as Self)))
-      for (const { play } of LANGUAGES)
-        for (const size of SIZES)
-          for (const error of findBoardErrors(
-            play.board(self, { size, situation: null, explored: {}, names: PLAYER_NAMES }),
-            size,
-          ))
-            errors.add(error)
-  }
-  expect([...errors]).toEqual([])
-})
+test.each(Object.entries(mission.setup.positions!))(
+  'the boards of %s fit both sizes',
+  tierOf(mission),
+  (position, { nodes }) => {
+    const settings = {
+      ...createSettings(
+        mission,
+        2,
+        nodes,
+        200_000,
+        'L2',
+        nodeIds(nodes).map(() => 'bot'),
+      ),
+      position,
+    }
+    const sim = startSimulation({ mission, faults }, 2, settings)
+    const errors = new Set<string>()
+    for (let atMs = 1_000; atMs < 200_000; atMs += 11_000) {
+      sim.runUntil(atMs)
+      for (const self of sim.ids
+        .map((_, seat) => sim.self(seat))
+        .filter(one => one.id === 'A' || isTraitor(one as Self) || isCommander(one as Self)))
+        for (const { play } of LANGUAGES)
+          for (const size of SIZES)
+            for (const error of findBoardErrors(
+              play.board(self, { size, situation: null, explored: {}, names: PLAYER_NAMES }),
+              size,
+            ))
+              errors.add(error)
+    }
+    expect([...errors]).toEqual([])
+  },
+)
 
 /** Starts a round in which students play the `idle` generals, and `traitor` lies in every battle. */
 function startWith(traitor: string, nodes: number, idle: string[], position?: string) {
@@ -213,7 +218,7 @@ test.each([
   ['three-generals', 'four generals'],
   ['two-traitors', 'a second relay step'],
   ['slow-link', 'on time'],
-])('the debrief of %s reviews the first battle that a traitor won', (position, remedy) => {
+])('the debrief of %s reviews the first battle that a traitor won', tierOf(mission), (position, remedy) => {
   const options = { seed: 1, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'default', position } as const
   const violations: FactOf<'violated'>[] = []
   playHeadlessRound(mission, withStartPosition(mission, options), fact => {
@@ -246,7 +251,7 @@ test('the debrief illustrates both limits, or only that of the start position', 
   expect(headlinesAfter('signed')).toEqual([])
 })
 
-describe('the unmasking', () => {
+describe('the unmasking', tierOf(mission), () => {
   function play(position: string | undefined, durationMs: number) {
     const options = { seed: 1, nodes: 5, durationMs, rules: 'good', chaos: 'default' } as const
     const facts: Fact[] = []

@@ -16,6 +16,7 @@ import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { violationErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
@@ -76,7 +77,7 @@ function violationsOfEveryPlan(nodes: number, position?: string) {
   ].flatMap(violationsIn)
 }
 
-describe('one traitor', () => {
+describe('one traitor', tierOf(mission), () => {
   test.each([4, 5, 6, 7].slice(0, sampleSize({ test: 2, soak: 4 })))('cannot split %i generals with any plan', nodes =>
     expect(violationsOfEveryPlan(nodes)).toEqual([]),
   )
@@ -196,7 +197,7 @@ describe('the votes of lieutenant A', () => {
   )
 })
 
-describe('a round of correct bots', () => {
+describe('a round of correct bots', tierOf(mission), () => {
   const optionsOf = (seed: number, change: Partial<HeadlessOptions>): HeadlessOptions =>
     withStartPosition(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', ...change })
 

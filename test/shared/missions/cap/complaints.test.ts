@@ -3,6 +3,7 @@ import { cap } from '#shared/missions/cap/index.ts'
 import { balanceOf } from '#shared/missions/cap/protocol.ts'
 import { emptyLedger } from '#shared/missions/cap/state.ts'
 import type { Ledgers, Operation, Reply } from '#shared/missions/cap/state.ts'
+import { tierOf } from '../../../missions.ts'
 import { answerCorrectly } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
@@ -48,7 +49,7 @@ describe('a client complains', () => {
   })
 })
 
-test.each(['reply-marked', 'refuse'])('always pressing %s misses the goal of the challenge', kind => {
+test.each(['reply-marked', 'refuse'])('always pressing %s misses the goal of the challenge', tierOf('cap'), kind => {
   const strategy: Strategy = turn => {
     const answer = answerCorrectly(turn)
     return answer?.kind === 'reply-marked' ? { ...answer, kind } : answer

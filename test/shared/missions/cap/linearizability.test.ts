@@ -8,6 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec } from '#shared/sim/model/workload.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { exportText, randomRound } from '../../export/shop.ts'
@@ -42,7 +43,7 @@ function play(rules: string, seed: number, nodes = 5) {
   }
 }
 
-describe('a confirmed balance', () => {
+describe('a confirmed balance', tierOf('cap'), () => {
   test.each(seedsUpTo(sampleSize({ test: 2, soak: 300 }), [7]))('is linearizable with correct rules: seed %i', seed => {
     expect(play('good', seed, 3 + ((seed + 5) % 5))).toMatchObject({ verdict: 'fine', violated: [] })
   })
@@ -54,7 +55,7 @@ describe('a confirmed balance', () => {
   })
 })
 
-test('explains an overdraft with the payment that exceeded a share, and the ledgers on disk', () => {
+test('explains an overdraft with the payment that exceeded a share, and the ledgers on disk', tierOf('cap'), () => {
   const { watcher, facts } = playPacedClass(cap, {
     seed: 2,
     paceMs: 1_000,
@@ -71,7 +72,7 @@ test('explains an overdraft with the payment that exceeded a share, and the ledg
   )
 })
 
-describe('the Jepsen export', () => {
+describe('the Jepsen export', tierOf('cap'), () => {
   test.each(['cap', 'latency-budget'])('reports each refusal in %s as :fail', id => {
     const round = randomRound(missions[id]!, 1, 120_000)
     const { outcome, history } = round.mission.workload

@@ -3,6 +3,7 @@ import { createMetricFold } from '#shared/analysis/mission-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { tierOf } from '../../../missions.ts'
 
 const cap = missions['cap']!
 
@@ -17,14 +18,18 @@ function countReplies(options: Partial<HeadlessOptions>) {
   return { sure: sure!, marked: marked!, refused: refused! }
 }
 
-test('refuses the balances that it would have marked stale, once marking costs more', () => {
+test('refuses the balances that it would have marked stale, once marking costs more', tierOf('cap'), () => {
   const marking = countReplies({})
   const refusing = countReplies({ parameters: { refusalPrice: 1, markedBalancePrice: 6 } })
   expect(marking.marked).toBeGreaterThan(5)
   expect(refusing).toEqual({ sure: marking.sure, marked: 0, refused: marking.refused + marking.marked })
 })
 
-test.each([3, 5, 7])('confirms most balances without faults in a cluster of %i, despite concurrent updates', nodes => {
-  const { sure, marked } = countReplies({ nodes, chaos: 'none' })
-  expect(sure).toBeGreaterThan(3 * marked)
-})
+test.each([3, 5, 7])(
+  'confirms most balances without faults in a cluster of %i, despite concurrent updates',
+  tierOf('cap'),
+  nodes => {
+    const { sure, marked } = countReplies({ nodes, chaos: 'none' })
+    expect(sure).toBeGreaterThan(3 * marked)
+  },
+)

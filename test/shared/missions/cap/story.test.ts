@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/cap/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../story/bot-sentences.ts'
 
-describe('the story of a round', () => {
+describe('the story of a round', tierOf(mission), () => {
   test('names the payment that a confirmed balance missed', () => {
     expect(botSentences(mission, { rules: 'all-sure', seed: 25, nodes: 3, chaos: 'random' })).toEqual([
       'The account changed: node C paid out 10.',

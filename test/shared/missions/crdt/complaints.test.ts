@@ -3,6 +3,7 @@ import { crdt } from '#shared/missions/crdt/index.ts'
 import type { ItemState } from '#shared/missions/crdt/or-set.ts'
 import { NEVER_ADDED } from '#shared/missions/crdt/state.ts'
 import type { Operation, Reply } from '#shared/missions/crdt/state.ts'
+import { tierOf } from '../../../missions.ts'
 import { answersOf } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
@@ -52,7 +53,7 @@ describe('a client', () => {
   })
 })
 
-test.each([0, 1])('always pressing option %i misses the goal of the challenge', index => {
+test.each([0, 1])('always pressing option %i misses the goal of the challenge', tierOf('crdt'), index => {
   const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options[index]!)[0]!
   expect(playChallenge(crdt, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
 })

@@ -19,6 +19,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { texts } from '#text/missions/crdt'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { samplePlay } from '../play-samples.ts'
@@ -147,7 +148,7 @@ describe('the board', () => {
   })
 })
 
-test('the debrief of a wrong Keep shows the removed tag on the student’s list only', () => {
+test('the debrief of a wrong Keep shows the removed tag on the student’s list only', tierOf(mission), () => {
   const explanations = samplePlay(mission, 1, 5, 'L2').flatMap(sample => sample.explanations)
   const wrongKeeps = explanations.filter(({ option, isSound }) => option === 'keep' && !isSound)
   expect(wrongKeeps).not.toEqual([])
@@ -180,7 +181,7 @@ describe('the card between decisions', () => {
   })
 })
 
-describe('the default plan', () => {
+describe('the default plan', tierOf(mission), () => {
   test.each([3, 5, 7])('asks A of %i nodes about an add of milk that its own remove has not seen, by 1:45', nodes => {
     for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }))) {
       const own = playRound({ seed, nodes, durationMs: 105_000 }).facts.filter(
@@ -210,7 +211,7 @@ describe('the default plan', () => {
   })
 })
 
-describe('the start position', () => {
+describe('the start position', tierOf(mission), () => {
   const options = { durationMs: 120_000 }
 
   test('heal converges on the added milk, no bread and both adds of eggs', () =>

@@ -6,6 +6,7 @@ import { findSurvivingAdd } from '#shared/missions/crdt/invariants.ts'
 import { add, correctVerdict, merge, nextTag, remove, tagName } from '#shared/missions/crdt/or-set.ts'
 import type { Difference, ItemState, Verdict } from '#shared/missions/crdt/or-set.ts'
 import { NEVER_ADDED } from '#shared/missions/crdt/state.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
 const NODES = ['A', 'B', 'C']
@@ -63,8 +64,9 @@ const lastWriterWins: MergeRule = ({ isMissingFromLater }) => (isMissingFromLate
 const union: MergeRule = () => 'keep'
 
 describe('the OR-Set', () => {
-  test('shows an item exactly if a received add was observed by no received remove', () =>
-    expect(canReach(showsWrongItem, correctVerdict, STEPS)).toBe(false))
+  test('shows an item exactly if a received add was observed by no received remove', tierOf('crdt'), () =>
+    expect(canReach(showsWrongItem, correctVerdict, STEPS)).toBe(false),
+  )
 
   test('has a merge that is idempotent, commutative and associative', () => {
     const join = (a: ItemState, b: ItemState): ItemState => merge(a, b, correctVerdict)

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/crdt/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../story/bot-sentences.ts'
 
-describe('the story of a round', () => {
+describe('the story of a round', tierOf(mission), () => {
   test('shows the concurrent add and remove behind a lost update', () => {
     expect(botSentences(mission, { rules: 'last-writer-wins', seed: 855, nodes: 3, chaos: 'random' })).toEqual([
       'Client 2 added milk at node C, which gave that add the tag C2.',

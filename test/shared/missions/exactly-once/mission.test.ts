@@ -17,6 +17,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
@@ -149,7 +150,7 @@ describe('the bank', () => {
   })
 })
 
-describe('each role', () => {
+describe('each role', tierOf(mission), () => {
   const roundOptions = (seed: number, rules: string): HeadlessOptions => ({
     seed,
     nodes: 5,
@@ -222,7 +223,7 @@ describe('each role', () => {
   })
 })
 
-describe('the root cause', () => {
+describe('the root cause', tierOf(mission), () => {
   /** Plays a round in which all students hold a misconception, and describes its first cause. */
   function firstCauseOf(misconception: string) {
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 1_000, strategyOf: () => misconception })

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleRound } from '../../story/samples.ts'
 import { sentencesOf } from '../../story/sentences.ts'
 
 const mission = missions['exactly-once']!
 
-describe('the story', () => {
+describe('the story', tierOf(mission), () => {
   test('names the lost confirmation behind a hidden charge', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-hidden-charge')

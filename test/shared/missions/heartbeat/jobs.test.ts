@@ -5,6 +5,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
 import { runDecisionCards } from '../card-students.ts'
 
 /** Starts a round of three nodes without faults, in which a student plays A. */
@@ -71,20 +72,24 @@ describe('jobs', () => {
     expect(complaints).toMatchObject(restarted.map(() => ({ code: 'ranTwice', values: { worker: 'B' } })))
   })
 
-  test('bring a correct student few complaints of running twice, and those blame the timeout', () => {
-    const codes: string[] = []
-    for (const seed of [1, 2, 3])
-      runDecisionCards(missions['heartbeat']!, {
-        seed,
-        stage: 'unguided',
-        isSolo: true,
-        paceMs: 3_000,
-        onFact: fact =>
-          void (fact.kind === 'complained' && fact.nodes.includes('C') && codes.push(fact.complaint.code)),
-      })
-    expect(new Set(codes)).toEqual(new Set(['timeoutErred']))
-    expect(codes.length).toBeLessThanOrEqual(3)
-  })
+  test(
+    'bring a correct student few complaints of running twice, and those blame the timeout',
+    tierOf('heartbeat'),
+    () => {
+      const codes: string[] = []
+      for (const seed of [1, 2, 3])
+        runDecisionCards(missions['heartbeat']!, {
+          seed,
+          stage: 'unguided',
+          isSolo: true,
+          paceMs: 3_000,
+          onFact: fact =>
+            void (fact.kind === 'complained' && fact.nodes.includes('C') && codes.push(fact.complaint.code)),
+        })
+      expect(new Set(codes)).toEqual(new Set(['timeoutErred']))
+      expect(codes.length).toBeLessThanOrEqual(3)
+    },
+  )
 
   test('wait while no peer is trusted, and are sent as soon as one is', () => {
     const { sim, facts, act, jobsSent } = startRound()

@@ -7,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { tierOf } from '../../../missions.ts'
 import type { FactDraft } from '../invariant-harness.ts'
 import { replay } from '../../../recordings.ts'
 
@@ -132,7 +133,7 @@ test('detection: becomes the longest undetected time once completeness is violat
   expect(valueOf(metrics.detection, [...facts, [20_000, restarts('C')], [40_000, late]], 60_000)).toBe(30_000)
 })
 
-test('detection: misses its objective in every round that violates completeness', () => {
+test('detection: misses its objective in every round that violates completeness', tierOf('heartbeat'), () => {
   const objectivesMet = [1, 2, 3].flatMap(seed => {
     const { violations, missionMetrics } = buildReport(
       replay(

@@ -12,6 +12,7 @@ import type { BoardMark } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { texts } from '#text/missions/heartbeat'
+import { tierOf } from '../../../missions.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { answerCorrectly, playDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
@@ -147,24 +148,28 @@ describe('the board', () => {
   })
 })
 
-test('the debrief of a round without mistakes is about a false suspicion that a short timeout allowed', () => {
-  function reviewOf(seed: number) {
-    let hasSetTimeout = false
-    const strategy: Strategy = turn => {
-      const right = answerCorrectly(turn)
-      if (hasSetTimeout || right === null || !isWait(right)) return right
-      hasSetTimeout = true
-      return { kind: 'set-all-timeouts', timeoutMs: 13_000 }
+test(
+  'the debrief of a round without mistakes is about a false suspicion that a short timeout allowed',
+  tierOf(mission),
+  () => {
+    function reviewOf(seed: number) {
+      let hasSetTimeout = false
+      const strategy: Strategy = turn => {
+        const right = answerCorrectly(turn)
+        if (hasSetTimeout || right === null || !isWait(right)) return right
+        hasSetTimeout = true
+        return { kind: 'set-all-timeouts', timeoutMs: 13_000 }
+      }
+      const recording = playDecisionCards(mission, { seed, seats: [0], durationMs: 240_000, strategy })
+      return runToCompletion(buildDebriefInSteps(mission, recording, 0)).reviews[0]!
     }
-    const recording = playDecisionCards(mission, { seed, seats: [0], durationMs: 240_000, strategy })
-    return runToCompletion(buildDebriefInSteps(mission, recording, 0)).reviews[0]!
-  }
-  const reviews = [2, 3, 4].map(reviewOf)
-  expect(reviews.map(({ rank }) => rank)).toEqual(['costly', 'costly', 'costly'])
-  expect(reviews.map(({ decision }) => mission.play!.explain(decision, {}).consequence)).toContainEqual(
-    expect.stringMatching(/^Your timeout allowed that/),
-  )
-})
+    const reviews = [2, 3, 4].map(reviewOf)
+    expect(reviews.map(({ rank }) => rank)).toEqual(['costly', 'costly', 'costly'])
+    expect(reviews.map(({ decision }) => mission.play!.explain(decision, {}).consequence)).toContainEqual(
+      expect.stringMatching(/^Your timeout allowed that/),
+    )
+  },
+)
 
 describe('the debrief of a suspicion', () => {
   test.each([

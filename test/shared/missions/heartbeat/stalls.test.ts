@@ -8,6 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
@@ -49,7 +50,7 @@ describe('strong-completeness', () => {
     return found
   }
 
-  test('exempts a slow observer, but not the others', () => {
+  test('exempts a slow observer, but not the others', tierOf(mission), () => {
     expect([...blamed('good')]).toEqual([])
     expect([...blamed('trusting')].toSorted()).toEqual(['C', 'D', 'E'])
   })

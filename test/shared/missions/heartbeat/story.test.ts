@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { sampleRound } from '../../story/samples.ts'
 import { sentencesOf } from '../../story/sentences.ts'
 
 const mission = missions['heartbeat']!
 
-describe('the story', () => {
+describe('the story', tierOf(mission), () => {
   test('shows the job that a false suspicion restarted', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'suspicion-earned')

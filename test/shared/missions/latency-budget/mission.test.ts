@@ -11,6 +11,7 @@ import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level, NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/missions/latency-budget'
+import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
@@ -222,7 +223,7 @@ describe('the screen', () => {
   })
 })
 
-describe('misconceptions', () => {
+describe('misconceptions', tierOf(mission), () => {
   test.each(Object.entries(mission.protocol.misconceptions))(
     '%s violates exactly the invariants that it declares',
     (rules, { violates }) => {

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleRound } from '../../story/samples.ts'
 import { sentencesOf } from '../../story/sentences.ts'
 
 const mission = missions['latency-budget']!
 
-describe('the story', () => {
+describe('the story', tierOf(mission), () => {
   test('says where the missing part of a page was', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'whole-means-whole')

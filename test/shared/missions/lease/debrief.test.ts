@@ -3,9 +3,10 @@ import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
+import { tierOf } from '../../../missions.ts'
 import { playDecisionCards } from '../card-students.ts'
 
-test("a faultless file server's debrief is about a stale write that it rejected", () => {
+test("a faultless file server's debrief is about a stale write that it rejected", tierOf('lease'), () => {
   const lease = missionOf({ missionId: 'lease' })
   const nodes = nodeIds(5)
   const seat = nodes.findIndex(node => lease.setup.assignRoles?.(nodes, 0)[node] === 'file')

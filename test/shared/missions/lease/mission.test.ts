@@ -25,6 +25,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { texts } from '#text/missions/lease'
 import { texts as factTexts } from '#text/facts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
@@ -526,23 +527,28 @@ test('each seat is the lock service once and the file server once per rotation, 
   ])
 })
 
-test('the fault plan pauses a lone student during the work, and delivers a stale write to the file server', () => {
-  for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
-    const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
-    const seen = new Set<string>()
-    playWithStudents(mission, {
-      seed,
-      seats: [seat],
-      onFact(fact, sim) {
-        const { id, memory, disk } = sim.self(Math.max(0, sim.ids.indexOf(fact.node ?? ''))) as Self
-        if (fact.kind === 'paused' && id === sim.ids[seat] && memory.lease?.batch?.isSent === false) seen.add('paused')
-        const message = fact.kind === 'delivered' ? (fact.body as Message) : null
-        if (message?.kind === 'write' && message.token < disk.fence) seen.add('stale write')
-      },
-    })
-    expect([seed, ...[...seen].toSorted()]).toEqual([seed, 'paused', 'stale write'])
-  }
-})
+test(
+  'the fault plan pauses a lone student during the work, and delivers a stale write to the file server',
+  tierOf(mission),
+  () => {
+    for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
+      const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
+      const seen = new Set<string>()
+      playWithStudents(mission, {
+        seed,
+        seats: [seat],
+        onFact(fact, sim) {
+          const { id, memory, disk } = sim.self(Math.max(0, sim.ids.indexOf(fact.node ?? ''))) as Self
+          if (fact.kind === 'paused' && id === sim.ids[seat] && memory.lease?.batch?.isSent === false)
+            seen.add('paused')
+          const message = fact.kind === 'delivered' ? (fact.body as Message) : null
+          if (message?.kind === 'write' && message.token < disk.fence) seen.add('stale write')
+        },
+      })
+      expect([seed, ...[...seen].toSorted()]).toEqual([seed, 'paused', 'stale write'])
+    }
+  },
+)
 
 test("the worker's last lesson sends a checked write after a pause, and shows its rejection", () => {
   const { script, sequel } = mission.play.coach('worker').at(-1)!

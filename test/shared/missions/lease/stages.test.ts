@@ -4,6 +4,7 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { tierOf } from '../../../missions.ts'
 import { findBoardErrors } from '../board-errors.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -23,7 +24,7 @@ function complaintsAfter(kind: string): FactOf<'complained'>[] {
   return complaints
 }
 
-describe('a client', () => {
+describe('a client', tierOf(mission), () => {
   test.each([
     ['accept-write', 'countFell', 'C'],
     ['grant-next', 'twoHolders', 'A'],

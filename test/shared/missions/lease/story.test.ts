@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleRound } from '../../story/samples.ts'
 import { sentencesOf, stepsOf } from '../../story/sentences.ts'
 
 const mission = missions['lease']!
 
-describe('the story', () => {
+describe('the story', tierOf(mission), () => {
   test('names the pause that made a rejected write late', () => {
     const recording = sampleRound(mission, 1, 'safe')
     const sentences = sentencesOf(mission, recording)

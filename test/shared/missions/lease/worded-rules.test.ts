@@ -9,6 +9,7 @@ import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textsIn as cardsIn } from '#text/lesson/cards'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
@@ -37,14 +38,18 @@ function violatedBy(startOf: (self: Self, message: number) => number): string[] 
   return [...violated]
 }
 
-test('bots are safe if they count from the request that was granted, but not from their last request', () => {
-  const grantedRequestMs = ({ inbox }: Self, message: number): number => {
-    const body = inbox.find(({ n }) => n === message)?.body
-    return body?.kind === 'granted' ? body.sentAtMs : fail('the message is not a grant')
-  }
-  expect(violatedBy(grantedRequestMs)).toEqual([])
-  expect(violatedBy(({ memory }) => memory.lastSentAtMs)).toEqual(['lease-kept'])
-})
+test(
+  'bots are safe if they count from the request that was granted, but not from their last request',
+  tierOf('lease'),
+  () => {
+    const grantedRequestMs = ({ inbox }: Self, message: number): number => {
+      const body = inbox.find(({ n }) => n === message)?.body
+      return body?.kind === 'granted' ? body.sentAtMs : fail('the message is not a grant')
+    }
+    expect(violatedBy(grantedRequestMs)).toEqual([])
+    expect(violatedBy(({ memory }) => memory.lastSentAtMs)).toEqual(['lease-kept'])
+  },
+)
 
 describe.each([
   ['English', missions['lease']!, cardsIn('en'), /request that was granted/, /unless your lease has expired/],

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { compareEntries, insertEntry, compareVectors, orderBookOf } from '#shared/missions/logical-clocks/protocol.ts'
 import { VERBS } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, OrderStatus, Verb } from '#shared/missions/logical-clocks/state.ts'
+import { tierOf } from '../../../missions.ts'
 import { entry, logIds, node } from './fixtures.ts'
 
 const logOf = (...verbs: Verb[]): Entry[] => verbs.map((verb, i) => entry(`A${i + 1}`, [i + 1, i + 1, 0, 0], { verb }))
@@ -80,21 +81,25 @@ describe('insertEntry', () => {
       })
     })
 
-  test('builds the same log from any arrival order, even with ties and wrong timestamps', () => {
-    fc.assert(
-      fc.property(
-        operations.chain(all => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))),
-        ([all, shuffled]) => {
-          const [first, second] = [node(), node({ id: 'B' })]
-          for (const logEntry of all) insertEntry(first, logEntry)
-          for (const logEntry of shuffled) insertEntry(second, logEntry)
-          expect(second.disk.log).toEqual(first.disk.log)
-          expect(first.disk.log).toEqual(all.toSorted(compareEntries))
-        },
-      ),
-      { seed: 1, numRuns: 1_000 },
-    )
-  })
+  test(
+    'builds the same log from any arrival order, even with ties and wrong timestamps',
+    tierOf('logical-clocks'),
+    () => {
+      fc.assert(
+        fc.property(
+          operations.chain(all => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))),
+          ([all, shuffled]) => {
+            const [first, second] = [node(), node({ id: 'B' })]
+            for (const logEntry of all) insertEntry(first, logEntry)
+            for (const logEntry of shuffled) insertEntry(second, logEntry)
+            expect(second.disk.log).toEqual(first.disk.log)
+            expect(first.disk.log).toEqual(all.toSorted(compareEntries))
+          },
+        ),
+        { seed: 1, numRuns: 1_000 },
+      )
+    },
+  )
 
   test('sorts by Lamport clock, then by origin, then by sequence number', () => {
     const self = node()

@@ -2,21 +2,26 @@ import { expect, test } from 'vitest'
 import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { tierOf } from '../../../missions.ts'
 import { playManualRounds, playManualRound } from './manual-rounds.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const ROUNDS = sampleSize({ test: 40, soak: 10_000 })
 
-test(`in ${ROUNDS} rounds with typed timestamps, the invariants report exactly the violations that the oracle finds`, () => {
-  const { rounds, correct, typed, mistakes } = playManualRounds(1, ROUNDS)
-  const all = Object.values(mistakes)
-  expect([rounds, correct + all.reduce((sum, counts) => sum + counts.typed, 0)]).toEqual([ROUNDS, ROUNDS])
-  expect(typed).toBeGreaterThan(5 * ROUNDS)
-  expect(all.reduce((sum, counts) => sum + counts.atOnce, 0)).toBeGreaterThan(ROUNDS / 10)
-  // A Lamport clock may skip values.
-  expect(mistakes['clock one too high']).toMatchObject({ atOnce: 0, later: 0 })
-})
+test(
+  `in ${ROUNDS} rounds with typed timestamps, the invariants report exactly the violations that the oracle finds`,
+  tierOf(mission),
+  () => {
+    const { rounds, correct, typed, mistakes } = playManualRounds(1, ROUNDS)
+    const all = Object.values(mistakes)
+    expect([rounds, correct + all.reduce((sum, counts) => sum + counts.typed, 0)]).toEqual([ROUNDS, ROUNDS])
+    expect(typed).toBeGreaterThan(5 * ROUNDS)
+    expect(all.reduce((sum, counts) => sum + counts.atOnce, 0)).toBeGreaterThan(ROUNDS / 10)
+    // A Lamport clock may skip values.
+    expect(mistakes['clock one too high']).toMatchObject({ atOnce: 0, later: 0 })
+  },
+)
 
 /** Returns the mission with some members of one invariant replaced. */
 const withInvariant = (id: string, invariant: object): Mission =>
@@ -58,6 +63,6 @@ test.each<[string, Mission, RegExp]>([
     ),
     /^clock-condition reported \d+ and \d+, which do not violate it/,
   ],
-])('the oracle exposes a checker that %s', (_case, mission, pattern) =>
+])('the oracle exposes a checker that %s', tierOf(mission), (_case, mission, pattern) =>
   expect(hasMismatch(mission, pattern)).toBe(true),
 )

@@ -13,6 +13,7 @@ import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-faul
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { texts } from '#text/refusals'
+import { tierOf } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
 
 const mission = missions['logical-clocks'] as Mission
@@ -28,7 +29,7 @@ const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', missionId: n
 const refusal = { code: 'lost-writes' }
 const refusalText = texts.reasons['lost-writes']
 
-test('refuses power failures, because they make correct bots violate clock-condition', () => {
+test('refuses power failures, because they make correct bots violate clock-condition', tierOf(mission), () => {
   const violated = new Set<string>()
   for (let seed = 1; seed <= 2; seed++)
     playHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {

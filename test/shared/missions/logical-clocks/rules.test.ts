@@ -14,6 +14,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
+import { tierOf } from '../../../missions.ts'
 import { compare, runRule, entry, ackMessage, node, operationMessage, perform, place } from './fixtures.ts'
 
 type Event = NodeEvent<LogicalClocksTypes>
@@ -211,29 +212,33 @@ describe('judge', () => {
   })
 })
 
-test('a client sends its last placed operation and its timestamp, even after comparisons in between', () => {
-  const last = new Map<number, object>()
-  const seen = { nothing: 0, carried: 0, questions: 0 }
-  for (let seed = 1; seed <= 10; seed++) {
-    last.clear()
-    playHeadlessRound(
-      missions['logical-clocks'] as Mission,
-      { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', skipDigest: true },
-      fact => {
-        if (fact.kind === 'replied') {
-          const reply = fact.reply as Reply
-          if (reply.kind === 'placed') last.set(fact.client, { id: reply.entry.id, timestamp: reply.entry.timestamp })
-        }
-        if (fact.kind !== 'requested') return
-        const operation = fact.operation as Operation
-        if (operation.kind !== 'place') {
-          seen.questions++
-          return
-        }
-        seen[operation.session === null ? 'nothing' : 'carried']++
-        expect(operation.session).toEqual(last.get(fact.client) ?? null)
-      },
-    )
-  }
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
-})
+test(
+  'a client sends its last placed operation and its timestamp, even after comparisons in between',
+  tierOf('logical-clocks'),
+  () => {
+    const last = new Map<number, object>()
+    const seen = { nothing: 0, carried: 0, questions: 0 }
+    for (let seed = 1; seed <= 10; seed++) {
+      last.clear()
+      playHeadlessRound(
+        missions['logical-clocks'] as Mission,
+        { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', skipDigest: true },
+        fact => {
+          if (fact.kind === 'replied') {
+            const reply = fact.reply as Reply
+            if (reply.kind === 'placed') last.set(fact.client, { id: reply.entry.id, timestamp: reply.entry.timestamp })
+          }
+          if (fact.kind !== 'requested') return
+          const operation = fact.operation as Operation
+          if (operation.kind !== 'place') {
+            seen.questions++
+            return
+          }
+          seen[operation.session === null ? 'nothing' : 'carried']++
+          expect(operation.session).toEqual(last.get(fact.client) ?? null)
+        },
+      )
+    }
+    expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
+  },
+)

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/logical-clocks/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../story/bot-sentences.ts'
 
-describe('the story of a round', () => {
+describe('the story of a round', tierOf(mission), () => {
   test('names the dependency that an early delivery skipped', () => {
     expect(botSentences(mission, { rules: 'arrival-order', seed: 290, nodes: 3 })).toEqual([
       'Node B created operation B1, and C created C1 after delivering B1.',

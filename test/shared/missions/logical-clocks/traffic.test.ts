@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { countTransfers, createTrafficChart } from '#shared/missions/logical-clocks/play/traffic.ts'
 import { texts } from '#text/missions/logical-clocks'
+import { tierOf } from '../../../missions.ts'
 import { runDecisionCards } from '../card-students.ts'
 
 function countsWith(retransmitIntervalMs: number) {
@@ -18,9 +19,13 @@ function countsWith(retransmitIntervalMs: number) {
   return countTransfers(traffic.operations)
 }
 
-test('the chart shows duplicates at a short interval, and lost and held operations at a long one', () => {
-  const [short, long] = [countsWith(2_000), countsWith(30_000)]
-  expect(short.duplicates).toBeGreaterThan(long.duplicates)
-  expect(long.held).toBeGreaterThan(short.held)
-  expect(long.lost).toBeGreaterThan(short.lost)
-})
+test(
+  'the chart shows duplicates at a short interval, and lost and held operations at a long one',
+  tierOf('logical-clocks'),
+  () => {
+    const [short, long] = [countsWith(2_000), countsWith(30_000)]
+    expect(short.duplicates).toBeGreaterThan(long.duplicates)
+    expect(long.held).toBeGreaterThan(short.held)
+    expect(long.lost).toBeGreaterThan(short.lost)
+  },
+)

@@ -12,6 +12,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { inLanguage } from '../../../in-language.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { playWithStudents } from '../../debrief/students.ts'
@@ -118,17 +119,23 @@ describe.each([
   })
 })
 
-test('faultless students who press a second after choosing violate nothing and make no wrong move', () => {
-  // Few rounds hold back a press. This one does.
-  const heldBackSeed = 166
-  let heldBackCount = 0
-  for (const seed of [heldBackSeed, ...seedsUpTo(sampleSize({ test: 3, soak: 100 }))]) {
-    const { watcher, facts } = playPacedClass(mission, { seed, paceMs: 3_000, lagMs: 1_000 })
-    expect(watcher.result(), `seed ${seed}`).toMatchObject({ safety: { violations: 0 }, moves: { wrong: 0 } })
-    heldBackCount += facts.filter(fact => fact.kind === 'refused' && fact.reason.code === 'promise-just-raised').length
-  }
-  expect(heldBackCount).toBeGreaterThan(0)
-})
+test(
+  'faultless students who press a second after choosing violate nothing and make no wrong move',
+  tierOf(mission),
+  () => {
+    // Few rounds hold back a press. This one does.
+    const heldBackSeed = 166
+    let heldBackCount = 0
+    for (const seed of [heldBackSeed, ...seedsUpTo(sampleSize({ test: 3, soak: 100 }))]) {
+      const { watcher, facts } = playPacedClass(mission, { seed, paceMs: 3_000, lagMs: 1_000 })
+      expect(watcher.result(), `seed ${seed}`).toMatchObject({ safety: { violations: 0 }, moves: { wrong: 0 } })
+      heldBackCount += facts.filter(
+        fact => fact.kind === 'refused' && fact.reason.code === 'promise-just-raised',
+      ).length
+    }
+    expect(heldBackCount).toBeGreaterThan(0)
+  },
+)
 
 test('agreement is violated for every flight whose clients are told two gates, and the history shows it too', () => {
   const facts: Fact[] = []
@@ -145,7 +152,7 @@ test('agreement is violated for every flight whose clients are told two gates, a
 test.each([
   ['my-value', 'ignoredReport'],
   ['last-letter-wins', 'brokenPromise'],
-])('the chain of a student who believes %s says what was wrong', (misconception, code) => {
+])('the chain of a student who believes %s says what was wrong', tierOf(mission), (misconception, code) => {
   const strategyOf = (seat: number): string => (seat === 1 ? misconception : 'good')
   const [cause] = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.causes()
   expect(cause).toMatchObject({ decision: { node: 'B', mistake: { code } } })
@@ -155,16 +162,20 @@ test.each([
   )
 })
 
-test('a promise that a power failure erased is traced to the promise, not to the later acceptance', () => {
-  const strategyOf = (): string => 'ack-before-disk'
-  const powerCut = { do: 'fault', type: 'power-cut', params: { nodes: ['half'] }, durationMs: 1_000 } as const
-  const faultSteps = Array.from({ length: 7 }, (_, n) => ({ ...powerCut, atMs: 12_000 + n * 30_000 }))
-  const causes = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf, faultSteps }).watcher.causes()
-  expect(causes.find(({ effect }) => effect.invariant === 'promise-kept')).toMatchObject({
-    decision: { move: { action: { kind: 'promise', durable: false } } },
-    fault: { type: 'power-cut' },
-  })
-})
+test(
+  'a promise that a power failure erased is traced to the promise, not to the later acceptance',
+  tierOf(mission),
+  () => {
+    const strategyOf = (): string => 'ack-before-disk'
+    const powerCut = { do: 'fault', type: 'power-cut', params: { nodes: ['half'] }, durationMs: 1_000 } as const
+    const faultSteps = Array.from({ length: 7 }, (_, n) => ({ ...powerCut, atMs: 12_000 + n * 30_000 }))
+    const causes = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf, faultSteps }).watcher.causes()
+    expect(causes.find(({ effect }) => effect.invariant === 'promise-kept')).toMatchObject({
+      decision: { move: { action: { kind: 'promise', durable: false } } },
+      fault: { type: 'power-cut' },
+    })
+  },
+)
 
 test('the glossary defines Paxos, the ballot and the three roles in both languages', () => {
   for (const { lesson } of [mission, spanishMissions['paxos']!])
@@ -225,7 +236,7 @@ test('duelling proposers with a short backoff serve fewer clients, but violate n
   expect(hasty).toBeLessThan(good! * 0.7)
 })
 
-test('a student has to adopt a reported value, and to reject a ballot, several times a round', () => {
+test('a student has to adopt a reported value, and to reject a ballot, several times a round', tierOf(mission), () => {
   const rounds = sampleSize({ test: 3, soak: 100 })
   const seats = [0, 1, 2, 3, 4]
   const counts = { adoptions: 0, rejections: 0 }

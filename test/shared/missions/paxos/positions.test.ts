@@ -4,6 +4,7 @@ import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts } from '#text/missions/paxos'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playChecked } from '../contract/rounds.ts'
 import { playFrom, withFaultyA } from './faulty-node.ts'
@@ -25,7 +26,7 @@ describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => 
     expect(validatePlan(missions, plan, { nodes: position.nodes })).toBeNull()
   })
 
-  test('correct bots violate no invariant under random faults', () => {
+  test('correct bots violate no invariant under random faults', tierOf(mission), () => {
     for (const seed of SEEDS) {
       const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'random', position: id } as const
       expect(playChecked(mission.id, plan).violations).toEqual([])

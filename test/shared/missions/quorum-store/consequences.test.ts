@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/quorum-store/index.ts'
 import type { Operation, QuorumStoreTypes, Reply, Version } from '#shared/missions/quorum-store/state.ts'
 import type { FinishedRequest } from '#shared/sim/model/clients.ts'
+import { tierOf } from '../../../missions.ts'
 import { measureConsequences } from '../consequences.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import { playChallenge } from '../stages.ts'
@@ -54,7 +55,7 @@ describe('a client', () => {
   })
 })
 
-test('most unsafe moves harm a client', () => {
+test('most unsafe moves harm a client', tierOf(mission), () => {
   const { trials } = measureConsequences(mission, { seed: 1, stage: 'guided' }, 12)
   expect(trials.filter(({ isHarmful }) => isHarmful).length).toBeGreaterThan(6)
 })
@@ -85,7 +86,7 @@ test('"Quorum before acknowledging" does not count newer writes on replicas that
 test.each([
   [5, 1],
   [3, 2],
-])('R = %i and W = %i miss the goal of the challenge', (readQuorum, writeQuorum) => {
+])('R = %i and W = %i miss the goal of the challenge', tierOf(mission), (readQuorum, writeQuorum) => {
   const settings = () => [{ kind: 'set-quorum-sizes', readQuorum, writeQuorum }]
   expect(playChallenge(mission, { seed: 1, isSolo: true, settings }, 'solution').isMet).toBe(false)
 })

@@ -4,6 +4,7 @@ import { missions } from '#shared/missions/index.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Coordination, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
+import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 
 const store = missions['quorum-store']!
@@ -23,7 +24,7 @@ function createNode(id: string, counter: number, coordination?: Coordination): S
   }
 }
 
-describe('a student who does not persist', () => {
+describe('a student who does not persist', tierOf('quorum-store'), () => {
   test('is named as the cause of the early acknowledgement, and the witness says what each disk has', () => {
     const strategyOf = (seat: number): string => (seat === 1 ? 'ack-volatile' : 'slipping')
     const { watcher, facts } = playPacedClass(store, { seed: 12, paceMs: 3_000, strategyOf })
@@ -34,13 +35,17 @@ describe('a student who does not persist', () => {
   })
 })
 
-test.each([1, 2])('every violation is traced to the one student who never waits for a quorum: seed %i', seed => {
-  const strategyOf = (seat: number): string => (seat === 1 ? 'agreeing' : 'slipping')
-  const causes = playPacedClass(store, { seed, paceMs: 3_000, strategyOf }).watcher.causes()
-  expect(causes.length).toBeGreaterThan(0)
-  for (const cause of causes)
-    expect(cause.decision).toMatchObject({ node: 'B', mistake: { severity: 'unsafe', values: { count: 1 } } })
-})
+test.each([1, 2])(
+  'every violation is traced to the one student who never waits for a quorum: seed %i',
+  tierOf('quorum-store'),
+  seed => {
+    const strategyOf = (seat: number): string => (seat === 1 ? 'agreeing' : 'slipping')
+    const causes = playPacedClass(store, { seed, paceMs: 3_000, strategyOf }).watcher.causes()
+    expect(causes.length).toBeGreaterThan(0)
+    for (const cause of causes)
+      expect(cause.decision).toMatchObject({ node: 'B', mistake: { severity: 'unsafe', values: { count: 1 } } })
+  },
+)
 
 test('a violated session guarantee gives times as m:ss, and versions without the id that breaks ties', () => {
   const values = { session: 1, key: 'x', newest: [5, 'C3'], newestMs: 108_261, version: [5, 'B4'], atMs: 144_557 }

@@ -9,6 +9,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Effects, Mission } from '#shared/sim/model/mission.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
+import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 
 const store = missions['quorum-store'] as Mission
@@ -38,7 +39,7 @@ describe('quorums', () => {
     expect(violationsOf('good', partition, seedsUpTo(20))).toEqual([])
   })
 
-  test('reads without write-back cause a new-old inversion, even with R + W > N', () => {
+  test('reads without write-back cause a new-old inversion, even with R + W > N', tierOf('quorum-store'), () => {
     // Only about one round in a hundred has an inversion.
     const inversions = violationsOf('no-write-back', 'random', [117, 141]).filter(
       ({ invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
@@ -81,7 +82,7 @@ describe('quorums', () => {
   })
 })
 
-describe('no-lost-write', () => {
+describe('no-lost-write', tierOf('quorum-store'), () => {
   /** Returns a plan of consecutive outages, each of which affects all nodes. */
   const outages = (...types: ('crash' | 'power-cut')[]): HeadlessOptions['chaos'] => ({
     format: PLAN_FORMAT,

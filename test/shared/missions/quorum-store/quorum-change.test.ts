@@ -9,6 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 const store = missions['quorum-store'] as Mission
@@ -140,7 +141,7 @@ function runWithQuorumChange(seed: number, sizes: { first: [number, number]; the
   return facts
 }
 
-describe('changing R and W', () => {
+describe('changing R and W', tierOf('quorum-store'), () => {
   test('applies to all nodes at once, and moves the clients to new keys', () => {
     const facts = runWithQuorumChange(3, { first: [3, 3], then: [1, 5] })
     const at = facts.findIndex(({ kind }) => kind === 'chosen')

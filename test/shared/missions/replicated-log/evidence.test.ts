@@ -5,6 +5,7 @@ import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import type { Action } from '#shared/missions/replicated-log/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { findEnglishWord } from '../../../english.ts'
+import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { createNode, mission } from './node.ts'
@@ -64,12 +65,16 @@ describe('a step of a witness', () => {
   })
 })
 
-test('the violations of a leader who commits alone have one cause, whose chain names its commit', () => {
-  const strategyOf = (seat: number): string => (seat === 0 ? 'commits-alone' : 'good')
-  const causes = playPacedClass(mission, { seed: 5, paceMs: 3_000, strategyOf }).watcher.causes()
-  expect(causes).toHaveLength(1)
-  expect(causes[0]!.violations.length).toBeGreaterThan(3)
-  expect(describeChain(causes[0]!, mission)[0].sentence).toMatch(
-    /^Node A committed entry \d when it knew of only (one log|2 logs) with that entry\.$/,
-  )
-})
+test(
+  'the violations of a leader who commits alone have one cause, whose chain names its commit',
+  tierOf(mission),
+  () => {
+    const strategyOf = (seat: number): string => (seat === 0 ? 'commits-alone' : 'good')
+    const causes = playPacedClass(mission, { seed: 5, paceMs: 3_000, strategyOf }).watcher.causes()
+    expect(causes).toHaveLength(1)
+    expect(causes[0]!.violations.length).toBeGreaterThan(3)
+    expect(describeChain(causes[0]!, mission)[0].sentence).toMatch(
+      /^Node A committed entry \d when it knew of only (one log|2 logs) with that entry\.$/,
+    )
+  },
+)

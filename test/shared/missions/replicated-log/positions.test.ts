@@ -12,6 +12,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPositionOutcome } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/missions/replicated-log'
+import { tierOf } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
@@ -69,7 +70,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     expect(validatePlan(missions, plan, { nodes: position.nodes })).toBeNull()
   })
 
-  test('correct bots violate no invariant under random faults', () => {
+  test('correct bots violate no invariant under random faults', tierOf(mission), () => {
     for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
       expect(
         playChecked(mission.id, optionsFor(id, { seed, chaos: 'random', durationMs: 300_000 })).violations,
@@ -77,7 +78,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
   })
 })
 
-describe('figure 8', () => {
+describe('figure 8', tierOf(mission), () => {
   const SEEDS = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
 
   test('loses a committed entry if replicas of old terms are counted, but not with the correct rule', () => {
@@ -197,7 +198,7 @@ describe('figure 7', () => {
     E: { D: 10, F: 5, G: 3 },
   }
 
-  test('elects only A, B, D or E, and the winner determines which entries are truncated', () => {
+  test('elects only A, B, D or E, and the winner determines which entries are truncated', tierOf(mission), () => {
     const winners = new Set<string>()
     for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }), [7, 14])) {
       const { verdict, lostFrom, story, violated } = playBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })

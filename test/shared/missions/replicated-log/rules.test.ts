@@ -12,6 +12,7 @@ import type {
   Operation,
 } from '#shared/missions/replicated-log/state.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
@@ -147,7 +148,7 @@ describe('a leader', () => {
   })
 })
 
-test('random fault plans move clocks, which correct nodes survive', () => {
+test('random fault plans move clocks, which correct nodes survive', tierOf(mission), () => {
   const kinds = new Set<string>()
   for (const seed of seedsUpTo(8))
     playHeadlessRound(mission, { seed, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'random' }, fact =>

@@ -3,6 +3,7 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { missions } from '#shared/missions/index.ts'
 import type { Operation, Self } from '#shared/missions/replicated-log/state.ts'
 import { workload } from '#shared/missions/replicated-log/workload.ts'
+import { tierOf } from '../../../missions.ts'
 import { answersOf, runDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
@@ -45,7 +46,7 @@ describe('a client whose write was confirmed as entry 5', () => {
   })
 })
 
-test('a lone leader who commits without counting hears from a client within a minute', () => {
+test('a lone leader who commits without counting hears from a client within a minute', tierOf(mission), () => {
   const codes: string[] = []
   runDecisionCards(mission, {
     seed: 2,
@@ -76,7 +77,7 @@ test('in a stage, a leader withdraws an acknowledgement that three rejections in
   expect([2, 3].map(matchIndexAfter)).toEqual([1, 0])
 })
 
-test.each([0, 1, -1])('always pressing the option at %i misses the challenge', position => {
+test.each([0, 1, -1])('always pressing the option at %i misses the challenge', tierOf(mission), position => {
   const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options.at(position)!)[0] ?? null
   expect(playChallenge(mission, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
 })

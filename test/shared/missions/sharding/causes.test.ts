@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import { texts } from '#text/missions/sharding'
 import { texts as factTexts } from '#text/facts'
+import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 
-describe('the root cause of a lost shard', () => {
+describe('the root cause of a lost shard', tierOf('sharding'), () => {
   test('is the early delete of that shard, even if the node deletes another one at once', () => {
     const { act, moveShard, wait, watcher, facts } = startCluster()
     for (const shardId of [3, 4]) {
@@ -49,7 +50,7 @@ describe('the root cause of a lost shard', () => {
   })
 })
 
-test('a lost write is traced to the missing forwarding for the shard of its key', () => {
+test('a lost write is traced to the missing forwarding for the shard of its key', tierOf('sharding'), () => {
   const causes = [1, 2, 3].flatMap(seed =>
     playPacedClass(sharding, { seed, paceMs: 3_000, strategyOf: () => 'no-forwarding', minutes: 2 }).watcher.causes(),
   )

@@ -5,6 +5,7 @@ import { shardIdOf } from '#shared/missions/sharding/state.ts'
 import type { Reply, Self } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { tierOf } from '../../../missions.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { withOverrides } from '../../sim/probe.ts'
@@ -14,7 +15,7 @@ const violatedInvariants = (facts: readonly Fact[]): string[] =>
 const repliersFor = (facts: readonly Fact[], shardId: number): string[] =>
   facts.flatMap(fact => (fact.kind === 'replied' && shardIdOf(fact.reply as Reply) === shardId ? fact.node : []))
 
-describe('a move', () => {
+describe('a move', tierOf('sharding'), () => {
   test('makes the shard unavailable until the recipient takes it over', () => {
     const { facts, act, moveShard, wait, respondToMove, self } = startCluster()
     moveShard(3)

@@ -10,6 +10,7 @@ import type { Reply } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ReplyCounts } from '#shared/sim/model/view/counterfactual.ts'
+import { tierOf } from '../../../missions.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -55,26 +56,34 @@ test('with replication, one node serves the writes of a shard, two serve its rea
   )
 })
 
-test('the fork uses the seed and the faults of its round, and the counts of several rounds are summed', () => {
-  const recording = recordHeadlessRound(sharding, plan)
-  const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
-  expect(runToCompletion(compareDesignsInSteps(sharding, replication, [recording, recording]))).toEqual({
-    round: twice(withMoves.served),
-    fork: twice(withReplicas.served),
-  })
-})
+test(
+  'the fork uses the seed and the faults of its round, and the counts of several rounds are summed',
+  tierOf('sharding'),
+  () => {
+    const recording = recordHeadlessRound(sharding, plan)
+    const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
+    expect(runToCompletion(compareDesignsInSteps(sharding, replication, [recording, recording]))).toEqual({
+      round: twice(withMoves.served),
+      fork: twice(withReplicas.served),
+    })
+  },
+)
 
-test('bots play the fork of a student round, and replication beats a class that moved no shard', () => {
-  const { recording } = playWithStudents(sharding, {
-    seed: plan.seed,
-    durationMs: plan.durationMs,
-    seats: [0, 1, 2, 3, 4],
-    mistakePercent: 'idle',
-  })
-  const { round, fork } = runToCompletion(compareDesignsInSteps(sharding, replication, [recording]))
-  expect(fork).toEqual(withReplicas.served)
-  expect([round.right < fork.right, fork.right < withMoves.served.right]).toEqual([true, true])
-})
+test(
+  'bots play the fork of a student round, and replication beats a class that moved no shard',
+  tierOf('sharding'),
+  () => {
+    const { recording } = playWithStudents(sharding, {
+      seed: plan.seed,
+      durationMs: plan.durationMs,
+      seats: [0, 1, 2, 3, 4],
+      mistakePercent: 'idle',
+    })
+    const { round, fork } = runToCompletion(compareDesignsInSteps(sharding, replication, [recording]))
+    expect(fork).toEqual(withReplicas.served)
+    expect([round.right < fork.right, fork.right < withMoves.served.right]).toEqual([true, true])
+  },
+)
 
 test('the answer gives both results in both languages', () => {
   for (const {

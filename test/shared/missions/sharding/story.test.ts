@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/sharding/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../story/bot-sentences.ts'
 
-describe('the story of a round', () => {
+describe('the story of a round', tierOf(mission), () => {
   test('names the lost acknowledgement behind a duplicate that erased a write', () => {
     expect(botSentences(mission, { rules: 'take-again', seed: 190, nodes: 3 })).toEqual([
       'Node B sent shard 8 to node C, to be its owner in epoch 2.',

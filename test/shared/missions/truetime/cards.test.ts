@@ -2,13 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
+import { tierOf } from '../../../missions.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { answerCorrectly, playDecisionCards, runDecisionCards } from '../card-students.ts'
 import { computeDecisionQuality, isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['truetime']!
 
-describe('the cards of truetime', () => {
+describe('the cards of truetime', tierOf(mission), () => {
   test('have no option that is right on more than three in four of its kind, or on fewer than one in eight', () => {
     const rightOptions: { [step: string]: string[] } = {}
     for (const seed of [1, 2, 3])
@@ -35,7 +36,7 @@ describe('the cards of truetime', () => {
   })
 })
 
-describe('an extra poll during commit wait', () => {
+describe('an extra poll during commit wait', tierOf(mission), () => {
   test('is no mistake', () => {
     let [pollCount, lastPollAtMs] = [0, -Infinity]
     const recording = playDecisionCards(mission, {
@@ -55,7 +56,7 @@ describe('an extra poll during commit wait', () => {
   })
 })
 
-describe('a read that the student’s own commit wait blocks', () => {
+describe('a read that the student’s own commit wait blocks', tierOf(mission), () => {
   test('is not late, although it could have been answered before the write got its timestamp', () => {
     // These students take whichever pending step they are ready for first, so some timestamp a write before a read.
     const late = [1, 2, 3].flatMap(seed => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { tierOf } from '../../../missions.ts'
 import { violationTextErrors } from '../violation-text.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
@@ -51,7 +52,7 @@ function nodesThatLostTrueTime(options: Partial<HeadlessOptions> & { seed: numbe
   return [...nodes]
 }
 
-describe('true time', () => {
+describe('true time', tierOf(mission), () => {
   test('is the same at both time masters, differs between seeds, and shows in no other clock', () => {
     const offsets = seedsUpTo(20).map(seed => createSettings(mission, seed, 5, 60_000, 'L2', []).clockOffsetsMs)
     for (const [a, b, c, first, second] of offsets) expect([a, b, c, first]).toEqual([0, 0, 0, second])
@@ -75,7 +76,7 @@ describe('true time', () => {
   })
 })
 
-describe('a broken assumption', () => {
+describe('a broken assumption', tierOf(mission), () => {
   const bump = (nodes: string[], byMs: number): PlanStep => ({
     do: 'fault',
     atMs: 40_000,
@@ -121,7 +122,7 @@ test.each([
   ['middle', 'wrongOrder'],
   ['ignores-reads', 'missedVersion'],
   ['reads-uncommitted', 'staleRead'],
-])('the misconception %s makes a client complain (%s) in most rounds', (rules, code) => {
+])('the misconception %s makes a client complain (%s) in most rounds', tierOf(mission), (rules, code) => {
   const noticed = seedsUpTo(5).filter(seed =>
     play({ seed, rules, durationMs: 300_000 }).facts.some(
       fact => fact.kind === 'complained' && fact.complaint.code === code,
@@ -170,7 +171,7 @@ describe.each(Object.entries(mission.setup.positions!))('the position %s', (id, 
     expect(validatePlan(missions, planOf(...position.faultPlan), { mission, nodes: position.nodes })).toBeNull()
   })
 
-  test('ends as its closing question says when every node is correct', () => {
+  test('ends as its closing question says when every node is correct', tierOf(mission), () => {
     const verdicts = SEEDS.map(seed => {
       const watcher = position.closing.watch()
       for (const fact of play({ seed, position: id }).facts) watcher.onFact(fact)

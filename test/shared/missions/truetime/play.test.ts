@@ -8,6 +8,7 @@ import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { texts } from '#text/missions/truetime'
+import { tierOf } from '../../../missions.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -84,13 +85,13 @@ describe('the debrief of truetime', () => {
     expect(textsOf(explanation.truth.board)).toContain(texts.play.pictures.risk.outcome({ node: 'B' }))
   })
 
-  test('opens on the bad clock if its student was only late', () => {
+  test('opens on the bad clock if its student was only late', tierOf(mission), () => {
     const setup = { seed: 1, seats: [1], position: 'bad-clock', durationMs: 180_000, reactionS: [8, 14] } as const
     const { reviews } = debriefOf(playWithStudents(mission, setup).recording)
     expect(reviews.slice(0, 2).map(({ rank }) => rank)).toEqual(['broken-assumption', expect.stringMatching(/^delay/)])
   })
 
-  test.each([1, 2, 3])('opens on the bad clock if its student made no mistake (seed %i)', seed => {
+  test.each([1, 2, 3])('opens on the bad clock if its student made no mistake (seed %i)', tierOf(mission), seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [1], position: 'bad-clock', durationMs: 180_000 })
     const { reviews } = debriefOf(recording)
     expect(reviews.map(({ rank }) => rank)).toEqual(['broken-assumption'])

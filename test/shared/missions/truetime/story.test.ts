@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/truetime/index.ts'
+import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../story/bot-sentences.ts'
 
-describe('the story of a round', () => {
+describe('the story of a round', tierOf(mission), () => {
   test('compares a low timestamp with that of the earlier write', () => {
     expect(botSentences(mission, { rules: 'middle', seed: 231, nodes: 6, chaos: 'random' })).toEqual([
       'Client 5 wrote v = 28, and node C acknowledged it with timestamp 110.',

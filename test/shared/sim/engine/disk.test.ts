@@ -24,7 +24,7 @@ const disks = fc
     { term: other, log: log.toSpliced(from, gone, ...added) },
   ])
 
-test('applying a diff reproduces the new disk, and equal disks have an empty diff', () => {
+test('applying a diff reproduces the new disk, and equal disks have an empty diff', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(applyDiskChange(before, diffDisk(before, now))).toEqual(now)
@@ -47,7 +47,7 @@ test('the diff of an insertion into a long log contains only the new entry', () 
   })
 })
 
-test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', () => {
+test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       const previous = cloneJson(before)
@@ -69,7 +69,7 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
   expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
 })
 
-test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', () => {
+test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(snapshotDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)

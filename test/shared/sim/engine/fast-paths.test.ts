@@ -144,7 +144,7 @@ describe('attempt counters', () => {
     )
   })
 
-  test('stay within their size limit and retain recent messages', () => {
+  test('stay within their size limit and retain recent messages', { tags: 'slow' }, () => {
     const attempts = createAttemptCounters()
     const miscounted = Array.from({ length: 5 * ATTEMPT_COUNTERS_MAX }, (_, n) => n).filter(
       n =>

@@ -4,7 +4,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 
 const text = (value: unknown): string | undefined => JSON.stringify(value)
 
-test('a clone equals a JSON round trip and shares nothing with the original', () => {
+test('a clone equals a JSON round trip and shares nothing with the original', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), value => {
       const copy = cloneJson(value)

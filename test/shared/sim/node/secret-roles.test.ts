@@ -44,7 +44,7 @@ function holdersOf(...args: Parameters<typeof start>): string[] {
 
 const shareOf = (items: readonly boolean[]): number => items.filter(Boolean).length / items.length
 
-describe('secret roles', () => {
+describe('secret roles', { tags: 'slow' }, () => {
   test('are drawn at the start of each period, and only the holder has its role', () => {
     const { sim, draws } = start(1)
     for (let period = 1; period <= 8; period++) {
