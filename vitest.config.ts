@@ -26,11 +26,15 @@ const server = without(find('test/{pages,server}/**/*.test.ts'), integration)
 const unit = without(tests, journeys, integration, server)
 
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
-const withSlowTests = (files: string[]): string[] => containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
+const withSlowTests = (files: string[]): string[] =>
+  containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(server, /\bresetModules\b/)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
-const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(sampleSize|sampleCases|sampleMissions|propertyRuns|describeContract)\(/)]
+const soak = [
+  ...find('test/**/*.soak.ts'),
+  ...containing(tests, /\b(sampleSize|sampleCases|sampleMissions|propertyRuns|describeContract)\(/),
+]
 
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
 const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)

@@ -4,8 +4,7 @@ import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp, TABLET_VIEW
 import { resumeSoloRound } from '../student/resume-solo.ts'
 import { chooseMenuItem, waitForCanvas, waitForDebrief } from '../student/steps.ts'
 import { isMissing } from '../../needs.ts'
-import { sampledMissions } from '../../missions.ts'
-import { fastSample } from '../../sample-sizes.ts'
+import { sampleMissions } from '../../missions.ts'
 
 // Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
 // time are in test/e2e/missions/stories.
@@ -19,20 +18,17 @@ const VIEWPORTS = [SHORT_VIEWPORT, TABLET_VIEWPORT, PHONE_VIEWPORT]
 describe.skipIf(isMissing('headless'))('the mission', () => {
   const app = setUpApp('every-mission')
 
-  test.each(fastSample(Object.values(sampledMissions), 1))(
-    '$id fits small screens, in its round and its debrief',
-    async mission => {
-      const page = await app.visit('/healthz')
-      const { recording } = playWithStudents(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
-      await page.setViewportSize(SHORT_VIEWPORT)
-      await resumeSoloRound(page, mission, recording, RESUME_AT_MS)
-      await waitForCanvas(page)
-      await expectLayoutFits(page, VIEWPORTS)
-      expect(await page.locator('.play-screen').innerText()).not.toMatch(UNFORMATTED_VALUE)
-      await chooseMenuItem(page, 'End the round')
-      await waitForDebrief(page)
-      await expectLayoutFits(page, VIEWPORTS)
-      expect(await page.locator('.debrief-screen').textContent()).not.toMatch(UNFORMATTED_VALUE)
-    },
-  )
+  test.each(sampleMissions('election'))('$id fits small screens, in its round and its debrief', async mission => {
+    const page = await app.visit('/healthz')
+    const { recording } = playWithStudents(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
+    await page.setViewportSize(SHORT_VIEWPORT)
+    await resumeSoloRound(page, mission, recording, RESUME_AT_MS)
+    await waitForCanvas(page)
+    await expectLayoutFits(page, VIEWPORTS)
+    expect(await page.locator('.play-screen').innerText()).not.toMatch(UNFORMATTED_VALUE)
+    await chooseMenuItem(page, 'End the round')
+    await waitForDebrief(page)
+    await expectLayoutFits(page, VIEWPORTS)
+    expect(await page.locator('.debrief-screen').textContent()).not.toMatch(UNFORMATTED_VALUE)
+  })
 })

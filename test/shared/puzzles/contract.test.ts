@@ -116,6 +116,6 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
 
   if (puzzles.findIndex(other => other.id === id) >= EASY_COUNT)
     test('is rarely won at random', { tags: 'slow' }, () =>
-      expect(randomWinShare(game, sampleSize({ test: 200, soak: 500 }))).toBeLessThanOrEqual(RANDOM_WINS_MAX),
+      expect(randomWinShare(game, 500)).toBeLessThanOrEqual(RANDOM_WINS_MAX),
     )
 })

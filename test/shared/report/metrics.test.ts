@@ -23,7 +23,7 @@ import {
   queueDepthAt,
 } from './brute-force.ts'
 import { sampleCases, sampleSize } from '../../sample-sizes.ts'
-import { describeEachMission } from '../../missions.ts'
+import { describeEachMission, sampleMissions } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
 
 const ROUNDS = sampleCases(
@@ -87,6 +87,37 @@ describeEachMission(({ id }) =>
       }
     })
 
+    test('clock skew and leaderless time', () => {
+      const { replayed, report, endMs, metrics, seats } = round()
+      const sampled = sampleWorld(replayed, 250)
+      // Each clock is rounded to whole ms.
+      expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
+      for (const [seat, offset] of sampled.offsets.entries())
+        expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
+      const mission = missions[id]!
+      const { leaderTracker } = mission.faults
+      const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
+      const { leaderlessMetric, ...plain } = leaderTracker ?? {}
+      const fallbackReport = buildReport(
+        replayed,
+        leaderTracker === undefined
+          ? mission
+          : { ...mission, faults: { ...mission.faults, leaderTracker: plain as typeof leaderTracker } },
+      )
+      expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
+      // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
+      // measure.
+      const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
+      expect(percentOf(metrics.leaderless)).toBe(
+        leaderlessMetric === undefined
+          ? percentOf(fallbackReport.metrics.leaderless)
+          : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
+      )
+    })
+
+    // The next references take quadratic time. These missions differ in having heartbeats and replicas.
+    if (!sampleMissions('election', 'lease', 'replicated-log').some(mission => mission.id === id)) return
+
     test('queues and replication lag', () => {
       const { replayed, facts, endMs, header, metrics, seats } = round()
       const relevantFacts = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
@@ -133,34 +164,6 @@ describeEachMission(({ id }) =>
         )
       }
       expect(metrics.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
-    })
-
-    test('clock skew and leaderless time', () => {
-      const { replayed, report, endMs, metrics, seats } = round()
-      const sampled = sampleWorld(replayed, 250)
-      // Each clock is rounded to whole ms.
-      expect(Math.abs(metrics.skewMs - sampled.skewMs)).toBeLessThanOrEqual(1)
-      for (const [seat, offset] of sampled.offsets.entries())
-        expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-      const mission = missions[id]!
-      const { leaderTracker } = mission.faults
-      const counted = { ms: sampled.leaderlessMs, share: sampled.leaderlessMs / endMs }
-      const { leaderlessMetric, ...plain } = leaderTracker ?? {}
-      const fallbackReport = buildReport(
-        replayed,
-        leaderTracker === undefined
-          ? mission
-          : { ...mission, faults: { ...mission.faults, leaderTracker: plain as typeof leaderTracker } },
-      )
-      expect(fallbackReport.metrics.leaderless).toEqual(leaderTracker === undefined ? null : counted)
-      // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
-      // measure.
-      const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
-      expect(percentOf(metrics.leaderless)).toBe(
-        leaderlessMetric === undefined
-          ? percentOf(fallbackReport.metrics.leaderless)
-          : report.missionMetrics.find(item => item.id === leaderlessMetric)?.value,
-      )
     })
   }),
 )

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
@@ -16,6 +15,7 @@ import { buildReport } from '#shared/report/index.ts'
 import { reportJson } from '#shared/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { missionOf } from '#shared/missions/index.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 import type { DecisionCardRoundOptions } from '../missions/card-students.ts'
 import { playDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
 import { readCsv } from '../export/csv-reader.ts'
@@ -62,8 +62,7 @@ test(
       live.moves.late,
     ])
 
-    const folder = mkdtempSync(join(tmpdir(), 'netsplit-result-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const folder = temporaryFolder()
     const file = join(folder, 'round.jsonl')
     writeFileSync(file, encodeRecording(recording))
     expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
@@ -392,7 +392,7 @@ function replicatedRegister(primary: boolean): Mission {
   })
 }
 
-describe('a round of a register with three replicas', () => {
+describe('a round of a register with three replicas', { tags: 'slow' }, () => {
   const play = (
     primary: boolean,
   ): { facts: Fact[]; violations: FactOf<'violated'>[]; invariant: InvariantCheck<LinearizableState> } => {
@@ -412,10 +412,11 @@ describe('a round of a register with three replicas', () => {
       invariant: mission.scoring.invariants['linearizable'] as unknown as InvariantCheck<LinearizableState>,
     }
   }
-  const stale = play(false)
-  const good = play(true)
+  let stale: ReturnType<typeof play>
+  beforeAll(() => void (stale = play(false)))
 
   test('is not linearizable when each node serves reads locally', () => {
+    const good = play(true)
     expect(stale.violations.length).toBeGreaterThan(3)
     expect(good.facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(50)
     expect(good.violations).toEqual([])
@@ -449,7 +450,7 @@ describe('a round of a register with three replicas', () => {
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
   })
 
-  test('cloning the state at every fact gives the same violations', { tags: 'slow' }, () => {
+  test('cloning the state at every fact gives the same violations', () => {
     const reported: string[] = []
     const checker = {
       nowMs: 0,
