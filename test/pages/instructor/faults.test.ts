@@ -156,7 +156,7 @@ describe('injecting faults', () => {
       await openFault(view, 'latency')
       await view.select(viewText.faults.when, '120000')
       await view.click('button', viewText.faults.start)
-      await instructor.first('facts', ({ plans }) => JSON.stringify(plans ?? []).includes('"latency"'))
+      await instructor.first('plans', ({ plans }) => JSON.stringify(plans).includes('"latency"'))
       await view.reload()
       await showSection(view, 'faults')
       await expectCount(view, '.band-edit', 4)
