@@ -51,6 +51,6 @@ export function describeFirstSeat(instructor: TestPage): string {
   const seat = instructor.lobby.clusters[0]?.seats[0]
   return `${seat?.name} ${seat?.node} ${seat?.here === true ? 'here' : 'away'} ${seat?.playedBy}`
 }
-export const ANN_SEATED = 'Ann A here student'
+const ANN_SEATED = 'Ann A here student'
 export const waitUntilSeated = (instructor: TestPage): Promise<unknown> =>
   until('Ann in her seat', () => describeFirstSeat(instructor) === ANN_SEATED)

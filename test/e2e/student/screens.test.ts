@@ -187,7 +187,7 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await command({ kind: 'pause' })
     await page.locator('.pause-notice').waitFor()
     await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT])
-    if (position === 'heal') expect(await findAxeViolations(page)).toEqual([])
+    expect(await findAxeViolations(page)).toEqual([])
     await command({ kind: 'end' })
     await waitForDebrief(page)
     await expectLayoutFits(page, [PHONE_VIEWPORT], false)

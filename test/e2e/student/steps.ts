@@ -19,7 +19,7 @@ export const boardSummary = (page: Page): Locator => page.locator('.live-board .
  * and clicking it. So Playwright only checks that the button can be clicked, and the page presses it in the same task
  * in which it finds the card ready.
  */
-export async function pressOption(page: Page, id: string): Promise<{ isWarned: boolean }> {
+async function pressOption(page: Page, id: string): Promise<{ isWarned: boolean }> {
   for (;;) {
     await decisionOption(page, id).click({ trial: true })
     const result = await page.evaluate(async selector => {
