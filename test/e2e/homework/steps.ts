@@ -2,6 +2,9 @@ import type { Page } from 'playwright-core'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
+import { texts } from '#text/homework'
+import { texts as tabText } from '#text/homework-tab'
+import { texts as soloText } from '#text/solo'
 import { openClassAt } from '../../server/harness/classroom.ts'
 import { chooseMenuItem, leaveBriefing, suspectSilentPeer, waitForDebrief } from '../student/steps.ts'
 
@@ -26,24 +29,24 @@ export async function createClassWithHomework(url: string, overrides: Partial<Ex
 
 /** Enters a name, starts a `heartbeat` round and suspects a peer. */
 export async function beginAndSuspect(page: Page, name: string): Promise<void> {
-  await page.getByLabel('Your name').fill(name)
-  await press(page, 'Start the round')
+  await page.getByLabel(texts.name).fill(name)
+  await press(page, texts.start)
   await leaveBriefing(page)
   await suspectSilentPeer(page)
 }
 
 /** Skips the rest of the round, waits for the debrief and writes on the worksheet. */
 export async function endAndWrite(page: Page, text: string): Promise<void> {
-  await chooseMenuItem(page, 'Skip the rest')
+  await chooseMenuItem(page, soloText.skip)
   await waitForDebrief(page)
-  await press(page, 'Continue to the worksheets')
+  await press(page, texts.goOn.sheets)
   await page.locator('.ws-form textarea').first().fill(text)
 }
 
 export async function pasteCodes(instructor: Page, text: string): Promise<void> {
-  await press(instructor, 'Homework done offline')
-  await instructor.getByLabel('Codes from students').fill(text)
-  await press(instructor, 'Check and import')
+  await press(instructor, tabText.codes.title)
+  await instructor.getByLabel(tabText.codes.label).fill(text)
+  await press(instructor, tabText.codes.check)
 }
 
 /** Changes one character of a code. */

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
+import { texts } from '#text/grades'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
 import { isMissing } from '../../needs.ts'
 
 describe.skipIf(isMissing('headless'))('the grading page', () => {
-  const app = setUpApp('marks')
+  const app = setUpApp('grading')
 
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
     routeFetchTo(() => app.served.url)
@@ -25,7 +26,7 @@ describe.skipIf(isMissing('headless'))('the grading page', () => {
       await page.getByText(shows).waitFor()
     }
     await page.getByText('The first text').waitFor()
-    await page.getByText('Not handed in: 1').waitFor()
+    await page.getByText(texts.sheets.missing({ count: 1 })).waitFor()
     await press('2', 'The second text')
     await press('ArrowLeft', 'The first text')
     await page.keyboard.press('l')
@@ -34,13 +35,15 @@ describe.skipIf(isMissing('headless'))('the grading page', () => {
     await press('3', 'The second text')
     await submit(1, 'Better now')
     await submit(2, 'The third text')
-    await page.getByText('Handed in: 3 of 3').waitFor()
+    // The page polls at once when it becomes visible.
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+    await page.getByText(texts.sheets.submittedOf({ count: 3, of: 3 })).waitFor()
     // The displayed version is no longer the submitted one, so the key does nothing.
     await press('1', 'The second text')
-    await page.getByRole('button', { name: 'Read the new one' }).click()
+    await page.getByRole('button', { name: texts.sheets.readNew }).click()
     await page.getByText('Better now').waitFor()
     await press('4', 'The third text')
-    await press('1', 'All are graded.')
+    await press('1', texts.sheets.allGraded)
     await expect.poll(fetchGrades).toMatchObject([
       { level: 'target', line: 'Say 1 cost' },
       { level: 'excellent', line: '', of: 2 },

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../../server/harness/classroom.ts'
+import type { TestClock } from '../../server/harness/clock.ts'
 
 const plan: FaultPlan = {
   format: PLAN_FORMAT,
@@ -20,7 +21,7 @@ export interface PartitionedClass {
 }
 
 /** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
-export async function playPartitionedRound(url: string): Promise<PartitionedClass> {
+export async function playPartitionedRound(url: string, clock?: TestClock): Promise<PartitionedClass> {
   const { code, secret } = await openClassAt(url)
   const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
@@ -28,10 +29,11 @@ export async function playPartitionedRound(url: string): Promise<PartitionedClas
   await expectOk(instructor.command({ kind: 'plan', plan }))
   await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
   await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
-  await until('the end of the cut', () =>
+  await (clock?.advanceUntil.bind(clock) ?? until)('the end of the cut', () =>
     factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
   )
   await expectOk(instructor.command({ kind: 'end' }))
+  await clock?.advance(100)
   await instructor.first('recordings')
   await until('the debrief', () => instructor.lobby.phase === 'debrief')
   await Promise.all([ana.leave(), instructor.leave()])

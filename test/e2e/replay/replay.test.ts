@@ -1,282 +1,194 @@
-import { spawn } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
+// What the replay page needs a browser for: layout, canvas, focus and real files. Its logic is in test/pages/replay.
+
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
-import { describe, expect, test } from 'vitest'
-import { z } from 'zod'
-import { exportFormats } from '#shared/export/index.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { missions } from '#shared/missions/index.ts'
+import { texts } from '#text/replay'
 import { isMissing } from '../../needs.ts'
-import { findAxeViolations } from '../../shots/axe.ts'
-import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
-import { memoryStore } from '../../server/store/memory.ts'
-import { setUpApp } from '../browser.ts'
-import { fileStem } from '#client/link/storage/document-name.ts'
-import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 import { replay } from '../../recordings.ts'
-import { chooseFromMenu, explore, showWhatIf } from './steps.ts'
+import { netsplit } from '../../server/cli/run.ts'
+import { expectOk, factsOf } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { fetchRecordingInfo, httpRequest, namesIn, playedClass } from '../../server/harness/played-class.ts'
+import { play } from '../../shared/analysis/scripted-students.ts'
+import { sampleRound } from '../../shared/story/samples.ts'
+import { findAxeViolations } from '../../shots/axe.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { visibleControls } from '../instructor/steps.ts'
+import { clickOnStage } from '../stage-steps.ts'
+import { playAnnotatedRound, QUESTION } from './annotated-round.ts'
+import { asFile, chooseFromMenu, explore, openRecording } from './steps.ts'
 
-/** Tests the replay page in a real browser, with recordings from a real server and from local files. */
+const CONTROLS_MAX = { story: 12, explore: 25 }
+const EXTREME_VIEWPORTS = [
+  { width: 1920, height: 1080 },
+  { width: 1024, height: 600 },
+]
 
-const replayReportSchema = z.object({
-  digest: z.string(),
-  digestOk: z.boolean(),
-  facts: z.number(),
-})
+const click = (page: Page, name: string) => page.getByRole('button', { name }).click()
 
-const { election } = missions
-if (election === undefined) throw new Error('the mission election is gone')
-const record = (plan: Partial<HeadlessOptions>): Recording =>
-  recordHeadlessRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
+async function expectFewControls(page: Page, max: number): Promise<void> {
+  const controls = await visibleControls(page)
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(max)
+}
 
-/** One recording with a misconception, which has violations to inspect, and one with correct bots. */
-const eager = record({})
-const good = record({ rules: 'good', chaos: 'none', durationMs: 60_000 })
+describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
+  const clock = new TestClock()
+  const app = setUpApp('replay', () => ({ clock }))
+  const open = async (recording: Recording, suffix = '') =>
+    openRecording(await app.visit(`/replay${suffix}`), recording)
+  let careless: Recording
+  beforeAll(() => {
+    careless = sampleRound(missions['quorum-store']!, 2, 'violation')
+  })
 
-describe.skipIf(isMissing('chromium'))('the replay page', () => {
-  const app = setUpApp('replay', async () => {
-    const store = memoryStore()
-    const { ownerEpoch } = await store.createClass({
-      classId: 'ABC234',
-      createdAtMs: 0,
-      instructorSecretHash: 'none',
-      body: {},
-    })
-    let seq = 1
-    for (const [cluster, recording] of [eager, good].entries()) {
-      await store.createRecording(
-        { recordingId: `recording-${cluster}`, classId: 'ABC234', round: 1, cluster, header: recording.header },
-        ownerEpoch,
-      )
-      const { lastSeq } = await store.append(
-        'ABC234',
-        ownerEpoch,
-        seq,
-        recording.entries.map(body => ({ round: 1, cluster, author: null, clientSeq: null, body })),
-      )
-      seq = lastSeq + 1
-    }
-    // Recordings of another mission version: one that diverges here and has stored facts, one that diverges and has
-    // none, and one that replays identically.
-    for (const [at, [id, seed]] of (
-      [
-        ['older', 99],
-        ['older-bare', 99],
-        ['older-alike', eager.header.seed],
-      ] as const
-    ).entries()) {
-      await store.createRecording(
-        {
-          recordingId: id,
-          classId: 'ABC234',
-          round: at + 2,
+  /** Plays a round with an action, a partition, a pause and a departure, and opens its replay as the instructor. */
+  async function openClassRound() {
+    const played = await playedClass(app.served.url, 2, async (instructor, students) => {
+      await expectOk(students[0]!.act({ kind: 'start-election' }))
+      await expectOk(
+        instructor.command({
+          kind: 'fault',
           cluster: 0,
-          header: { ...eager.header, missionVersion: 0, seed },
-        },
-        ownerEpoch,
+          type: 'partition',
+          params: { side: ['A'] },
+          durationMs: 8_000,
+        }),
       )
-      const { lastSeq } = await store.append(
-        'ABC234',
-        ownerEpoch,
-        seq,
-        eager.entries.map(body => ({ round: at + 2, cluster: 0, author: null, clientSeq: null, body })),
-      )
-      seq = lastSeq + 1
-    }
-    await store.saveFacts('older', gzipSync(JSON.stringify(replay(eager).facts)))
-    await store.closeClass('ABC234', ownerEpoch, 1)
-    return { store }
-  })
-
-  const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-name').getAttribute('data-digest')
-  async function file(name: string, text: string): Promise<string> {
-    const path = join(app.folder, name)
-    writeFileSync(path, text)
-    return path
-  }
-  async function openFile(page: Page, path: string): Promise<void> {
-    await page.locator('input[type="file"]').first().setInputFiles(path)
+      for (const kind of ['pause', 'resume'] as const) await expectOk(instructor.command({ kind }))
+      await students[1]!.leave()
+      await clock.advanceUntil('the healing', () => factsOf(instructor, 0).some(({ kind }) => kind === 'fault-ended'))
+      await expectOk(instructor.command({ kind: 'pause' }))
+    })
+    const page = await app.visit('/privacy')
+    const saved = JSON.stringify([{ ...played.opened, title: 'A class' }])
+    await page.evaluate(classes => localStorage.setItem('netsplit-host-classes', classes), saved)
+    await page.goto(`${app.served.url}/replay/${played.recordings[0]}`)
+    await chooseFromMenu(page, texts.tools.share)
+    return { ...played, page, id: played.recordings[0]! }
   }
 
-  /** Returns the output of `netsplit replay --json` for a file. */
-  async function netsplitReplay(path: string): Promise<z.infer<typeof replayReportSchema>> {
-    const child = spawn(process.execPath, [BUILT_PROGRAM, 'replay', path, '--json'], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    let out = ''
-    child.stdout.on('data', (part: Buffer) => {
-      out += part.toString()
-    })
-    await new Promise(resolve => {
-      child.once('close', resolve)
-    })
-    return replayReportSchema.parse(JSON.parse(out))
-  }
-
-  test('replays a stored recording to the same digest as `netsplit replay`', async () => {
-    const text = await (await fetch(`${app.served.url}/api/recordings/recording-0`)).text()
-    const cliReport = await netsplitReplay(await file('served.jsonl', text))
-    const page = await app.visit('/replay/recording-0')
-    const digest = page.locator('.replay-name')
-    await digest.waitFor()
-    await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
-    expect(await digest.getAttribute('data-facts')).toBe(String(cliReport.facts))
-    expect(await digest.getAttribute('title')).toContain('replayed to the same digest')
-    expect(cliReport.digestOk).toBe(true)
-    await page.locator('.story-step').waitFor()
+  test("reaches the server's digest, as `netsplit replay` does with the downloaded file", async () => {
+    const { page, url, id, instructor } = await openClassRound()
+    const [download] = await Promise.all([page.waitForEvent('download'), click(page, texts.links.download)])
+    const file = await download.path()
+    expect(download.suggestedFilename()).toMatch(/^[a-z-]+-\d{4}-\d\d-\d\d-round-1-heron\.jsonl\.gz$/)
+    expect(gunzipSync(readFileSync(file)).toString()).toBe((await httpRequest(url, `/api/recordings/${id}`)).text)
+    const report = JSON.parse((await netsplit(['replay', file, '--json'])).out) as { digest: string; facts: number }
+    expect(report).toMatchObject({ digestOk: true, facts: factsOf(instructor, 0).length })
+    expect(await page.locator('.replay-name').getAttribute('title')).toContain(texts.same(report))
   })
 
-  test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
-    const { instructor, students } = await createTestClass(app.served.url, 3)
-    await startRound(instructor, 3)
-    await expectOk(students[0]?.act({ kind: 'start-election' }) ?? Promise.reject(new Error('no student')))
-    await expectOk(
-      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 8_000 }),
-    )
-    await expectOk(instructor.command({ kind: 'pause' }))
-    await expectOk(instructor.command({ kind: 'resume' }))
-    await students[2]?.leave()
-    await until('facts of the cut', () =>
-      instructor.all('facts').some(({ facts }) => facts.some(fact => fact.kind === 'fault-ended')),
-    )
-    await expectOk(instructor.command({ kind: 'end' }))
-    const {
-      recordings: [recording],
-    } = await instructor.first('recordings')
-    const cliReport = await netsplitReplay(
-      await file('class.jsonl', await (await fetch(`${app.served.url}/api/recordings/${recording?.id}`)).text()),
-    )
-    expect(cliReport.digestOk).toBe(true)
-    expect(cliReport.facts).toBe(
-      instructor.all('facts').reduce((max, { facts }) => Math.max(max, (facts.at(-1)?.n ?? -1) + 1), 0),
-    )
-    const page = await app.visit(`/replay/${recording?.id}`)
-    await page.locator('.replay-name').waitFor()
-    await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
-    await instructor.leave()
+  test('makes a link with names, and moves the focus to the confirmation when it is revoked', async () => {
+    const { page, url, id } = await openClassRound()
+    const { links } = texts
+    for (const name of [links.withNames, links.days({ days: 30 })]) await page.getByRole('radio', { name }).click()
+    await click(page, links.make)
+    await page.getByText(links.created).waitFor()
+    const shareId = /\/replay\/([\w-]{24})$/.exec(await page.getByRole('textbox').inputValue())![1]!
+    expect(shareId).not.toBe(id)
+    expect(namesIn(await fetchRecordingInfo(url, shareId))).toEqual(['Student 1', 'Student 2', null])
+    await expectLayoutFits(page, EXTREME_VIEWPORTS, false)
+    expect(await findAxeViolations(page)).toEqual([])
+    await click(page, links.revokeThis({ link: links.withNames }))
+    await page.locator(':focus', { hasText: links.revoked }).waitFor()
+    expect([(await fetchRecordingInfo(url, shareId)).status, await page.getByRole('textbox').count()]).toEqual([404, 0])
   })
 
-  test('shows a diverging older recording from its stored facts, and refuses it without them', async () => {
-    const page = await app.visit('/replay/older')
-    await page.getByText('shown from the events that were kept').waitFor()
-    await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
-    await page.getByRole('region', { name: 'Majority to lead' }).waitFor()
+  test('has a story with few controls, which Space continues after a click, and which saves as PNG', async () => {
+    const page = await open(careless)
+    await expectFewControls(page, CONTROLS_MAX.story)
+    for (const mark of ['.band', '.is-mistake', '.violation-mark'])
+      expect(await page.locator(`.timeline ${mark}`).count(), mark).toBeGreaterThan(0)
+    const sentence = () => page.locator('.story-step-sentence').textContent()
+    const first = await sentence()
+    await page.keyboard.press('ArrowRight')
+    await click(page, texts.story.back)
+    await expect.poll(sentence).toBe(first)
+    await page.keyboard.press(' ')
+    await expect.poll(sentence).not.toBe(first)
+    const saving = page.waitForEvent('download')
+    await chooseFromMenu(page, texts.figure.save({ format: 'PNG' }), texts.figure.menu)
+    expect((await saving).suggestedFilename()).toBe('round-2.png')
+  })
+
+  test("fits the story's last step and Explore in Spanish, with few controls", async () => {
+    const page = await open(careless, '?lang=es#t=90000')
     await explore(page)
-    await page.getByText('Only the events of this round were kept').waitFor()
-    await showWhatIf(page)
-    await page.getByText('but not forked').waitFor()
-    expect(await page.locator('.what-if').count()).toBe(0)
-    const bare = await app.visit('/replay/older-bare')
-    await bare.getByText('Open the recording with the version of Netsplit that made it').waitFor()
-  })
-
-  test('shows an older recording with a matching digest normally, but disables what-if', async () => {
-    const page = await app.visit('/replay/older-alike')
-    const { simVersion, missionVersion } = eager.header
-    await page.locator('.replay-name[data-digest-ok="true"]').waitFor()
-    expect(await digestOf(page)).toBe(replay(eager).digest)
-    expect(await page.locator('.replay-warnings').count()).toBe(0)
+    await expectFewControls(page, CONTROLS_MAX.explore)
+    const overflowPx = () =>
+      page
+        .locator('.seq-scroller, .explore-side')
+        .evaluateAll(boxes => boxes.map(box => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth))
+    await expect.poll(overflowPx).toEqual([0, 0])
+    await page.locator('.replay > .topbar').getByRole('radio').first().click()
     await page.locator('.story-step').waitFor()
     await page.keyboard.press('End')
-    await page.locator('.story-step[data-kind="harm"]').waitFor()
-    await showWhatIf(page)
-    await page
-      .getByText(
-        `(simulation ${simVersion}, mission 0; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but not forked.`,
+    await page.locator('.story-step[data-kind="what-if"]').waitFor()
+    await expectLayoutFits(page, [...EXTREME_VIEWPORTS, SHORT_VIEWPORT])
+    await expectLayoutFits(page, [PHONE_VIEWPORT], false)
+  })
+
+  test('draws faults without Heal, and greys them out for a node that is clicked', async () => {
+    const page = await open(careless, '#t=135000')
+    await explore(page, 'cluster')
+    await page.locator('.fault-label:not(.is-quiet)', { hasText: 'Partition' }).waitFor()
+    expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
+    await clickOnStage(page, { node: 'B' })
+    await page.locator('.replay-grey', { hasText: /\bB\b/ }).waitFor()
+    await expect.poll(() => page.locator('.fault-label:not(.is-quiet)').count()).toBe(0)
+  })
+
+  test("scales a node's screen to its place, and gives it no focus", async () => {
+    const page = await open(playAnnotatedRound(), '#t=41500')
+    await explore(page, 'screen')
+    await page.locator('.eyes-screen button').first().focus()
+    expect(await page.locator('.eyes-screen :focus').count()).toBe(0)
+    for (const size of EXTREME_VIEWPORTS) {
+      await expectLayoutFits(page, [size])
+      const [screen, place] = await Promise.all(
+        ['.eyes-screen', '.eyes-place'].map(it => page.locator(it).boundingBox()),
       )
-      .waitFor()
-    expect(await page.locator('.what-if').count()).toBe(0)
+      expect(Math.max(screen!.height - place!.height, screen!.width - place!.width)).toBeLessThanOrEqual(2)
+    }
   })
 
-  test('explains an unknown recording id and offers to open a file', async () => {
-    const page = await app.visit('/replay/nothing-here')
-    await page.getByText('There is no recording under this address.').waitFor()
-    await openFile(page, await file('good.jsonl', encodeRecording(good)))
-    await page.locator('.replay-name').waitFor()
-    await expect.poll(() => digestOf(page)).toBe(replay(good).digest)
-  })
-
-  test('opens a local file that is chosen or dropped', async () => {
-    const page = await app.visit('/replay/')
-    await openFile(page, await file('eager.jsonl', encodeRecording(eager)))
-    await page.locator('.replay-name').waitFor()
-    await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
-    const dropped = await page.evaluateHandle(text => {
+  test('replaces its round with a dropped file, and lists its questions accessibly', async () => {
+    const recording = playAnnotatedRound()
+    const page = await open({ ...recording, entries: [] })
+    const dataTransfer = await page.evaluateHandle(text => {
       const files = new DataTransfer()
       files.items.add(new File([text], 'dropped.jsonl'))
       return files
-    }, encodeRecording(good))
-    await page.dispatchEvent('body', 'drop', { dataTransfer: dropped })
-    await page.waitForFunction(
-      digest => document.querySelector('.replay-name')?.getAttribute('data-digest') === digest,
-      replay(good).digest,
-    )
-  })
-
-  test('exports the recording unchanged, and in each format for other tools', async () => {
-    const page = await app.visit('/replay/recording-0')
-    const played = replay(eager)
-    await chooseFromMenu(page, 'Export')
+    }, encodeRecording(recording))
+    await page.dispatchEvent('body', 'drop', { dataTransfer })
+    await page.locator(`.replay-name[data-digest="${replay(recording).digest}"]`).waitFor()
+    await explore(page)
+    await page.keyboard.press('m')
+    await page.getByRole('button', { name: texts.scrub.moments }).press('Enter')
+    await page.getByRole('list', { name: QUESTION }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
-    const downloadExport = async (name: string): Promise<[string, string]> => {
-      const download = page.waitForEvent('download')
-      await page.getByRole('button', { name, exact: true }).click()
-      const file = await download
-      return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')]
+  })
+
+  test('compares two recordings of one mission, and finds where they diverge', async () => {
+    const record = (strategy: string, cluster = 'Heron'): Recording => {
+      const { header, entries } = play(missions['election']!, { seed: 9, level: 'L1', strategy }).recording
+      return { header: { ...header, cluster }, entries }
     }
-    const stem = fileStem('', ['round 1', eager.header.cluster])
-    expect(await downloadExport('The recording')).toEqual([`${stem}.jsonl`, encodeRecording(eager)])
-    for (const [name, format, file] of [
-      ['Table', 'csv', `${stem}.csv`],
-      ['ShiViz', 'shiviz', `${stem}-shiviz.log`],
-      ['Events', 'facts', `${stem}-facts.json`],
-    ] as const) {
-      const written = exportFormats[format].write(
-        { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
-        { key: null },
-      )
-      expect(await downloadExport(name)).toEqual([file, written.ok ? [...written.chunks].join('') : ''])
-    }
-    // The mission's client requests are not operations on objects.
-    await page.getByRole('button', { name: 'Elle', exact: true }).click()
-    await expect
-      .poll(() => page.getByRole('alert').innerText())
-      .toContain('act on no object, so Elle has nothing to check')
-    await page.keyboard.press('Escape')
-    await page.locator('dialog').waitFor({ state: 'detached' })
-  })
-
-  test('shows a damaged recording up to the damage and names the line', async () => {
-    const lines = encodeRecording(eager).split('\n')
-    lines[lines.length - 3] = 'scratched'
-    const page = await app.visit('/replay/')
-    await openFile(page, await file('damaged.jsonl', lines.join('\n')))
-    await page.getByText(`Line ${lines.length - 2} is damaged`).waitFor()
-    await page.locator('.story-step').waitFor()
-    await expect.poll(() => page.locator('.replay-name').getAttribute('data-digest-ok')).toBe('true')
-  })
-
-  test('reports a digest mismatch and the fact where it starts', async () => {
-    const page = await app.visit('/replay/')
-    await openFile(
-      page,
-      await file('forged.jsonl', encodeRecording({ header: { ...eager.header, seed: 8 }, entries: eager.entries })),
-    )
-    await page
-      .getByText('This replay differs from the recording at event 0 or soon after. Do not trust what follows.')
-      .waitFor()
-    await expect.poll(() => page.locator('.replay-name').getAttribute('data-digest-ok')).toBe('false')
-  })
-
-  test('rejects a file that is not a recording', async () => {
-    const page = await app.visit('/replay/')
-    await openFile(page, await file('letter.txt', '<script>alert(1)</script>'))
-    await page.getByText('This recording cannot be replayed.').waitFor()
-    expect(await page.locator('script:not([src], head > title + script)').count()).toBe(0)
+    const page = await open(record('good'))
+    await chooseFromMenu(page, texts.tools.compare)
+    const dialog = page.getByRole('dialog')
+    await dialog.locator('input[type="file"]').setInputFiles(asFile({ ...careless, entries: [] }))
+    await dialog.getByText(texts.compare.otherMission({ title: '' }).slice(0, -1)).waitFor()
+    await dialog.locator('input[type="file"]').setInputFiles(asFile(record('double-voter', 'Otter')))
+    await dialog.getByRole('row', { name: /^Safety safe [1-9]\d* violation/ }).waitFor()
+    expect(await dialog.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
+    await dialog.getByText(/^First decision that differs: A at /).waitFor()
+    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, ...EXTREME_VIEWPORTS])
+    expect(await findAxeViolations(page)).toEqual([])
   })
 })

@@ -54,22 +54,19 @@ function recordingInfoFor(id: string, viewer: RecordingViewer): RecordingInfo {
   }
 }
 
-/** Mocks the recordings API. If `viewer` is null, the metadata endpoint returns 404. */
-export async function mockRecordingsApi(
-  page: Page,
-  texts: { readonly [id: string]: string },
-  viewer: RecordingViewer | null,
-): Promise<void> {
-  await page.route('**/api/recordings/**', async route => {
-    const [, id = '', subresource] =
-      /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(route.request().url()).pathname) ?? []
-    const text = texts[id]
-    if (text === undefined || (subresource === 'about' && viewer === null))
-      await route.fulfill({
-        status: 404,
-        json: { code: 404, error: 'There is nothing here.', reason: { code: 'not-found' } },
-      })
-    else if (subresource === 'about' && viewer !== null) await route.fulfill({ json: recordingInfoFor(id, viewer) })
-    else await route.fulfill({ contentType: 'text/plain; charset=utf-8', body: text })
-  })
+type Recordings = ReturnType<typeof encodeClassRecordings>
+
+/** Answers a request to the recordings API. If `viewer` is null, there is no metadata. */
+export function mockResponse(url: string, texts: Recordings, viewer: RecordingViewer | null) {
+  const [, id = '', subresource] = /\/api\/recordings\/([^/]+)(?:\/(.+))?$/.exec(new URL(url).pathname) ?? []
+  const body = texts[id]
+  const headers = { 'content-type': 'application/json' }
+  if (body !== undefined && subresource !== 'about') return { body, headers: { 'content-type': 'text/plain' } }
+  if (body !== undefined && viewer !== null) return { body: JSON.stringify(recordingInfoFor(id, viewer)), headers }
+  return { body: JSON.stringify({ code: 404, error: '', reason: { code: 'not-found' } }), headers, status: 404 }
+}
+
+/** Mocks the recordings API in a browser. */
+export async function mockRecordingsApi(page: Page, texts: Recordings, viewer: RecordingViewer): Promise<void> {
+  await page.route('**/api/recordings/**', route => route.fulfill(mockResponse(route.request().url(), texts, viewer)))
 }

@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
+import { texts } from '#text/replay'
 
 /** Returns a recording in the form that a file input takes. */
-const asFile = (recording: Recording) => ({
+export const asFile = (recording: Recording) => ({
   name: 'round.jsonl',
   mimeType: 'text/plain',
   buffer: Buffer.from(encodeRecording(recording)),
@@ -34,7 +35,7 @@ export async function explore(page: Page, view: keyof typeof VIEWS = 'diagram'):
 }
 
 /** Chooses an item of one of the replay page's menus. */
-export async function chooseFromMenu(page: Page, item: string, menu = 'More'): Promise<void> {
+export async function chooseFromMenu(page: Page, item: string, menu: string = texts.tools.menu): Promise<void> {
   await page.getByRole('button', { name: menu, exact: true }).click()
   await page.getByRole('button', { name: item, exact: true }).click()
 }

@@ -1,0 +1,177 @@
+// How recordings get into and out of the replay page.
+
+import { gzipSync } from 'node:zlib'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { fileStem } from '#client/link/storage/document-name.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import { missions } from '#shared/missions/index.ts'
+import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import type { Recording, RecordingHeader } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
+import { SIM_VERSION } from '#shared/sim/simulation.ts'
+import { texts } from '#text/replay'
+import { replay } from '../../recordings.ts'
+import { expectOk } from '../../server/harness/classroom.ts'
+import { createShareLink, playedClass } from '../../server/harness/played-class.ts'
+import { memoryStore } from '../../server/store/memory.ts'
+import { aClass } from '../../server/store/samples.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { chooseFile, openReplay, openTool, showView } from './steps.ts'
+
+const mission = missions['election']!
+const store = memoryStore()
+let aheadMs = 0
+const site = setUpSite(() => ({ store, wallMs: () => Date.now() + aheadMs }))
+
+/** A round with a misconception, and so with violations. */
+let eager: Recording
+let replayed: ReplayResult
+beforeAll(() => {
+  eager = recordHeadlessRound(mission, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'default' })
+  replayed = replay(eager)
+})
+
+/** Stores the round under `id`, with changes to its header, and returns its path. */
+async function storeRound(id: string, changes: Partial<RecordingHeader> = {}): Promise<string> {
+  const place = { round: 1, cluster: 0 }
+  await store.createClass({ ...aClass(id), body: {} })
+  await store.createRecording({ ...place, recordingId: id, classId: id, header: { ...eager.header, ...changes } }, 1)
+  await store.append(
+    id,
+    1,
+    1,
+    eager.entries.map(body => ({ ...place, author: null, clientSeq: null, body })),
+  )
+  return `/replay/${id}`
+}
+
+const waitForDigest = (tab: Tab) => tab.find(`.replay-name[data-digest-ok="true"][data-digest="${replayed.digest}"]`)
+
+describe('a recording of an older mission version', () => {
+  const versions = {
+    recordedWith: texts.versions({ simulation: SIM_VERSION, mission: 0 }),
+    current: texts.versions({ simulation: SIM_VERSION, mission: mission.version }),
+  }
+  async function expectNoWhatIf(tab: Tab): Promise<void> {
+    await showView(tab, 'whatIf')
+    await tab.waitForText(texts.whatIf.otherVersion(versions))
+    expect(tab.all('.what-if')).toEqual([])
+  }
+
+  test('needs its stored facts if it diverges', async () => {
+    const tab = await site.visit(await storeRound('diverging', { missionVersion: 0, seed: 99 }))
+    await tab.waitForText(texts.failed.otherVersion)
+    await store.saveFacts('diverging', gzipSync(JSON.stringify(replayed.facts)))
+    await tab.reload()
+    await tab.waitForText(texts.fromCache(versions))
+    await waitForDigest(tab)
+    await tab.findByRole('region', { name: /Majority to lead/ })
+    await showView(tab, 'explore')
+    await tab.waitForText(texts.noState)
+    await expectNoWhatIf(tab)
+  })
+
+  test('has a story without a what-if if its digest matches', async () => {
+    const tab = await site.visit(await storeRound('alike', { missionVersion: 0 }))
+    await waitForDigest(tab)
+    await tab.find('.replay-story[aria-busy="false"] .story-step')
+    expect(tab.all('.replay-warnings')).toEqual([])
+    await tab.press('{End}')
+    await tab.find('.story-step[data-kind="harm"]')
+    await expectNoWhatIf(tab)
+  })
+})
+
+describe('the replay page', () => {
+  test('explains an unknown recording id, and offers to open a file', async () => {
+    const tab = await site.visit('/replay/nothing-here')
+    await tab.waitForText(texts.failed.unknown)
+    await chooseFile(tab, eager)
+    await waitForDigest(tab)
+  })
+
+  test('opens a share link until it expires', async () => {
+    const { recordings, opened } = await playedClass(site.url, 1, page => expectOk(page.command({ kind: 'pause' })))
+    const link = await createShareLink(site.url, recordings[0]!, opened.secret, { names: false, days: 1 })
+    const tab = await site.visit(`/replay/${link.body.id}`)
+    await tab.find('.replay-name[data-digest-ok="true"]')
+    aheadMs = 2 * 86_400_000
+    await tab.reload()
+    await tab.find('[role="alert"]', texts.links.expired)
+    expect(tab.all('button', texts.failed.again)).toEqual([])
+  })
+
+  test('shows a damaged recording up to the damage, and names the line', async () => {
+    const lines = encodeRecording(eager).split('\n').with(-3, 'scratched')
+    const tab = await openReplay(site, lines.join('\n'))
+    await tab.waitForText(texts.damaged({ damage: `Line ${lines.length - 2} is damaged` }))
+    await tab.find('.story-step')
+    await tab.find('.replay-name[data-digest-ok="true"]')
+  })
+
+  test('reports a digest mismatch and the fact where it starts', async () => {
+    const tab = await site.visit('/replay/')
+    await chooseFile(tab, { ...eager, header: { ...eager.header, seed: 8 } })
+    await tab.waitForText(texts.differs({ fact: 0 }))
+    await tab.find('.replay-name[data-digest-ok="false"]')
+  })
+
+  test('rejects a file that is not a recording', async () => {
+    const tab = await site.visit('/replay/')
+    await chooseFile(tab, '<script>alert(1)</script>')
+    await tab.waitForText(texts.failed.broken)
+    expect(tab.all('script')).toEqual([])
+  })
+
+  test('opens a gzip file, unless that unpacks to more than the limit', async () => {
+    const tab = await site.visit('/replay/')
+    await chooseFile(tab, new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))
+    await tab.find('[role="alert"]', texts.links.tooLarge({ megabytes: RECORDING_CHARS_MAX / 1_000_000 }))
+    await chooseFile(tab, new File([gzipSync(encodeRecording(eager))], 'round.jsonl.gz'))
+    await waitForDigest(tab)
+  })
+
+  test('exports the recording unchanged, and in each format for other tools', async () => {
+    const tab = await site.visit(await storeRound('exported'))
+    await openTool(tab, 'export')
+    const download = (name: string) =>
+      tab.download(name).then(async file => [file.name, Buffer.from(await file.arrayBuffer()).toString()])
+    const stem = fileStem('', ['round 1', eager.header.cluster])
+    expect(await download(texts.save.recording)).toEqual([`${stem}.jsonl`, encodeRecording(eager)])
+    for (const [format, suffix] of [
+      ['csv', '.csv'],
+      ['shiviz', '-shiviz.log'],
+      ['facts', '-facts.json'],
+    ] as const) {
+      const written = exportFormats[format].write({ ...replayed, header: eager.header }, { key: null })
+      expect(await download(texts.save.forms[format][0])).toEqual([
+        stem + suffix,
+        written.ok && [...written.chunks].join(''),
+      ])
+    }
+    await tab.click('button', texts.save.forms.elle[0])
+    await tab.find('[role="alert"]', 'Elle has nothing to check')
+    await tab.press('{Escape}')
+    await tab.waitForNone('dialog')
+  })
+
+  test.each([
+    ['share', texts.links.download],
+    ['export', texts.save.recording],
+  ] as const)('saves its bookmarks in the file of the %s dialog', async (tool, button) => {
+    const tab = await site.visit(await storeRound(tool))
+    await showView(tab, 'explore')
+    await tab.find('.playback')
+    await tab.press('{Home}m')
+    await tab.click('button', texts.scrub.moments)
+    await tab.fill(texts.moments.note({ clock: '00:00.0' }), 'Look here')
+    await tab.press('{Escape}')
+    await openTool(tab, tool)
+    const elsewhere = await openReplay(site, await tab.download(button))
+    await waitForDigest(elsewhere)
+    await showView(elsewhere, 'explore')
+    await elsewhere.findByLabelText(texts.scrub.markWithText({ clock: '00:00.0', text: 'Look here' }))
+  })
+})

@@ -1,0 +1,42 @@
+// Steps that the page tests of the replay and the report share.
+
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
+import { texts } from '#text/replay'
+import type { Site } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+
+/** Chooses a file, or one with this content, in the first file input within `scope`. */
+export async function chooseFile(tab: Tab, content: Recording | File | string, scope = ''): Promise<void> {
+  const file =
+    content instanceof File
+      ? content
+      : new File([typeof content === 'string' ? content : encodeRecording(content)], 'round.jsonl')
+  await tab.user.upload(await tab.find(`${scope} input[type="file"]`), file)
+}
+
+/** Opens a file on the replay page of a new profile, and waits for its story. */
+export async function openReplay(site: Site, content: Recording | File | string, hash = ''): Promise<Tab> {
+  const tab = await site.visit(`/replay${hash}`)
+  await chooseFile(tab, content)
+  await tab.find('.replay-story[aria-busy="false"]')
+  return tab
+}
+
+/** Opens a path in a profile that has saved the instructor's key. */
+export function visitAsInstructor(site: Site, opened: CreatedClass, path: string): Promise<Tab> {
+  const profile = site.newProfile()
+  profile.localStorage.setItem('netsplit-host-classes', JSON.stringify([{ ...opened, title: 'A class' }]))
+  return profile.visit(path)
+}
+
+export async function showView(tab: Tab, view: 'whatIf' | 'explore'): Promise<void> {
+  await tab.click('radio', texts.tabs[view], '.topbar')
+  // A focused tab would take the arrow keys.
+  tab.all(':focus')[0]?.blur()
+}
+
+export async function openTool(tab: Tab, tool: 'share' | 'export' | 'compare'): Promise<void> {
+  for (const name of [texts.tools.menu, texts.tools[tool]]) await tab.click('button', name)
+}

@@ -1,0 +1,192 @@
+import { beforeAll, describe, expect, test } from 'vitest'
+import { describeViolation } from '#shared/describe/facts.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { texts as playText } from '#text/play'
+import { texts } from '#text/replay'
+import { texts as sequenceText } from '#text/sequence'
+import { texts as storyText } from '#text/story'
+import { playAnnotatedRound, QUESTION } from '../../e2e/replay/annotated-round.ts'
+import { replay } from '../../recordings.ts'
+import { expectOk, startRound } from '../../server/harness/classroom.ts'
+import { httpRequest } from '../../server/harness/played-class.ts'
+import { analyse, sampleRound } from '../../shared/story/samples.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { openClass } from '../instructor/steps.ts'
+import { waitForDebrief } from '../student/steps.ts'
+import { chooseFile, openReplay, openTool, showView, visitAsInstructor } from './steps.ts'
+
+const site = setUpSite()
+
+describe('a replay with violations', () => {
+  const mission = missions['quorum-store']!
+  let recording: Recording
+  let analysis: ReturnType<typeof analyse>
+  beforeAll(() => {
+    recording = sampleRound(mission, 2, 'violation')
+    analysis = analyse(mission, recording)
+  })
+
+  test('leads through its steps to the questions and their futures, with Space alone', async () => {
+    const tab = await openReplay(site, recording)
+    for (const { sentence } of analysis.story.steps) {
+      await tab.find('.story-step-sentence', sentence)
+      await tab.press(' ')
+    }
+    for (const { text, premise } of analysis.story.questions) {
+      await tab.findByRole('radio', { name: text, checked: true })
+      await tab.find('.what-if-history[data-kind="what-if"]', premise)
+      await tab.press(' ')
+    }
+    await tab.waitForText(new RegExp(texts.whatIf.changed({ safe: 7, count: 50 }).replace('7', '\\d+')))
+  })
+
+  test.each(['link', 'menu'])('shows the cause that the %s names, with its witness one step further', async way => {
+    const causes = analysis.results.causes()
+    const index = causes.findIndex(({ violations }) => !violations.includes(analysis.story.cause!.effect))
+    const { effect } = causes[index]!
+    const tab = await openReplay(site, recording, way === 'link' ? `#violation=${effect.n}` : '')
+    if (way === 'menu') {
+      await tab.click('button', /^Cause \d/)
+      await tab.user.click(tab.all('.menu-items button')[index]!)
+    }
+    await tab.click('button', texts.story.witness)
+    await tab.find('dialog', describeViolation(effect, mission))
+  })
+
+  test("marks a student's node in a diagram that can also be read as text", async () => {
+    const tab = await openReplay(site, recording, '#decision=C.0')
+    await tab.find('.seq-drawing', sequenceText.you)
+    for (const name of [texts.figure.menu, texts.figure.text]) await tab.click('button', name)
+    await tab.find('.seq-sentences')
+  })
+
+  test('turns the page in Explore, and jumps to the next mistake', async () => {
+    const tab = await openReplay(site, recording, '#t=0')
+    await showView(tab, 'explore')
+    await tab.click('button', texts.explore.later)
+    await tab.waitForText('Page 2 of ')
+    await tab.click('button', texts.scrub.incident)
+    await tab.find('.seq-drawing', storyText.labels.mistake)
+  })
+})
+
+describe('Explore', () => {
+  let recording: Recording
+  beforeAll(() => {
+    recording = playAnnotatedRound()
+  })
+  const expectTime = (tab: Tab, ms: number) => tab.find('.playback time', formatClock(ms))
+  async function exploreAt(ms: number): Promise<Tab> {
+    const tab = await openReplay(site, recording, `#t=${ms}`)
+    await showView(tab, 'explore')
+    await expectTime(tab, ms)
+    return tab
+  }
+
+  test("shows a chosen node's events and what it knew", async () => {
+    const tab = await exploreAt(41_500)
+    await tab.select(texts.explore.node, 'B')
+    await tab.findByRole('region', { name: texts.explore.eventsAt({ node: 'B' }) })
+    expect(tab.getByRole('region', { name: texts.node.knew({ node: 'B' }) }).textContent).toContain('Term')
+  })
+
+  test("steps from the link's time with the arrows, and plays with Space", async () => {
+    const tab = await exploreAt(41_500)
+    const next = replay(recording).facts.find(({ atMs }) => atMs > 41_500)!
+    await tab.press('{ArrowRight}')
+    await expectTime(tab, next.atMs)
+    await tab.press(' ')
+    await tab.waitForNone('.playback time', formatClock(next.atMs))
+  })
+
+  test('jumps between questions and bookmarks, and lists the answers', async () => {
+    const tab = await exploreAt(0)
+    await tab.findByLabelText(texts.scrub.questionAsked({ clock: '00:20.0', question: QUESTION }))
+    for (const [key, ms] of [
+      [']', 20_000],
+      [']', 33_000],
+      ['{End}', 60_000],
+      ['[[', 33_000],
+    ] as const) {
+      await tab.press(key)
+      await expectTime(tab, ms)
+    }
+    await tab.click('button', texts.scrub.moments)
+    expect((await tab.findByRole('list', { name: QUESTION })).textContent).toContain(
+      texts.moments.sure({ percent: 90 }),
+    )
+  })
+
+  test('keeps a named bookmark across a reload, until its key removes it', async () => {
+    const tab = await exploreAt(0)
+    const clock = '01:00.0'
+    await tab.press('{End}m')
+    await tab.findByLabelText(texts.scrub.mark({ clock }))
+    await tab.click('button', texts.scrub.moments)
+    await tab.user.type(await tab.findByLabelText(texts.moments.note({ clock })), 'The end{Escape}')
+    await tab.reload()
+    await chooseFile(tab, recording)
+    await showView(tab, 'explore')
+    await tab.findByLabelText(texts.scrub.markWithText({ clock, text: 'The end' }))
+    await tab.press('{End}m')
+    await tab.waitForNone(`[aria-label^="${texts.scrub.mark({ clock })}"]`)
+  })
+})
+
+describe("a replay of a class's round", () => {
+  test('compares clusters that were given the same seed', async () => {
+    const { opened, instructor } = await openClass(site, 6)
+    await startRound(instructor, 3, false, { sameSeed: true })
+    for (const kind of ['pause', 'end'] as const) await expectOk(instructor.command({ kind }))
+    const { recordings } = await instructor.first('recordings')
+    const files = await Promise.all(recordings.map(({ id }) => httpRequest(site.url, `/api/recordings/${id}`)))
+    const seeds = files.map(({ text }) => /"seed":\d+/.exec(text)![0])
+    expect(seeds).toEqual([seeds[0], seeds[0]])
+    const tab = await visitAsInstructor(site, opened, `/replay/${recordings[0]?.id}`)
+    await openTool(tab, 'compare')
+    await tab.find('dialog', texts.compare.same)
+    await tab.user.click(await tab.find('.compare-list button'))
+    await tab.find('.compared-metrics')
+  })
+
+  test("shows a node's screen as its student saw it at the pause", async () => {
+    const parts = [
+      '.live-board .sr-only',
+      '.play-board > .sr-only',
+      '.situation-queue',
+      '.decision-card > :not(.sr-only)',
+      '.client-tally',
+    ]
+    const readScreen = (tab: Tab): string[][] => parts.map(part => tab.texts(`.play-screen ${part}`))
+    const { instructor, join, command } = await openClass(site)
+    const student = await join()
+    await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L2' })
+    await student.find('.play-screen')
+    student.isClockHeld = true
+    // The student is isolated, so that the card shows a decision.
+    await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null })
+    await site.clock.advance(5_000)
+    await command({ kind: 'pause' })
+    await student.waitForText(playText.stopped)
+    await student.advance(1_000)
+    await student.find('[data-option="suspect"]')
+    const live = readScreen(student)
+    expect(live).not.toContainEqual([])
+    student.isClockHeld = false
+    await command({ kind: 'end' })
+    await waitForDebrief(student)
+    await student.click('button', texts.title)
+    await expect.poll(() => student.profile.tabs[1]?.text()).toBeTruthy()
+    const tab = student.profile.tabs[1]!
+    await showView(tab, 'explore')
+    await tab.find('.replay-toolbar')
+    await tab.user.click(tab.all('.replay-toolbar [role="radio"]')[2]!)
+    await tab.press('{End}')
+    await expect.poll(() => readScreen(tab)).toEqual(live)
+    await tab.press('{Home}')
+    await expect.poll(() => readScreen(tab)[0]).not.toEqual(live[0])
+  })
+})

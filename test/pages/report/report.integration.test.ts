@@ -1,0 +1,246 @@
+import { beforeAll, describe, expect, test } from 'vitest'
+import { formatMoves } from '#shared/describe/results.ts'
+import { missions } from '#shared/missions/index.ts'
+import { aggregateMetrics } from '#shared/report/class-metrics.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { formatMetricValue } from '#shared/report/metric-rows.ts'
+import type { Report } from '#shared/report/report.ts'
+import type { RecordingViewer } from '#shared/wire/recording-info.ts'
+import { texts as betweenText } from '#text/between-rounds'
+import { texts as homeText } from '#text/class-home'
+import { texts as common } from '#text/common'
+import { texts as instructorText } from '#text/instructor'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as joinText } from '#text/join'
+import { texts as replayText } from '#text/replay'
+import { texts } from '#text/report'
+import { texts as metricText } from '#text/report-metrics'
+import { texts as resultText } from '#text/results'
+import { texts as sessionText } from '#text/session'
+import { texts as debriefText } from '#text/student-debrief'
+import { encodeClassRecordings, mockResponse, NAMES } from '../../e2e/replay/report-class.ts'
+import { replay } from '../../recordings.ts'
+import { startRound } from '../../server/harness/classroom.ts'
+import { readCsv } from '../../shared/export/csv-reader.ts'
+import { parseReplayable } from '../../shared/recording/parse-replayable.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { openClass, setAdvanced, showSection } from '../instructor/steps.ts'
+import { chooseFile, showView } from '../replay/steps.ts'
+import { waitForDebrief } from '../student/steps.ts'
+
+const site = setUpSite()
+const hrefOf = async (tab: Tab, name: string) => (await tab.findControl('link', name)).getAttribute('href')
+
+describe('the report page', () => {
+  const ada = NAMES['heron']!
+  let recordings: ReturnType<typeof encodeClassRecordings>
+  let heron: Report
+  const reportOn = (id: string) => buildReport(replay(parseReplayable(recordings[id]!)!), missions['election']!)
+  beforeAll(() => {
+    recordings = encodeClassRecordings()
+    heron = reportOn('heron')
+  })
+  const formatMs = (value: number | null = null): string => formatMetricValue({ value, unit: 'ms' })
+
+  async function openReport(viewer: RecordingViewer | null, served = recordings): Promise<Tab> {
+    const profile = site.newProfile()
+    profile.intercept = ({ url }) => {
+      const { body, ...init } = mockResponse(url, served, viewer)
+      return url.includes('/api/recordings/') ? new Response(body, init) : undefined
+    }
+    const tab = await profile.visit('/report/heron')
+    await tab.find('h1', 'Heron, round 2')
+    return tab
+  }
+  async function downloadSeats(tab: Tab): Promise<string> {
+    await tab.click('button', texts.csv)
+    return (await tab.download(metricText.tables.seats)).text()
+  }
+  const downloadJson = async (tab: Tab): Promise<unknown> => JSON.parse(await (await tab.download(texts.json)).text())
+
+  test("shows the instructor a cluster's metrics, violations and names", async () => {
+    const tab = await openReport('instructor')
+    const line = (label: string) => tab.all('.report-lines > div', label)[0]?.querySelector('dd')?.textContent
+    const { asked, answered, latencyMs } = heron.metrics.clients!
+    expect([line(metricText.lines.asked), line(metricText.lines.p99)]).toEqual([
+      String(asked),
+      formatMs(latencyMs['99']),
+    ])
+    await tab.find(`.report-stars [aria-label="${resultText.stars(heron.result!)}"]`)
+    await tab.find('.report-glance', resultText.availability(heron.result!.availability))
+    expect(tab.texts('.report-cause .chain li')).toEqual(
+      heron.causes.flatMap(({ chain }) => chain.map(({ sentence }) => expect.stringContaining(sentence))),
+    )
+    await tab.find('.report-table tr', /Without a leader.*met/)
+    expect(tab.all('.report-strip i')).toHaveLength(answered)
+    await tab.find(`[aria-label^="${texts.strip}"][aria-label*="p50: ${formatMs(latencyMs['50'])}"]`)
+    const { invariantName, fact, sentence } = heron.violations[0]!
+    expect(await hrefOf(tab, `${texts.watchIt}: ${invariantName}`)).toBe(`/replay/heron#violation=${fact}`)
+    await tab.user.click(await tab.findByText(resultText.consequences({ violations: 1 })))
+    await tab.find('.violation p', sentence)
+    expect(tab.texts('.report-name')).toEqual([ada, '', '', '', ''])
+  })
+
+  test("shows the instructor each node's report", async () => {
+    const tab = await openReport('instructor')
+    const { moves, mistakes } = heron.seats[0]!.quality!
+    await tab.click('button', texts.reportOf({ node: 'A' }))
+    await tab.find('main:focus h1', ada)
+    await tab.find('.decisions > p', formatMoves(moves))
+    expect([tab.all('.decisions li').length, tab.all('.report-seat .violation').length]).toEqual([mistakes.length, 1])
+    tab.getByRole('radio', { name: 'A' }).focus()
+    await tab.press('{ArrowRight}')
+    await tab.find('h1', 'B of Heron')
+    await tab.find('.decisions', texts.nobody)
+  })
+
+  test('exports the report as JSON, and CSV with names escaped as text', async () => {
+    const tab = await openReport('instructor')
+    const seats = heron.seats.map(seat => ({ name: seat.node === 'A' ? ada : null, ...seat }))
+    expect(await downloadJson(tab)).toEqual(JSON.parse(JSON.stringify({ ...heron, seats })))
+    expect(readCsv(await downloadSeats(tab)).map(row => row.slice(0, 3))).toContainEqual(['Heron', 'A', `'${ada}`])
+  })
+
+  test('shows a student only their own seat', async () => {
+    const tab = await openReport('student')
+    await tab.waitForText(texts.ownOnly)
+    expect(tab.texts('.report-name')).toEqual([ada])
+    expect(tab.texts('.report-seats tbody tr')).toEqual([expect.stringContaining(texts.own)])
+    await tab.findControl('button', texts.mine, '.is-own')
+    expect(tab.texts(`[aria-label="${texts.views}"] [role="radio"]`)).toEqual([texts.cluster, 'A'])
+    await tab.find('.report-glance', 'moves right')
+    expect(await downloadJson(tab)).toMatchObject({ seats: [{ node: 'A' }] })
+  })
+
+  test.each(['anyone', null] as const)('shows no names and no class view to the viewer %s', async viewer => {
+    const tab = await openReport(viewer)
+    expect([...tab.all('.report-name, .is-own'), ...tab.all('[role="radio"]', texts.wholeClass.open)]).toEqual([])
+    expect(tab.body.innerHTML + (await downloadSeats(tab))).not.toContain('HYPERLINK')
+  })
+
+  test('shows the whole class with combined percentiles', async () => {
+    const tab = await openReport('instructor')
+    const { latencyMs } = aggregateMetrics(Object.keys(NAMES).map(reportOn)).clients!
+    await tab.click('radio', texts.wholeClass.open)
+    await expect.poll(() => tab.texts('.report-class tbody th')).toEqual(['Heron', 'Osprey', 'Plover'])
+    expect(tab.texts('.report-class tfoot td').slice(2, 6)).toEqual(
+      (['50', '95', '99', '99.9'] as const).map(percent => formatMs(latencyMs[percent])),
+    )
+    expect(tab.texts('.report-name')).toEqual(Object.values(NAMES))
+  })
+
+  test('names a cluster that fails to load', async () => {
+    const { osprey: _lost, ...rest } = recordings
+    const tab = await openReport('instructor', rest)
+    await tab.click('radio', texts.wholeClass.open)
+    await tab.waitForText(texts.wholeClass.failed({ name: 'Osprey', errorText: '' }))
+    await expect.poll(() => tab.texts('.report-class tbody th')).toEqual(['Heron', 'Plover'])
+  })
+
+  test('reports on a local file, and explains an unknown id and a file that is not a recording', async () => {
+    const tab = await site.visit('/report/none')
+    await tab.waitForText(replayText.failed.unknown)
+    await tab.goto('/report')
+    await chooseFile(tab, 'no recording')
+    await tab.find('[role="alert"]', replayText.failed.broken)
+    await chooseFile(tab, recordings['osprey']!)
+    await tab.find('h1', 'Osprey, round 2')
+    expect(tab.queryAllByRole('link')).toEqual([])
+  })
+})
+
+describe("a class's finished round", () => {
+  const first = { cluster: 'Heron', n: 1 }
+
+  /** Plays a round with one student, and calls `during` while it is paused. `step` lets some time pass. */
+  async function playRound(during?: (view: Tab, step: () => Promise<void>) => Promise<void>) {
+    const created = await openClass(site)
+    const [student, view] = [await created.join(), await created.openView()]
+    await startRound(created.instructor)
+    await created.command({ kind: 'pause' })
+    await during?.(view, async () => {
+      await created.command({ kind: 'resume' })
+      await site.clock.advance(500)
+      await created.command({ kind: 'pause' })
+    })
+    await created.command({ kind: 'end' })
+    const { recordings } = await created.instructor.first('recordings')
+    return { ...created, student, view, id: recordings[0]!.id }
+  }
+  async function openDetails(student: Tab): Promise<void> {
+    await waitForDebrief(student)
+    await student.user.click(await student.find('.debrief-more'))
+  }
+  /** Waits for a link to a past round. It expands the class home's lists of clusters whenever they are collapsed. */
+  const pastHrefOf = (tab: Tab, name: string) =>
+    tab.waitFor(() => {
+      for (const button of tab.all('.past-round [aria-expanded="false"]')) button.click()
+      return tab.getByRole('link', { name }).getAttribute('href')
+    })
+
+  test("has the instructor's bookmarks in its replay", async () => {
+    const countOf = (tab: Tab, label: string) => expect.poll(() => tab.all(`[aria-label^="${label}"]`).length)
+    const { id } = await playRound(async (view, step) => {
+      await view.find('.stage-label')
+      await showSection(view, 'faults')
+      const ways = [() => view.press('k'), () => view.click('button', instructorText.plans.markLong)]
+      for (const [index, mark] of ways.entries()) {
+        await mark()
+        await countOf(view, instructorText.plans.marked({ clock: '' })).toBe(index + 1)
+        await step()
+      }
+    })
+    const tab = await site.visit(`/replay/${id}`)
+    await showView(tab, 'explore')
+    await countOf(tab, replayText.scrub.mark({ clock: '' })).toBe(2)
+  })
+
+  test('is linked from both debriefs, the lobby and the class home', async () => {
+    const { id, student, view } = await playRound()
+    await openDetails(student)
+    expect(await hrefOf(student, debriefText.inClass.report)).toBe(`/report/${id}#own`)
+    await view.find('.between-rounds')
+    await setAdvanced(view)
+    await view.click('radio', betweenText.drawer.sections.results)
+    await view.find(`.debrief-metrics a[href="/report/${id}"]`)
+    const report = await site.visit(`/report/${id}`)
+    await expect.poll(() => report.texts('.report-seats tbody td:nth-child(2)').join()).toBe('student,bot,bot,bot,bot')
+
+    await view.click('radio', betweenText.drawer.sections.round)
+    await view.click('button', sessionText.next.brief)
+    await view.find('.frame-next', sessionText.next.start)
+    await view.click('button', sessionText.next.back)
+    await view.find('.instructor-lobby')
+    expect(await hrefOf(student, common.rounds.reportOf(first))).toBe(`/report/${id}`)
+    await view.click('button', frameText.home)
+    expect(await pastHrefOf(view, common.rounds.replayOf(first))).toBe(`/replay/${id}`)
+    await view.click('button', homeText.backToClass)
+    await view.find('.instructor-lobby')
+  })
+
+  test('is linked from the next debrief and from the closed class, also after a reload', async () => {
+    const { id, code, student, view, command } = await playRound()
+    await command({ kind: 'brief' }, { kind: 'start', chaos: false }, { kind: 'pause' })
+    await student.find('.play-screen')
+    await command({ kind: 'end' })
+    await openDetails(student)
+    expect(await hrefOf(student, common.rounds.reportOf(first))).toBe(`/report/${id}`)
+    await view.click('button', frameText.home)
+    await view.find('.past-lessons')
+    await view.user.click(await view.find('.topbar .menu > button'))
+    for (const name of [instructorText.bar.close, instructorText.bar.reallyClose]) await view.click('button', name)
+    for (const tab of [view, student, view, student]) {
+      await tab.find('h1, h2', instructorText.link.over)
+      expect(await pastHrefOf(tab, common.rounds.reportOf(first))).toBe(`/report/${id}`)
+      await pastHrefOf(tab, common.rounds.replayOf({ ...first, n: 2 }))
+      await tab.reload()
+    }
+    await student.goto(`/?code=${code}`)
+    await student.click('link', joinText.ownRounds)
+    await student.click('link', common.rounds.reportOf(first))
+    const own = student.profile.tabs[1]!
+    await own.find('h1', 'Heron, round 1')
+    expect(own.all('.report-seats tbody tr')).toHaveLength(1)
+  })
+})
