@@ -31,9 +31,9 @@ export const seedsUpTo = (count: number, regressionSeeds: readonly number[] = []
   ...Array.from({ length: count }, (_, index) => index + 1),
 ]
 
-/**
- * Returns fast-check parameters: a fixed seed in both tiers, so that failures reproduce, and a random one in the
- * soak, which prints the seed on failure.
- */
+/** The seed that `npm run soak` has drawn, or was given with `--seed`. */
+export const SOAK_SEED = Number(process.env['SOAK_SEED'] ?? 1)
+
+/** Returns fast-check parameters: a fixed seed in both tiers, and `SOAK_SEED` in the soak. */
 export const propertyRuns = (count: CountByTier): { numRuns: number; seed?: number } =>
-  import.meta.env.MODE === 'soak' ? { numRuns: count.soak } : { numRuns: sampleSize(count), seed: 1 }
+  import.meta.env.MODE === 'soak' ? { numRuns: count.soak, seed: SOAK_SEED } : { numRuns: sampleSize(count), seed: 1 }
