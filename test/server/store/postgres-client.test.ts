@@ -14,8 +14,8 @@ const errorOf = (code: string, message = 'failed') => Object.assign(new Database
 
 beforeEach(() => {
   vi.stubEnv('PGSSLMODE', '')
-  vi.spyOn(Client.prototype, 'connect').mockImplementation(async () => {})
-  vi.spyOn(Client.prototype, 'end').mockImplementation(async () => {})
+  vi.spyOn(Client.prototype, 'connect').mockResolvedValue(undefined)
+  vi.spyOn(Client.prototype, 'end').mockResolvedValue(undefined)
   closeLater(() => vi.restoreAllMocks().unstubAllEnvs())
 })
 
@@ -62,6 +62,7 @@ describe('the PostgreSQL store', () => {
     let statements: string[] | null = null
     const settings = { majorVersion: 16, encoding: 'UTF8', schema: 'public', isReadable: true, version: SCHEMA_VERSION }
     let isPreparing = false
+    // oxlint-disable-next-line typescript/no-misused-promises -- The spy is typed as the overload with a callback.
     vi.spyOn(Client.prototype, 'query').mockImplementation(async (text: string, values: unknown) => {
       statements?.push(`${text} ${JSON.stringify(values)}`)
       if (text === 'COMMIT') return { command: statements === null || isPreparing ? text : commit() }

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { FakePage } from '../../harness/session.ts'
+import type { FakePage } from '../../harness/session.ts'
 import { holdNext } from '../../store/hold.ts'
 import { openSmallClass, OVERLOADED } from '../small-class.ts'
 
