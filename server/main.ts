@@ -13,6 +13,7 @@ import { describeLocalFolder } from './store/default-folder.ts'
 import { describeLocation, findVolatileStorage, locationFromEnvironment } from './store/location.ts'
 import { StoreError } from './store/types.ts'
 import { isReservedPath } from './http/site/pages.ts'
+import { isTimeoutScaleValid, TIMEOUT_SCALE_RANGE } from './infra/timeouts.ts'
 
 const EXIT_SETTINGS = 2
 const PORT_MAX = 65_535
@@ -138,6 +139,8 @@ const basePath = parseBasePath(process.env['BASE_PATH'])
 const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
 const location = locationFromEnvironment()
 const cluster = parseCluster(process.env['REDIS_URL'], process.env['SERVER_NAME'])
+if (!isTimeoutScaleValid)
+  fail(`TIMEOUT_SCALE must be a number from ${TIMEOUT_SCALE_RANGE.min} to ${TIMEOUT_SCALE_RANGE.max}.`)
 
 try {
   const running = await startServer({

@@ -22,9 +22,10 @@ import { ReplayPool } from './work/replay/pool.ts'
 import { systemClock } from './infra/clock.ts'
 import type { Clock } from './infra/clock.ts'
 import { ResultBackfill } from './work/result-backfill.ts'
+import { scaleTimeout } from './infra/timeouts.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
-const GRACE_PERIOD_MS = 10_000
+const GRACE_PERIOD_MS = scaleTimeout(10_000)
 const REQUEST_TIMEOUT_MS = 20_000
 /**
  * How often Node checks for timed-out requests. With the default of 30 s, an attacker could hold thousands of

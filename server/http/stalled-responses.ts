@@ -1,8 +1,9 @@
 import type { Socket } from 'node:net'
 import type { RequestHandler } from 'express'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 /** Inactivity timeout for a response that the browser does not read, in ms. */
-const STALLED_MS_MAX = 20_000
+const STALLED_MS_MAX = scaleTimeout(20_000)
 /**
  * Maximum number of concurrent requests per connection. Browsers do not pipeline requests, but the next one may arrive
  * just before the previous response is closed on the server.

@@ -8,8 +8,9 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import type { ServerCluster } from './server-cluster.ts'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
-const POLL_INTERVAL_MS = 1_000
+const POLL_INTERVAL_MS = scaleTimeout(1_000)
 /**
  * The number of intervals without an answer after which a server leaves its cluster. It would otherwise pass every
  * health check, and keep classes that it cannot serve. There is time to replace one dead connection first.

@@ -26,6 +26,7 @@ import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { ClassRoomOptions } from '../ownership/restore.ts'
 import type { Page } from '../round/page.ts'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 const parseMessage = createMessageParser(missions)
 
@@ -47,7 +48,7 @@ const EXCESS_MAX = 200
  */
 const UNREAD_BYTES_MAX = { instructor: 16 * 1024 * 1024, student: 1024 * 1024 } as const
 /** Time limit for a browser to acknowledge the join. Until it does, Colyseus buffers all messages to it. */
-const JOIN_ACK_TIMEOUT_MS = 10_000
+const JOIN_ACK_TIMEOUT_MS = scaleTimeout(10_000)
 /** WebSocket close code that tells the browser to reconnect. */
 const RECONNECT_CODE = 4010
 /** WebSocket close code for a message that is too big (RFC 6455, section 7.4.1). */

@@ -13,20 +13,21 @@ import { TokenBucket } from '../infra/token-bucket.ts'
 import { connectionsGauge } from '../infra/metrics.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 /** Interval between heartbeat pings on each connection. */
-const PING_MS = 3_000
+const PING_MS = scaleTimeout(3_000)
 /**
  * Each interval varies by up to this much. Pings that fall due during a stall of the server are sent together, and
  * would otherwise stay together for good.
  */
-const PING_JITTER_MS = 100
+const PING_JITTER_MS = scaleTimeout(100)
 /** Length of a ping's nonce. A UUID's first eight characters are all random, and Node generates UUIDs in batches. */
 const NONCE_LENGTH = 8
 /** The number of unanswered pings after which a connection is considered dead. */
 const UNANSWERED_MAX = 2
 /** Time limit for the closing handshake. Until it ends, the connection's send buffer stays in memory. */
-const CLOSE_MS = 5_000
+const CLOSE_MS = scaleTimeout(5_000)
 /** Burst size and rate of tolerated pings and unsolicited pongs from a peer. Browsers send neither. */
 const UNSOLICITED_BURST = 20
 const UNSOLICITED_PER_SECOND = 2

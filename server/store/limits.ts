@@ -7,24 +7,6 @@ export const PENDING_BYTES_MAX = 32 * 1024 * 1024
 /** How long SQLite waits for a file lock held by another program, such as a backup. */
 export const BUSY_TIMEOUT_MS = 2_000
 
-/** Timeout for connecting to PostgreSQL. */
-export const CONNECT_TIMEOUT_MS = 5_000
-
-/** PostgreSQL's timeout for one statement, including waits for other servers' locks. */
-export const STATEMENT_TIMEOUT_MS = 10_000
-
-/**
- * The same for lookups, which wait for no class. It is short so that a dead connection is replaced before the server
- * concludes that it has lost the database.
- */
-export const SHORT_STATEMENT_TIMEOUT_MS = 1_000
-
-/**
- * Time after which PostgreSQL aborts an idle transaction, so that a stalled server cannot hold the locks on its
- * classes.
- */
-export const IDLE_TRANSACTION_TIMEOUT_MS = 3_000
-
 /**
  * Batch sizes for deleting a class: first its recordings, then its records. Running rounds share the disk and tolerate
  * a delay of about 300 ms.

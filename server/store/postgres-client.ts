@@ -10,14 +10,32 @@ import { join } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { Client, DatabaseError, escapeLiteral } from 'pg'
 import type { ClientConfig } from 'pg'
-import { CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS } from './limits.ts'
 import { splitDatabaseUrl } from './location.ts'
 import { StoreError } from './types.ts'
+import { scaleTimeout } from '../infra/timeouts.ts'
+
+/** Timeout for connecting to PostgreSQL. */
+const CONNECT_TIMEOUT_MS = 5_000
+
+/** PostgreSQL's timeout for one statement, including waits for other servers' locks. */
+export const STATEMENT_TIMEOUT_MS = 10_000
+
+/**
+ * The same for lookups, which wait for no class. It is short so that a dead connection is replaced before the server
+ * concludes that it has lost the database.
+ */
+export const SHORT_STATEMENT_TIMEOUT_MS = scaleTimeout(1_000)
+
+/**
+ * Time after which PostgreSQL aborts an idle transaction, so that a stalled server cannot hold the locks on its
+ * classes.
+ */
+export const IDLE_TRANSACTION_TIMEOUT_MS = scaleTimeout(3_000)
 
 /** The type OID of BIGINT, which `pg` returns as a string by default. No stored number exceeds 2^53. */
 const BIGINT = 20
 /** How much longer than the statement timeout the client waits before it considers the connection dead. */
-const REPLY_MARGIN_MS = 2_000
+const REPLY_MARGIN_MS = scaleTimeout(2_000)
 const DISK_FULL = '53100'
 const WRONG_PASSWORD = '28P01'
 /** The SQLSTATE of a rejection by `pg_hba.conf`, which may depend on whether the connection is encrypted. */

@@ -7,15 +7,20 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { logger } from '../infra/logger.ts'
-import { IDLE_TRANSACTION_TIMEOUT_MS, SHORT_STATEMENT_TIMEOUT_MS } from './limits.ts'
-import { connectPostgres, toStorageFailure } from './postgres-client.ts'
+import {
+  connectPostgres,
+  IDLE_TRANSACTION_TIMEOUT_MS,
+  SHORT_STATEMENT_TIMEOUT_MS,
+  toStorageFailure,
+} from './postgres-client.ts'
 import type { PostgresClient } from './postgres-client.ts'
 import { StoreError } from './types.ts'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 /** An arbitrary number, and the id of a table, so that installations in different schemas have different locks. */
 const LOCK_KEY = `${0x6e657473}, 'netsplit_schema'::regclass::oid::int`
 /** Interval of the statements that keep the transaction from timing out, and of attempts to regain the lock. */
-const REFRESH_MS = 500
+const REFRESH_MS = scaleTimeout(500)
 /** Longest wait for the lock at startup. That of a server whose machine has crashed ends sooner. */
 const WAIT_MS_MAX = IDLE_TRANSACTION_TIMEOUT_MS + 2 * REFRESH_MS
 

@@ -16,9 +16,14 @@ import { toFailedOutcome } from './calls.ts'
 import type { StoreCall, StoreCallOutcome } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
 import type { CommitCounts, GroupCommitter, StoreBackend } from './group-commit.ts'
-import { IDLE_TRANSACTION_TIMEOUT_MS, SHORT_STATEMENT_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
 import { storeErrors } from './errors.ts'
-import { connectPostgres, toStorageFailure } from './postgres-client.ts'
+import {
+  connectPostgres,
+  IDLE_TRANSACTION_TIMEOUT_MS,
+  SHORT_STATEMENT_TIMEOUT_MS,
+  STATEMENT_TIMEOUT_MS,
+  toStorageFailure,
+} from './postgres-client.ts'
 import type { PostgresClient } from './postgres-client.ts'
 import { checkTables, prepareSchema, runSqlProgram } from './postgres-schema.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'

@@ -19,6 +19,7 @@ import { formatCount, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { dataOption, refuseUnknownCommand } from '../options.ts'
 import { UsageError } from '../usage.ts'
+import { scaleTimeout } from '../../infra/timeouts.ts'
 
 const HELP_NOTES = `
 The server may be running. A round in progress is paused by new-key and
@@ -74,7 +75,7 @@ export const defineClasses: CommandDefinition = (command, finish) => {
 }
 
 /** A server checks the epochs of its classes every second. The rest is margin. */
-const SERVER_NOTICES_MS = 2_000
+const SERVER_NOTICES_MS = scaleTimeout(2_000)
 
 const bodySchema = z.object({ title: z.string(), phase: z.string(), students: z.array(z.unknown()) })
 
