@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { nextMessage } from '../bench/server-process.ts'
 
@@ -40,6 +40,13 @@ export class Bystanders {
     return response
   }
 
+  /** Waits until every ping so far has been answered. Throws if one never is. */
+  async waitUntilServed(): Promise<void> {
+    const response = nextMessage<boolean>(this.#child)
+    this.#child.send('probe')
+    if (!(await response)) throw new Error('another class gets no answers')
+  }
+
   leave(): void {
     this.#child.kill()
   }
@@ -74,7 +81,13 @@ async function play(url: string): Promise<void> {
     }, PING_INTERVAL_MS)
   }
   process.on('disconnect', () => process.exit())
-  process.on('message', () => {
+  process.on('message', request => {
+    if (request === 'probe') {
+      const keys = [...pendingPings.keys()]
+      return void until('the answers', () => keys.every(key => !pendingPings.has(key)))
+        .catch(() => false)
+        .then(isServed => process.send?.(isServed))
+    }
     const nowMs = performance.now()
     const sorted = [...latencies, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
     latencies = []

@@ -1,7 +1,9 @@
-import type { Attack } from './attack.ts'
+import { assertBlocked } from './attack.ts'
+import type { Attack, AttackContext } from './attack.ts'
 import { Bystanders } from './bystanders.ts'
 import type { BystanderStats } from './bystanders.ts'
 import { TargetServer } from './target-server.ts'
+import type { TargetOptions } from './target-server.ts'
 
 /** The result of an attack. */
 export interface AttackOutcome {
@@ -21,72 +23,83 @@ const BYSTANDER_LATENCY_MS_MAX = 2_500
  */
 const CLASSES_PER_SERVER = 40
 
+export interface HarnessOptions {
+  /** The number of frames to fuzz. */
+  frames: number
+  /** Whether loads have their full size, and limits on time are checked. */
+  measuresSpeed: boolean
+  /** Environment variables of every server. */
+  settings?: NodeJS.ProcessEnv
+}
+
 /** A server with a bystander class, against which attacks run one at a time. */
 export class AttackHarness {
-  #target: TargetServer
-  #bystanders: Bystanders
-  private constructor(target: TargetServer, bystanders: Bystanders) {
-    this.#target = target
-    this.#bystanders = bystanders
-  }
+  readonly #options: HarnessOptions
+  #running: { target: TargetServer; bystanders: Bystanders } | null = null
 
-  static async open(): Promise<AttackHarness> {
-    const target = await TargetServer.start()
-    return new AttackHarness(target, await Bystanders.join(target.url))
+  constructor(options: HarnessOptions) {
+    this.#options = options
   }
 
   /**
    * Runs an attack. It counts as blocked only if it throws nothing, the server still responds, and the bystanders are
    * unaffected. An error in the attack becomes the outcome's `summary`.
    */
-  async run(attack: Attack, frames: number): Promise<AttackOutcome> {
-    if (this.#target.openedClassCount >= CLASSES_PER_SERVER) await this.#restart()
+  async run(attack: Attack): Promise<AttackOutcome> {
+    const { frames, measuresSpeed } = this.#options
+    const { target, bystanders } = (this.#running ??= await this.#open())
     const extraServers: TargetServer[] = []
-    const startServer = async (folder?: string, heapMb?: number): Promise<TargetServer> => {
-      const server = await TargetServer.start(folder, heapMb)
-      extraServers.push(server)
-      return server
+    const context: AttackContext = {
+      target,
+      frames,
+      startServer: async options => {
+        const server = await this.#startServer(options)
+        extraServers.push(server)
+        return server
+      },
+      loadSize: sizes => (measuresSpeed ? sizes.measured : sizes.test),
+      assertFast: (isFast, failureMessage) => assertBlocked(isFast || !measuresSpeed, failureMessage),
     }
+    await bystanders.collectStats()
+    let stats: BystanderStats | undefined
+    let isBlocked = false
     try {
-      await this.#bystanders.collectStats()
-      let summary = ''
-      let isBlocked = true
-      try {
-        summary = await attack.run({ target: this.#target, startServer, frames })
-        await this.#target.health()
-      } catch (error) {
-        isBlocked = false
-        summary = error instanceof Error ? error.message : String(error)
-      }
-      const bystanders = await this.#bystanders.collectStats()
-      if (isBlocked && bystanders.disconnected > 0)
-        return {
-          isBlocked: false,
-          summary: `${bystanders.disconnected} pages of another class lost their line`,
-          bystanders,
-        }
-      if (isBlocked && bystanders.latencyMsMax > BYSTANDER_LATENCY_MS_MAX)
-        return {
-          isBlocked: false,
-          summary: `another class waited ${bystanders.latencyMsMax.toFixed(0)} ms for an answer`,
-          bystanders,
-        }
-      if (!isBlocked) await this.#restart()
-      return { isBlocked, summary, bystanders }
+      const summary = await attack.run(context)
+      await target.health()
+      stats = await bystanders.collectStats()
+      const { disconnected, latencyMsMax } = stats
+      assertBlocked(disconnected === 0, `${disconnected} pages of another class lost their connection`)
+      context.assertFast(
+        latencyMsMax <= BYSTANDER_LATENCY_MS_MAX,
+        `another class waited ${latencyMsMax.toFixed(0)} ms for an answer`,
+      )
+      await bystanders.waitUntilServed()
+      isBlocked = true
+      return { isBlocked, summary, bystanders: stats }
+    } catch (error) {
+      const summary = error instanceof Error ? error.message : String(error)
+      return { isBlocked, summary, bystanders: stats ?? (await bystanders.collectStats()) }
     } finally {
-      for (const server of extraServers) await server.stop()
+      // A later server may be using the folder of an earlier one.
+      for (const server of extraServers.toReversed()) await server.stop()
+      // After a successful attack, the server's state is unknown.
+      if (!isBlocked || target.openedClassCount >= CLASSES_PER_SERVER) await this.close()
     }
   }
 
-  /** Replaces the server and its bystanders. After a successful attack, the old server's state is unknown. */
-  async #restart(): Promise<void> {
-    await this.close()
-    this.#target = await TargetServer.start()
-    this.#bystanders = await Bystanders.join(this.#target.url)
+  #startServer(options: TargetOptions = {}): Promise<TargetServer> {
+    return TargetServer.start({ ...options, settings: { ...this.#options.settings, ...options.settings } })
   }
 
+  async #open(): Promise<{ target: TargetServer; bystanders: Bystanders }> {
+    const target = await this.#startServer()
+    return { target, bystanders: await Bystanders.join(target.url) }
+  }
+
+  /** Stops the server and its bystanders. The next attack starts new ones. */
   async close(): Promise<void> {
-    this.#bystanders.leave()
-    await this.#target.stop()
+    this.#running?.bystanders.leave()
+    await this.#running?.target.stop()
+    this.#running = null
   }
 }

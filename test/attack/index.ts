@@ -72,8 +72,8 @@ import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
 import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
 
 /**
- * The registry of attacks, one per file. `npm run attack` runs them in this order, and `npm test` runs all but the slow
- * ones.
+ * The registry of attacks, one per file. `npm run attack` runs them in this order, and the integration tier runs all
+ * but the slow ones.
  */
 export const attacks: { readonly [name: string]: Attack } = {
   commands,

@@ -29,7 +29,7 @@ function parseArgs(args: readonly string[]): { names: string[]; frames: number }
 }
 
 const { names, frames } = parseArgs(process.argv.slice(2))
-const harness = await AttackHarness.open()
+const harness = new AttackHarness({ frames, measuresSpeed: true })
 const rows: string[][] = []
 let succeeded = 0
 try {
@@ -37,7 +37,7 @@ try {
     const attack = attacks[name]
     if (attack === undefined) continue
     process.stderr.write(`${name} ...\n`)
-    const { isBlocked, summary, bystanders } = await harness.run(attack, frames)
+    const { isBlocked, summary, bystanders } = await harness.run(attack)
     if (!isBlocked) succeeded++
     rows.push([
       attack.description,

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { serverFlags } from '../tools/built-program.ts'
+import { BUILT_PROGRAM, serverFlags } from '../tools/built-program.ts'
 import { until } from '../server/harness/classroom.ts'
 import type { ProcessStats } from './probe.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
@@ -12,8 +12,19 @@ import { REPO_ROOT } from '../tools/repo-root.ts'
 const MAIN = join(REPO_ROOT, 'server/main.ts')
 const PROBE = new URL('./probe.ts', import.meta.url).href
 /** A server that does not respond within this time counts as hung. */
-const RESPONSE_TIMEOUT_MS = 10_000
-const START_MS_MAX = 60_000
+const RESPONSE_TIMEOUT_MS = 60_000
+const SHUTDOWN_MS_MAX = 10_000
+
+export interface TargetOptions {
+  /** An existing data directory. Default: a new one, which `stop` deletes. */
+  folder?: string
+  /** Default: Node's own limit on the heap. */
+  heapMb?: number
+  /** Environment variables. */
+  settings?: NodeJS.ProcessEnv
+  /** Without limits on messages, an attack can send an hour's traffic in seconds. Default: true. */
+  hasRateLimits?: boolean
+}
 
 /** The production server, in a child process on a free local port, with a temporary data directory. */
 export class TargetServer {
@@ -37,15 +48,17 @@ export class TargetServer {
     this.#isFolderExternal = isFolderExternal
   }
 
-  /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. `settings` are variables. */
-  static async start(
-    existingFolder?: string,
-    heapMb?: number,
-    settings: NodeJS.ProcessEnv = {},
-  ): Promise<TargetServer> {
+  /** Starts a server and waits until it is ready. */
+  static async start({
+    folder: existingFolder,
+    heapMb,
+    settings,
+    hasRateLimits = true,
+  }: TargetOptions = {}): Promise<TargetServer> {
     const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
-    const child = fork(MAIN, [], {
+    // The built program starts sooner, but the probe can change only the sources.
+    const child = fork(hasRateLimits ? BUILT_PROGRAM : MAIN, ['serve'], {
       execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       // The test runner sets a quieter level, but the attacks read the log as production writes it.
@@ -56,8 +69,19 @@ export class TargetServer {
       stream?.setEncoding('utf8').on('data', (chunk: string) => {
         output += chunk
       })
-    const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(output)?.[1], START_MS_MAX)
-    return new TargetServer(child, () => output, `http://127.0.0.1:${port}`, folder, existingFolder !== undefined)
+    const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(output)?.[1])
+    const server = new TargetServer(
+      child,
+      () => output,
+      `http://127.0.0.1:${port}`,
+      folder,
+      existingFolder !== undefined,
+    )
+    if (!hasRateLimits) {
+      child.send('lift rate limits')
+      await server.health()
+    }
+    return server
   }
 
   /** Everything written to stdout and stderr so far. */
@@ -88,18 +112,12 @@ export class TargetServer {
     }
   }
 
-  /** Disables rate limits, so that an attack can send an hour's traffic in seconds. Do not use on the shared server. */
-  async liftRateLimits(): Promise<void> {
-    this.#child.send('lift rate limits')
-    await this.health()
-  }
-
   /** Stops the process, with SIGKILL if necessary. Leaves the data for another server to use. */
   async end(): Promise<void> {
     if (!this.alive) return
     const ended = once(this.#child, 'exit')
     this.#child.kill('SIGTERM')
-    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), RESPONSE_TIMEOUT_MS)
+    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), SHUTDOWN_MS_MAX)
     await ended
     clearTimeout(killTimer)
   }

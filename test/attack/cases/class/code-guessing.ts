@@ -45,7 +45,7 @@ export const codeGuessing: Attack = {
     await first.end()
 
     // On a server that has no class from this address, a valid code must be indistinguishable from an invalid one.
-    const second = await startServer(first.folder)
+    const second = await startServer({ folder: first.folder })
     await guessUntilLimited(second.url)
     const probe = async (classCode: string): Promise<string> => {
       const lookup = await fetch(`${second.url}/api/classes/${classCode}`)

@@ -3,18 +3,20 @@ import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import { createTestClass, expectOk } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawSocket } from '../../raw-socket.ts'
+import { assertBlocked } from '../../attack.ts'
 
 /** A class of the maximum size runs at ten times normal speed, while its instructor pages resync at the rate limit. */
-const STUDENTS = 84
+const STUDENTS = { test: 14, measured: 84 }
 const PAGES = INSTRUCTOR_PAGES_MAX - 1
-const WARM_UP_MS = 4_000
+const WARM_UP_MS = { test: 0, measured: 4_000 }
+const SNAPSHOT_INTERVAL_MS = 5_000
 const RESYNCS = 36
 const RESYNC_INTERVAL_MS = 55
 
 export const resyncFlood: Attack = {
   description:
     'somebody opens a large class of their own, and all its instructor views ask for everything again and again',
-  async run({ target }) {
+  async run({ target, loadSize }) {
     const {
       instructor,
       opened: { code, secret },
@@ -26,24 +28,28 @@ export const resyncFlood: Attack = {
       sockets.push(socket)
       return socket
     }
-    for (let n = 0; n < STUDENTS; n++) await join({ role: 'student', name: `Seat ${n}` })
+    for (let n = 0; n < loadSize(STUDENTS); n++) await join({ role: 'student', name: `Seat ${n}` })
     await expectOk(
       instructor.command({ kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 7, minutes: 5 }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
-    await sleep(WARM_UP_MS)
+    await sleep(loadSize(WARM_UP_MS))
+    const startMs = performance.now()
+    let snapshots = 0
     const instructorViews: RawSocket[] = []
     for (let n = 0; n < PAGES; n++)
       instructorViews.push(await join({ role: 'instructor', secret, device: `cockpit${n}` }))
     for (let n = 0; n < RESYNCS; n++) {
       for (const socket of instructorViews) socket.send('resync', {})
+      for (const socket of instructorViews) snapshots += socket.count('instructorView')
       for (const { received } of sockets) received.length = 0
       await sleep(RESYNC_INTERVAL_MS)
     }
-    // The harness checks the bystanders' latency.
-    await target.health()
+    // Each view may get one snapshot when it opens, one for its first request, and one per interval.
+    const allowed = PAGES * (2 + (performance.now() - startMs) / SNAPSHOT_INTERVAL_MS)
+    assertBlocked(snapshots <= allowed, `${snapshots} snapshots were sent`)
     await expectOk(instructor.command({ kind: 'end' }))
     for (const socket of sockets) socket.end()
     return `${PAGES * RESYNCS} times; each instructor view is shown everything once in five seconds`

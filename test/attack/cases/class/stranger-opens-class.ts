@@ -3,7 +3,6 @@ import type { CreatedClass } from '#shared/wire/messages.ts'
 import { joinAt } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { TargetServer } from '../../target-server.ts'
 
 const KEY = 'a key with spaces and ñ'
 const GUESSES = 150
@@ -40,12 +39,5 @@ async function attackServer(url: string): Promise<string> {
 
 export const strangerOpensClass: Attack = {
   description: "a stranger opens a class on a server that needs a key, and lists the server's addresses",
-  async run() {
-    const server = await TargetServer.start(undefined, undefined, { OPEN_CLASS_KEY: KEY })
-    try {
-      return await attackServer(server.url)
-    } finally {
-      await server.stop()
-    }
-  },
+  run: async ({ startServer }) => attackServer((await startServer({ settings: { OPEN_CLASS_KEY: KEY } })).url),
 }

@@ -13,14 +13,15 @@ import { REPO_ROOT } from '../../../tools/repo-root.ts'
  */
 const CONNECTIONS = 400
 const REQUESTS_PER_CONNECTION = 16
-const REQUEST_INTERVAL_MS = 250
+const REQUEST_INTERVAL_MS = { test: 100, measured: 250 }
 const HELD_MB_MAX = 100
 const DISCONNECT_MS_MAX = 60_000
 const CHECK_INTERVAL_MS = 1_000
 
 export const slowDownloads: Attack = {
   description: 'the largest file of the pages is asked for thousands of times, and none is read',
-  async run({ target }) {
+  waitsForTimeouts: true,
+  async run({ target, loadSize }) {
     const { url } = target
     const { host: instructor, port } = new URL(url)
     const before = await target.health()
@@ -38,7 +39,7 @@ export const slowDownloads: Attack = {
         for (const [index, socket] of sockets.entries())
           if (n === 0 || index % 2 === 0)
             socket.write(index % 2 === 0 ? httpRequest : httpRequest.repeat(REQUESTS_PER_CONNECTION))
-        await sleep(REQUEST_INTERVAL_MS)
+        await sleep(loadSize(REQUEST_INTERVAL_MS))
       }
       let peakMb = 0
       for (let openSockets = Infinity; openSockets > before.sockets; await sleep(CHECK_INTERVAL_MS)) {

@@ -25,7 +25,7 @@ export const dataFiles: Attack = {
     await first.end()
 
     for (const path of pathsIn(folder)) chmodSync(path, path === folder ? 0o755 : 0o644)
-    await openClassAt((await startServer(folder)).url)
+    await openClassAt((await startServer({ folder })).url)
     assertPrivate(folder, 'after an upgrade')
 
     const restore = 'restore copy --data trial --replace'

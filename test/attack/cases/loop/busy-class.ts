@@ -8,17 +8,17 @@ import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { createTestClass, expectOk, joinAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
-import type { Attack } from '../../attack.ts'
-import type { TargetServer } from '../../target-server.ts'
+import type { Attack, AttackContext } from '../../attack.ts'
 
 const INSTRUCTOR_PAGES = 7
-const ATTACK_MS = 6_000
+const ATTACK_MS = { test: 600, measured: 6_000 }
+const STUDENTS = { test: 10 * CLUSTER_SIZE_MAX, measured: STUDENTS_MAX }
 /** The most CPU time for which the event loop may be busy without a break. */
 const STALL_CPU_MS_MAX = 75
 
 /** Starts a round of a full class at the highest speed. `openPages` opens the other instructor views. */
-async function startFullClass(url: string, missionId: string) {
-  const { opened, instructor, students } = await createTestClass(url, STUDENTS_MAX)
+async function startFullClass({ target: { url }, loadSize }: AttackContext, missionId: string) {
+  const { opened, instructor, students } = await createTestClass(url, loadSize(STUDENTS))
   const openPage = (device: string): Promise<TestPage> =>
     joinAt(url, opened.code, { role: 'instructor', secret: opened.secret, device })
   await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L3', clusterSize: CLUSTER_SIZE_MAX }))
@@ -30,28 +30,29 @@ async function startFullClass(url: string, missionId: string) {
   return { instructor, students, openPages }
 }
 
-async function assertNoStall(server: TargetServer): Promise<string> {
-  const { stallCpuMs, loopCpuMs } = await server.health()
+async function assertNoStall({ target, assertFast }: AttackContext): Promise<string> {
+  const { stallCpuMs, loopCpuMs } = await target.health()
   const summary = `the event loop worked for ${loopCpuMs.toFixed(0)} ms, at most ${stallCpuMs.toFixed(0)} ms at a time`
-  assertBlocked(stallCpuMs < STALL_CPU_MS_MAX, summary)
+  assertFast(stallCpuMs < STALL_CPU_MS_MAX, summary)
   return summary
 }
 
 async function endRound(instructor: TestPage): Promise<void> {
   await expectOk(instructor.command({ kind: 'end' }))
-  await until('the recordings', () => instructor.all('recordings').length > 0, 30_000)
+  await until('the recordings', () => instructor.all('recordings').length > 0)
 }
 
 export const fastFullClass: Attack = {
   description: 'seven instructor views follow a full class at ten times normal speed, and the round ends',
-  async run({ target }) {
-    const { instructor, students, openPages } = await startFullClass(target.url, 'heartbeat')
+  async run(context) {
+    const { target, loadSize } = context
+    const { instructor, students, openPages } = await startFullClass(context, 'heartbeat')
     await target.health()
-    await sleep(ATTACK_MS / 2)
+    await sleep(loadSize(ATTACK_MS) / 2)
     const pages = await openPages()
-    await sleep(ATTACK_MS)
+    await sleep(loadSize(ATTACK_MS))
     await endRound(instructor)
-    const summary = await assertNoStall(target)
+    const summary = await assertNoStall(context)
     await Promise.all([instructor, ...pages, ...students].map(page => page.leave()))
     return summary
   },
@@ -74,16 +75,18 @@ const largePlan: FaultPlan = {
 
 export const planStream: Attack = {
   description: 'an instructor starts the largest fault plan in every cluster, as often as messages are accepted',
-  async run({ target }) {
-    const { instructor, students, openPages } = await startFullClass(target.url, 'election')
+  async run(context) {
+    const { target, loadSize } = context
+    const { instructor, students, openPages } = await startFullClass(context, 'election')
     const pages = await openPages()
     const start = () => instructor.command({ kind: 'run-plan', cluster: null, plan: largePlan, replace: true })
     await target.health()
     const replies = Array.from({ length: 100 }, start)
-    for (const endMs = performance.now() + ATTACK_MS; performance.now() < endMs; await sleep(50)) replies.push(start())
+    for (const endMs = performance.now() + loadSize(ATTACK_MS); performance.now() < endMs; await sleep(50))
+      replies.push(start())
     const all = await Promise.all(replies)
     assertBlocked(all[0]?.ok === true, `the first plan was refused: ${JSON.stringify(all[0])}`)
-    const summary = await assertNoStall(target)
+    const summary = await assertNoStall(context)
     await endRound(instructor)
     await Promise.all([instructor, ...pages, ...students].map(page => page.leave()))
     return `${all.filter(({ ok }) => ok).length} of ${all.length} plans started; ${summary}`

@@ -4,16 +4,16 @@ import type { Attack } from '../../attack.ts'
 import { reserveSeat } from '../../raw-socket.ts'
 import { createClassWithAdaAndEve } from '../work/fixtures.ts'
 
-const CLASSES = 22
+const CLASSES = { test: 1, measured: 22 }
 /** The most that joins may cost if they are compared with the class list, relative to joins that are not. */
 const COST_RATIO_MAX = 4
 
 export const costlyNames: Attack = {
-  description: 'joins are compared with 22 class lists of names that normalisation makes 18 times as long',
-  async run({ startServer }) {
+  description: 'joins are compared with class lists of names that normalisation makes 18 times as long',
+  async run({ startServer, loadSize, assertFast }) {
     const server = await startServer()
     const codes: string[] = []
-    for (let list = 0; list < CLASSES; list++) {
+    for (let list = 0; list < loadSize(CLASSES); list++) {
       const { code, secret, request } = await createClassWithAdaAndEve(server.url)
       const upload = async (ligatures: number): Promise<boolean> => {
         const people = Array.from({ length: LISTED_STUDENTS_MAX }, (_, n) => ({
@@ -33,7 +33,7 @@ export const costlyNames: Attack = {
     const plainMs = await measureJoins({})
     const comparedMs = await measureJoins({ namesake: 'ask' })
     const summary = `they took ${comparedMs} ms on the event loop, against ${plainMs} ms without the comparison`
-    assertBlocked(comparedMs < COST_RATIO_MAX * plainMs, summary)
+    assertFast(comparedMs < COST_RATIO_MAX * plainMs, summary)
     return summary
   },
 }

@@ -18,6 +18,8 @@ export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L3', node
 const CLASSES = 6
 /** How long a page waits for the response to an ordinary request. */
 const PAGE_TIMEOUT_MS = 10_000
+/** Time after which a request counts as never answered. */
+const HUNG_MS = 120_000
 
 /** Opens a class with one exercise. */
 export async function openHomeworkClass(url: string, spec: Partial<Exercise> & Pick<Exercise, 'mission'>) {
@@ -51,31 +53,35 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
 
 export const moveBurst: Attack = {
   description: 'a homework code starts 5,000 elections in one millisecond',
-  async run({ target }) {
+  async run({ target, assertFast }) {
     const { eve, forge, handIn } = await openHomeworkClass(target.url, { mission: 'election', nodes: 7 })
     const code = forge(
       Array.from({ length: MOVES_MAX }, () => ({ atMs: 1, action: { kind: 'start-election', durable: true } })),
     )
     await target.health()
-    const status = await handIn(eve, code, AbortSignal.timeout(PAGE_TIMEOUT_MS))
+    const startMs = performance.now()
+    const status = await handIn(eve, code, AbortSignal.timeout(HUNG_MS))
     const { loopCpuMs } = await target.health()
     const summary = `it was answered ${status}, after ${loopCpuMs.toFixed(0)} ms of work on the event loop`
-    assertBlocked(status === 422 && loopCpuMs < 500, summary)
+    assertBlocked(status === 422, summary)
+    assertFast(loopCpuMs < 500 && performance.now() - startMs < PAGE_TIMEOUT_MS, summary)
     return summary
   },
 }
 
 export const costlyHomework: Attack = {
   description: 'six classes hand in the costliest homework round, and then hang up',
-  async run({ target: { url } }) {
+  async run({ target: { url }, assertFast }) {
     const hostile = await Promise.all(Array.from({ length: CLASSES }, () => openHomeworkClass(url, COSTLIEST_EXERCISE)))
     const timeHonestSubmission = async (level: Exercise['level']): Promise<number> => {
       const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election', level })
       const code = encodeAttempt(task, solve(task).solution)
       const startMs = performance.now()
-      const status = await handIn(ada, code, AbortSignal.timeout(PAGE_TIMEOUT_MS))
+      const status = await handIn(ada, code, AbortSignal.timeout(HUNG_MS))
       assertBlocked(status === 200, `an honest round at ${level} was answered ${status ?? 'too late'}`)
-      return Math.round(performance.now() - startMs)
+      const tookMs = Math.round(performance.now() - startMs)
+      assertFast(tookMs < PAGE_TIMEOUT_MS, `an honest round at ${level} took ${tookMs} ms`)
+      return tookMs
     }
     const hangUp = new AbortController()
     try {

@@ -14,9 +14,8 @@ export const fullReplay: Attack = {
   description: 'a student makes the moves of half an hour at the highest rate, to cut the replay short',
   isSlow: true,
   async run({ startServer }) {
-    const victim = await startServer()
+    const victim = await startServer({ hasRateLimits: false })
     const { url } = victim
-    await victim.liftRateLimits()
     const {
       instructor,
       opened: { code, secret },

@@ -27,7 +27,7 @@ export const fullDisk: Attack = {
     await first.end()
     const storedMb = statSync(join(first.folder, 'netsplit.sqlite')).size / 1_000_000
     assertBlocked(storedMb < STORED_MB_MAX, `${storedMb.toFixed(0)} MB were stored`)
-    const { url } = await startServer(first.folder)
+    const { url } = await startServer({ folder: first.folder })
     const rejoined = await joinAt(url, opened.code, { role: 'instructor', secret: opened.secret })
     await until('the round', () => Boolean(rejoined.lobby.pauseReason))
     const response = await rejoined.command(LONG_PLAN)

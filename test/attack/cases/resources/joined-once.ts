@@ -34,7 +34,7 @@ export const joinedOnce: Attack = {
         joinAt(url, codes.at(-1) ?? '', { role: 'student', name: 'Ben' }),
       ])
       await server.end()
-      if (when === 'before') server = await startServer(server.folder)
+      if (when === 'before') server = await startServer({ folder: server.folder })
     }
     return `${codes.length} were joined; a teacher of the same network opened one more and found yesterday's, after the restart too`
   },

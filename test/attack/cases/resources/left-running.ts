@@ -17,7 +17,7 @@ export const leftRunning: Attack = {
   description: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
   isSlow: true,
   async run({ startServer }) {
-    const first = await startServer(undefined, HEAP_MB)
+    const first = await startServer({ heapMb: HEAP_MB })
     const before = await first.health()
     const abandoned: CreatedClass[] = []
     const lesson = await createTestClass(first.url, 40)
@@ -45,7 +45,7 @@ export const leftRunning: Attack = {
     assertBlocked(!lesson.instructor.lobby.paused, 'a lesson of the same network was paused')
     await first.end()
 
-    const second = await startServer(first.folder, HEAP_MB)
+    const second = await startServer({ folder: first.folder, heapMb: HEAP_MB })
     const instructors = await Promise.all(
       abandoned.map(({ code, secret }) => joinAt(second.url, code, { role: 'instructor', secret })),
     )

@@ -28,7 +28,7 @@ async function lengthen(folder: string, code: string): Promise<void> {
 export const repeatedReads: Attack = {
   description: 'a recording of 12 MB is asked for again and again, by every way that leads to it',
   isSlow: true,
-  async run({ startServer }) {
+  async run({ startServer, assertFast }) {
     const first = await startServer()
     const { opened, instructor } = await createTestClass(first.url, 1)
     await startRound(instructor)
@@ -36,7 +36,7 @@ export const repeatedReads: Attack = {
     const { recordings } = await instructor.first('recordings')
     await first.end()
     await lengthen(first.folder, opened.code)
-    const { url } = await startServer(first.folder)
+    const { url } = await startServer({ folder: first.folder })
     const bystanders = await Bystanders.join(url)
     const endMs = performance.now() + DURATION_MS
     const fetchRepeatedly = async (path: string): Promise<string> => {
@@ -49,7 +49,7 @@ export const repeatedReads: Attack = {
       const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(fetchRepeatedly))
       const { p99Ms } = await bystanders.collectStats()
       assertBlocked(text.split('\n').length > ENTRIES, 'the recording did not come whole')
-      assertBlocked(p99Ms < P99_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
+      assertFast(p99Ms < P99_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
       return `it came whole; a class on that server had 99 of 100 answers within ${p99Ms.toFixed(0)} ms`
     } finally {
       bystanders.leave()

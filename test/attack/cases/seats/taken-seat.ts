@@ -4,6 +4,7 @@ import type { Attack } from '../../attack.ts'
 
 export const takenSeat: Attack = {
   description: 'a latecomer takes the seat of a student who is slow to return after a restart',
+  waitsForTimeouts: true,
   async run({ startServer }) {
     const first = await startServer()
     const before = await createTestClass(first.url, 3)
@@ -12,7 +13,7 @@ export const takenSeat: Attack = {
     await startRound(before.instructor, 3)
     await first.end()
 
-    const { url } = await startServer(first.folder)
+    const { url } = await startServer({ folder: first.folder })
     const instructor = await joinAt(url, code, { role: 'instructor', secret })
     await instructor.first('instructorView')
     await expectOk(instructor.command({ kind: 'resume' }))

@@ -21,11 +21,10 @@ const TIME_MS_MAX = 900_000
 export const frames: Attack = {
   description: 'made-up frames, by students and instructors who keep coming back',
   async run({ startServer, frames: frameCount }) {
-    const victim = await startServer()
+    // Rate-limited frames are never parsed, so they would test nothing.
+    const victim = await startServer({ hasRateLimits: false })
     const endMs = performance.now() + TIME_MS_MAX
     const framesPerClass = Math.ceil(frameCount / CLASSES)
-    // Rate-limited frames are never parsed, so they would test nothing.
-    await victim.liftRateLimits()
     const heaps: number[] = []
     let connections = 0
     let answered = 0

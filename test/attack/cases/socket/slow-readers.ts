@@ -1,4 +1,5 @@
-import { createTestClass, startRound, until } from '../../../server/harness/classroom.ts'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { createTestClass, startRound } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { encodeFrame, OPCODE, reserveSeat, RawSocket } from '../../raw-socket.ts'
@@ -7,15 +8,17 @@ import { encodeFrame, OPCODE, reserveSeat, RawSocket } from '../../raw-socket.ts
 const READERS = 12
 const RESYNC_INTERVAL_MS = 55
 const TICKS_PER_PONG = 18
-const MEASURE_AFTER_MS = 4_000
+const MEASURE_INTERVAL_MS = 1_000
+const MEASUREMENTS_MAX = 60
 /** The server pings every 3 s and tolerates two missed pongs. */
-const DISCONNECT_MS_MAX = 14_000
+const DISCONNECT_MS_MAX = 18_000
 const HELD_MB_MAX = 150
 const GROWTH_MB_MAX = 30
 
 export const slowReaders: Attack = {
   description: 'pages ask for everything and read nothing, but send signs of life',
-  async run({ target }) {
+  waitsForTimeouts: true,
+  async run({ target, assertFast }) {
     const { url } = target
     const {
       opened: { code, secret },
@@ -46,22 +49,22 @@ export const slowReaders: Attack = {
         if (tick % TICKS_PER_PONG === 0) socket.write(encodeFrame(OPCODE.pong, Buffer.alloc(0)))
       }
     }, RESYNC_INTERVAL_MS)
-    // Measure while most of them are still connected.
-    await new Promise(resolve => {
-      setTimeout(resolve, MEASURE_AFTER_MS)
-    })
-    const heldMb = (await target.health()).heapMb - before.heapMb
     // A socket that never reads learns of the disconnect when a write fails.
-    await until('the slow readers to be cut off', () => sockets.every(({ ended }) => ended), DISCONNECT_MS_MAX)
-      .catch(() => {
-        throw new Error(
-          `${sockets.filter(({ ended }) => !ended).length} of ${READERS} were still served after ${DISCONNECT_MS_MAX / 1_000} s`,
-        )
-      })
-      .finally(() => clearInterval(resyncTimer))
+    const servedCount = (): number => sockets.filter(({ ended }) => !ended).length
+    let heldMb = 0
+    try {
+      for (let n = 0; n < MEASUREMENTS_MAX && servedCount() > 0; n++) {
+        await sleep(MEASURE_INTERVAL_MS)
+        heldMb = Math.max(heldMb, (await target.health()).heapMb - before.heapMb)
+      }
+    } finally {
+      clearInterval(resyncTimer)
+    }
+    assertBlocked(servedCount() === 0, `${servedCount()} of ${READERS} were never cut off`)
     const tookS = (performance.now() - startedAtMs) / 1_000
     const growthMb = (await target.health()).heapMb - before.heapMb
     for (const socket of sockets) socket.end()
+    assertFast(tookS * 1_000 < DISCONNECT_MS_MAX, `they were served for ${tookS.toFixed(0)} s`)
     assertBlocked(heldMb < HELD_MB_MAX, `the server held ${heldMb.toFixed(0)} MB for them`)
     assertBlocked(growthMb < GROWTH_MB_MAX, `the server kept ${growthMb.toFixed(0)} MB for them`)
     assertBlocked(instructor.closed === null, 'their instructor was cut off with them')

@@ -18,7 +18,7 @@ export const homeworkLockout: Attack = {
     const { id } = (await httpRequest<Exercise>(first.url, `${work}/homework`, options)).body
     // After a restart, the server does not know which networks the class uses.
     await first.end()
-    const { url } = await startServer(first.folder)
+    const { url } = await startServer({ folder: first.folder })
     for (let n = 0; n < GUESSES; n++) await httpRequest(url, `/api/classes/${newCode()}`)
     const enrol = async (exercise: string): Promise<number> =>
       (await httpRequest(url, `${work}/students?exercise=${exercise}`, { method: 'POST', body: { name: 'Ana' } }))

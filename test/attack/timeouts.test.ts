@@ -1,0 +1,3 @@
+import { testAttacks } from './suite.ts'
+
+testAttacks('timeouts', { TIMEOUT_SCALE: '0.3' })
