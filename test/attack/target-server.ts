@@ -1,13 +1,15 @@
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BUILT_PROGRAM, serverFlags } from '../tools/built-program.ts'
 import { until } from '../server/harness/classroom.ts'
 import type { ProcessStats } from './probe.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
+import { FIXED_SEEDS } from '../server/harness/server-process.ts'
+import { deleteFolder } from '../cleanup.ts'
 
 const MAIN = join(REPO_ROOT, 'server/main.ts')
 const PROBE = new URL('./probe.ts', import.meta.url).href
@@ -24,6 +26,8 @@ export interface TargetOptions {
   settings?: NodeJS.ProcessEnv
   /** Without limits on messages, an attack can send an hour's traffic in seconds. Default: true. */
   hasRateLimits?: boolean
+  /** Whether the server draws its seeds as in production. Default: they are the same in every run. */
+  hasRandomSeeds?: boolean
 }
 
 /** The production server, in a child process on a free local port, with a temporary data directory. */
@@ -54,12 +58,13 @@ export class TargetServer {
     heapMb,
     settings,
     hasRateLimits = true,
+    hasRandomSeeds = false,
   }: TargetOptions = {}): Promise<TargetServer> {
     const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
     // The built program starts sooner, but the probe can change only the sources.
     const child = fork(hasRateLimits ? BUILT_PROGRAM : MAIN, ['serve'], {
-      execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
+      execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE, ...(hasRandomSeeds ? [] : [FIXED_SEEDS])],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       // The test runner sets a quieter level, but the attacks read the log as production writes it.
       env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder, LOG_LEVEL: 'info', ...settings },
@@ -125,6 +130,6 @@ export class TargetServer {
   /** Stops the process and deletes its data directory, unless the caller supplied it. */
   async stop(): Promise<void> {
     await this.end()
-    if (!this.#isFolderExternal) rmSync(this.folder, { recursive: true, force: true })
+    if (!this.#isFolderExternal) deleteFolder(this.folder)
   }
 }

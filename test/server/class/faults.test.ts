@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
@@ -10,6 +7,7 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 const CRASH = {
   kind: 'fault',
@@ -90,12 +88,9 @@ describe('healing', () => {
   })
 
   test.each([false, true])('a planned fault keeps the rest of the plan (restart: %s)', async restarts => {
-    const folder = mkdtempSync(join(tmpdir(), 'netsplit-heal-'))
+    const folder = temporaryFolder()
     let server = await startTestServer({ folder })
-    onTestFinished(async () => {
-      await server.stop()
-      rmSync(folder, { recursive: true, force: true })
-    })
+    closeLater(() => server.stop())
     const { opened, instructor } = await createTestClass(server.url, 6)
     const plan = makePlan([
       partitionStep(0, { id: 'first', durationMs: null }),

@@ -1,8 +1,5 @@
 // A full class from one address, on a server with default settings. Everybody does each step at the same moment.
 
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
@@ -11,6 +8,7 @@ import { createTestClass, expectOk, joinAt, openClassAt, startRound, startTestSe
 import type { TestPage } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 const STUDENTS = 300
 const PATIENT = { timeout: 60_000, interval: 500 }
@@ -34,12 +32,9 @@ test(
   '300 students join, vote, play through a restart, get their debriefs and hand in',
   { timeout: 240_000 },
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'netsplit-hall-'))
+    const folder = temporaryFolder()
     let server = await startTestServer({ folder })
-    onTestFinished(async () => {
-      await server.stop()
-      rmSync(folder, { recursive: true })
-    })
+    closeLater(() => server.stop())
     const { opened, instructor: first } = await createTestClass(server.url, 0)
     const { code, secret } = opened
     const classPath = `/api/classes/${code}`

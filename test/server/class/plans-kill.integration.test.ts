@@ -1,21 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
 import { expectOk, joinAt, openClassAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
-let folder: string
 let programs: ServerProcesses
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-plans-'))
-  programs = new ServerProcesses(folder)
-})
-afterEach(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
+  programs = new ServerProcesses()
 })
 
 /**
@@ -37,8 +28,7 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
   })
   await expectOk(instructor.command({ kind: 'plan', plan: own }))
   expect(instructor.all('plan').at(-1)).toEqual({ plan: own })
-  first.child.kill('SIGKILL')
-  await first.exited
+  await first.kill()
   const second = await programs.serve()
   const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
   expect((await host2.first('plan')).plan).toEqual(own)
@@ -91,8 +81,7 @@ test('a plan started mid-round resumes after SIGKILL with its pending condition,
   await expectOk(instructor.command({ kind: 'halt', cluster: 1 }))
   const beganMs = startedFaults(instructor, 0)[0]!.atMs
   await waitForSimTime(instructor, beganMs + 4_000)
-  first.child.kill('SIGKILL')
-  await first.exited
+  await first.kill()
 
   const second = await programs.serve()
   const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })

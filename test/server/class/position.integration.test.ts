@@ -1,18 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, textOf, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
-const programs = new ServerProcesses(folder)
-afterAll(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
-})
+const programs = new ServerProcesses()
 
 test('starts a round from a start position with students in its key seats, and resumes after SIGKILL', async () => {
   const first = await programs.serve()
@@ -48,8 +40,7 @@ test('starts a round from a start position with students in its key seats, and r
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
   await waitForSimTime(instructor, 5_000)
   await expectOk(instructor.command({ kind: 'pause' }))
-  first.child.kill('SIGKILL')
-  await first.exited
+  await first.kill()
 
   const second = await programs.serve()
   const again = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })

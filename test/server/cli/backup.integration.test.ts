@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { deleteExpiredClasses } from '#server/ownership/retention.ts'
@@ -6,14 +6,13 @@ import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import { migrate, withDatabase } from '#server/store/sqlite-connection.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
-import { temporaryFolder } from '../store/folder.ts'
 import { aClass, anInput } from '../store/samples.ts'
 import { netsplit } from './run.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let home: string
 beforeEach(() => {
   home = temporaryFolder()
-  return () => rmSync(home, { recursive: true, force: true })
 })
 
 const run = (line: string) => netsplit(line.split(' '), home)

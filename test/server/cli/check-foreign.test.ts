@@ -1,13 +1,12 @@
 // Tests `netsplit check` on histories in the conventions of Knossos, Porcupine, Elle and Jepsen.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { checks } from '#shared/consistency/index.ts'
 import { netsplit } from './run.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = temporaryFolder()
 
 /** Checks `text` as a file named `h`, and returns all output with whitespace collapsed. */
 async function checkOutput(text: string, ...options: string[]): Promise<string> {

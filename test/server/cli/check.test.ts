@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { spawnSync } from 'node:child_process'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { checkFile, formatFileReport } from '#server/cli/commands/check/report.ts'
 import { buildClientHistory, validateMissionHistory } from '#server/cli/commands/check/source.ts'
@@ -14,6 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import { shop, randomRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
 import { BUILT_PROGRAM } from '../../tools/built-program.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder = ''
 const write = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder, name), text)
@@ -53,15 +53,12 @@ const expensiveHistory = jsonOf({ type: 'queue', init: [] }, [
 ])
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-check-'))
+  folder = temporaryFolder()
   write('stale.edn', stale)
   write('stale.json', staleJson)
   write('fine.edn', stale.split('\n').slice(0, 5).join('\n'))
   write('hard.json', expensiveHistory)
   write('cut.json', staleJson.slice(0, -30))
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const check = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['check', ...args], folder)

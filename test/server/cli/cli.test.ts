@@ -1,13 +1,13 @@
 import { missions } from '#shared/missions/index.ts'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { parseRecording } from '../../recordings.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
@@ -34,13 +34,7 @@ const swarmReport = z.object({
   out: z.string().nullable(),
 })
 
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-cli-'))
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
-})
+const folder = temporaryFolder()
 
 /** With seed 7 and the default plan, the `eager` misconception violates quorum-to-lead. */
 const eager = ['sim', '--seed', '7', '--rules', 'eager', '--chaos', 'default', '--minutes', '5']

@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { formatInteger } from '#server/cli/print.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
@@ -10,19 +9,17 @@ import { historyErrors } from '../../shared/export/jepsen-validators.ts'
 import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder = ''
 let recording = ''
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-export-'))
+  folder = temporaryFolder()
   await netsplit(
     ['sim', '--seed', '7', '--rules', 'eager', '--chaos', 'default', '--minutes', '5', '--out', 'round.jsonl'],
     folder,
   )
   recording = readFileSync(join(folder, 'round.jsonl'), 'utf8')
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const runExport = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['export', ...args], folder)

@@ -1,21 +1,31 @@
 // The operator's commands beside real server processes, on both stores.
 
 import { spawnSync } from 'node:child_process'
-import { readFileSync, rmSync, truncateSync } from 'node:fs'
+import { readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import * as api from '#client/link/api/work.ts'
 import { codeBlocks, documentAt } from '../../docs/documents.ts'
 import { isMissing, postgresFolder } from '../../needs.ts'
-import { expectOk, factsOf, joinAt, openClassAt, retryUntilAdmitted, startRound, until } from '../harness/classroom.ts'
+import {
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  retryUntilAdmitted,
+  startRound,
+  startTestServer,
+  until,
+} from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
-import { DatabaseServer, PASSWORD } from '../store/database.ts'
-import { temporaryFolder } from '../store/folder.ts'
+import { PASSWORD, startDatabase } from '../store/database.ts'
+import type { DatabaseServer } from '../store/database.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import { netsplit } from './run.ts'
 import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 type StoreKind = 'SQLite' | 'PostgreSQL'
 interface Place {
@@ -32,18 +42,14 @@ let placeCount = 0
 
 beforeAll(async () => {
   if (!hasPostgres) return
-  database = new DatabaseServer()
-  await database.start()
+  database = await startDatabase()
 })
-afterAll(() => (hasPostgres ? database.remove() : undefined))
 beforeEach(() => {
   home = temporaryFolder()
   programs = new ServerProcesses(home)
   routeFetchTo(() => currentUrl)
   return () => {
-    programs.killAll()
     vi.unstubAllEnvs()
-    rmSync(home, { recursive: true, force: true })
   }
 })
 
@@ -55,11 +61,15 @@ const emptyPlace = async (kind: StoreKind): Promise<Place> => ({
 async function serve(place: Place) {
   const server = await programs.serve({ ...place })
   currentUrl = server.url
-  const stop = async (): Promise<void> => {
-    server.child.kill('SIGTERM')
-    await server.exited
-  }
-  return { ...server, stop }
+  return server
+}
+
+/** Saves the start of a process. A test that reads the files needs one: closing a file drops the process's locks on it. */
+async function serveInProcess({ NETSPLIT_DATA: folder, DATABASE_URL }: Place) {
+  const server = await startTestServer({ folder, databaseUrl: DATABASE_URL || undefined })
+  closeLater(() => server.stop())
+  currentUrl = server.url
+  return server
 }
 
 function run(place: Place, line: string) {
@@ -124,6 +134,7 @@ describe.for([
 
       const target = await emptyPlace(to)
       expect(await run(target, 'restore saved')).toMatchObject({ status: 0, err: '' })
+      await first.kill()
       const second = await serve(target)
       expect(second.out()).toContain('It holds 2 classes.')
       expect(second.out()).toContain(to === 'SQLite' ? target.NETSPLIT_DATA : 'the PostgreSQL database postgres on /')
@@ -156,7 +167,7 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
 
   test.skipIf(isSkipped).for(['lobby', 'round'])('replaces all instructor keys in the %s', async phase => {
     const place = await emptyPlace(kind)
-    const { url } = await serve(place)
+    const { url } = await serveInProcess(place)
     const { code, secret } = await openClassAt(url)
     const instructor = await joinAt(url, code, { role: 'instructor', secret })
     const { coInstructor, projector } = (await instructor.first('instructorWelcome')).links!
@@ -167,7 +178,7 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
     const { out } = await run(place, `classes new-key ${code} --url https://school.example/netsplit/`)
     expect(out).toContain(`netsplit classes renew-links ${code}`)
     const newSecret = out.split(`https://school.example/netsplit/instructor#${code}.`)[1]?.split('\n')[0] ?? ''
-    await until('the old connections to close', () => instructor.closed !== null && colleague.closed !== null, 10_000)
+    await until('the old connections to close', () => instructor.closed !== null && colleague.closed !== null)
     const again = await retryUntilAdmitted('the new key', () =>
       joinAt(url, code, { role: 'instructor', secret: newSecret }),
     )
@@ -184,7 +195,7 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
 
   test.skipIf(isSkipped)('ends the personal links together with a leaked key', async () => {
     const place = await emptyPlace(kind)
-    const { url } = await serve(place)
+    const { url } = await serveInProcess(place)
     const { code, request, ana } = await createClassWithListedAna(url)
     await run(place, `classes new-key ${code} --leaked`)
     expect((await request(ana.token, 'GET', '/own')).status).toBe(403)
@@ -201,7 +212,7 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
     expect((await run(place, 'classes')).out).toMatch(new RegExp(`^${doomed.code} +Zebulon .* 1 +0 +in a round$`, 'm'))
 
     expect((await run(place, `classes delete ${doomed.code} --yes`)).status).toBe(0)
-    await until('the connection to close', () => instructor.closed, 10_000)
+    await until('the connection to close', () => instructor.closed)
     expect((await get(`/api/classes/${doomed.code}`)).status).toBe(404)
     expect((await run(place, 'classes')).out).toContain('\n1 class in')
     await expectOk(bystander.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3 }))
@@ -214,9 +225,8 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
 describe.skipIf(!hasPostgres)('restoring into a PostgreSQL database that has classes', () => {
   /** Adds a class to a place, through a server that is stopped again. */
   async function addClass(place: Place, title: string): Promise<void> {
-    const server = await serve(place)
-    await openClassAt(server.url, title)
-    await server.stop()
+    const server = await startTestServer({ databaseUrl: place.DATABASE_URL })
+    await openClassAt(server.url, title).finally(() => server.stop())
   }
 
   test('needs --replace, sets the old data aside, and changes nothing if an insert fails', async () => {

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -9,14 +8,9 @@ import { labelledFaults } from '#shared/describe/faults.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
 import { missions } from '#shared/missions/index.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-plan-'))
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
-})
+const folder = temporaryFolder()
 
 const plan: FaultPlan = {
   format: PLAN_FORMAT,

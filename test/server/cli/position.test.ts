@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { reproductionCommand } from '#server/cli/sim-request.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { parseSimRequest } from './parse-sim-request.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
+const folder = temporaryFolder()
 const REPLICATED_LOG_ARGS = ['--mission', 'replicated-log']
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('shrinks a failure from a start position to a recording that replays and exports', async () => {
   const misconceptionArgs = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']

@@ -1,15 +1,14 @@
 // The command line with a POSIX shell, devices and file names. The fast tier also runs on Windows, which lacks them.
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
-import { temporaryFolder } from '../store/folder.ts'
 import { netsplit } from './run.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 const folder = temporaryFolder()
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.skipIf(process.platform === 'win32')('netsplit', () => {
   test('prints a command that quotes any file name correctly for the shell', async () => {

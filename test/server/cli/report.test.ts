@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
 import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
@@ -9,19 +8,17 @@ import { missions } from '#shared/missions/index.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { netsplit } from './run.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder = ''
 let text = ''
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-report-'))
+  folder = temporaryFolder()
   await netsplit(
     ['sim', '--seed', '7', '--rules', 'eager', '--chaos', 'default', '--minutes', '5', '--out', 'round.jsonl'],
     folder,
   )
   text = readFileSync(join(folder, 'round.jsonl'), 'utf8')
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const runReport = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['report', ...args], folder)

@@ -1,8 +1,10 @@
+import { once } from 'node:events'
 import { spawn } from 'node:child_process'
 import type { ChildProcessByStdio } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import { runCommandLine } from '#server/cli/command.ts'
 import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+import { closeLater } from '../../cleanup.ts'
 
 /** The exit status, stdout and stderr of a command. */
 export interface CliResult {
@@ -37,41 +39,23 @@ export async function netsplit(args: readonly string[], folder = ''): Promise<Cl
 }
 
 /** Runs `netsplit` as a child process. Closes the stdout pipe after `stopAfterChars` characters, if given. */
-export function runCliProcess(args: readonly string[], folder = '', stopAfterChars?: number): Promise<CliResult> {
-  const child = spawnCli(args, folder)
-  return new Promise((resolve, reject) => {
-    let out = ''
-    let err = ''
-    child.stdout.on('data', (part: Buffer) => {
-      out += part.toString()
-      if (stopAfterChars !== undefined && out.length >= stopAfterChars) child.stdout.destroy()
-    })
-    child.stderr.on('data', (part: Buffer) => {
-      err += part.toString()
-    })
-    child.once('error', reject)
-    child.once('close', status => resolve({ status, out, err }))
-  })
-}
+export const runCliProcess = (args: readonly string[], folder = '', stopAfterChars?: number): Promise<CliResult> =>
+  startCli(args, folder, stopAfterChars).result
 
-/** Starts `netsplit` for a test that sends it signals. */
-export function startCli(args: readonly string[], folder: string): RunningCli {
+/** Like `runCliProcess`, for a test that sends signals. The process is killed after the test. */
+export function startCli(args: readonly string[], folder: string, stopAfterChars = Infinity): RunningCli {
   const child = spawnCli(args, folder)
   if (child.pid === undefined) throw new Error('the program did not start')
   let out = ''
   let err = ''
   child.stdout.on('data', (part: Buffer) => {
     out += part.toString()
+    if (out.length >= stopAfterChars) child.stdout.destroy()
   })
   child.stderr.on('data', (part: Buffer) => {
     err += part.toString()
   })
-  return {
-    pid: child.pid,
-    err: () => err,
-    result: new Promise((resolve, reject) => {
-      child.once('error', reject)
-      child.once('close', status => resolve({ status, out, err }))
-    }),
-  }
+  const result = once(child, 'close').then(() => ({ status: child.exitCode, out, err }))
+  closeLater(() => child.kill('SIGKILL') && result)
+  return { pid: child.pid, err: () => err, result }
 }

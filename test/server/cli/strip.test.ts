@@ -1,14 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { netsplit } from './run.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder = ''
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-strip-'))
+  folder = temporaryFolder()
   await netsplit(['sim', '--seed', '7', '--rules', 'eager', '--minutes', '5', '--out', 'plain.jsonl'], folder)
   const [header = '', ...lines] = readFileSync(join(folder, 'plain.jsonl'), 'utf8').split('\n')
   const typed: readonly Input[] = [
@@ -27,9 +27,6 @@ beforeAll(async () => {
     join(folder, 'round.jsonl'),
     [header, ...typed.map(input => encodeLine({ t: 'input', input })), ...lines].join('\n'),
   )
-})
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
 })
 
 describe('netsplit strip', () => {

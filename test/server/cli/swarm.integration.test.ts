@@ -1,9 +1,8 @@
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { createWorkerPool, shrinkOnWorker } from '#server/cli/swarm/jobs.ts'
 import { playSeeds, progressLine, ProgressReporter, TERMINAL_REDRAW_INTERVAL_MS } from '#server/cli/swarm/swarm.ts'
@@ -17,6 +16,8 @@ import { netsplit, startCli } from './run.ts'
 import type { RunningCli } from './run.ts'
 import { randomWorkloadOf } from '../../shared/sim/probe.ts'
 import { parseSimRequest } from './parse-sim-request.ts'
+import { temporaryFolder } from '../../cleanup.ts'
+import { until } from '../harness/classroom.ts'
 
 const election = missions['election'] as Mission
 const size = z.object({ inputs: z.number(), nodes: z.number(), ms: z.number(), facts: z.number() })
@@ -57,10 +58,7 @@ const parsed = (out: string): z.infer<typeof report> => report.parse(JSON.parse(
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-swarm-'))
-})
-afterEach(() => {
-  rmSync(folder, { recursive: true, force: true })
+  folder = temporaryFolder()
 })
 
 /** Runs on one thread by default, because starting a thread takes longer than a few rounds. */
@@ -238,8 +236,7 @@ describe('arguments', () => {
 describe('Ctrl-C', () => {
   /** Waits for the first progress line. */
   async function waitForProgress({ err }: RunningCli): Promise<void> {
-    for (let waitedMs = 0; !err().includes(' of 1,000,000 seeds') && waitedMs < 90_000; waitedMs += 100)
-      await sleep(100)
+    await until('progress', () => err().includes(' of 1,000,000 seeds'))
   }
 
   test('saves partial results and the shrunk first failure, exits 130, and tolerates a duplicate signal', async () => {
@@ -273,7 +270,7 @@ describe('Ctrl-C', () => {
     expect(existsSync(join(folder, file))).toBe(true)
     const replayResult = replayed.parse(JSON.parse((await netsplit(['replay', file, '--json'], folder)).out))
     expect(replayResult.violations.map(({ invariant }) => invariant)).toContain('one-vote')
-  }, 180_000)
+  })
 
   test('exits immediately when pressed twice', async () => {
     const run = startCli(
@@ -299,14 +296,14 @@ describe('Ctrl-C', () => {
     const { pid, err, result } = run
     await waitForProgress(run)
     process.kill(pid, 'SIGINT')
-    for (let waitedMs = 0; !err().includes('Stopping') && waitedMs < 20_000; waitedMs += 20) await sleep(20)
+    await until('the first signal', () => err().includes('Stopping'))
     // Stop the process until the second signal, or it could finish first on a fast machine.
     process.kill(pid, 'SIGSTOP')
     await sleep(700)
     process.kill(pid, 'SIGINT')
     process.kill(pid, 'SIGCONT')
     expect(await result).toMatchObject({ status: 130, out: '' })
-  }, 180_000)
+  })
 })
 
 describe('a seed whose simulation throws', () => {

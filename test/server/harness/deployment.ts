@@ -1,10 +1,11 @@
 // The programs of deploy/compose.yaml as local processes: Caddy with deploy/Caddyfile, three servers, PostgreSQL and
 // Redis. Each server reaches PostgreSQL and Redis through relays of its own, so that a test can partition it from one.
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isMissing } from '../../needs.ts'
@@ -15,6 +16,7 @@ import { retryUntilAdmitted, until } from './classroom.ts'
 import { Relay } from './relay.ts'
 import { ServerProcesses } from './server-process.ts'
 import type { ServerProcess } from './server-process.ts'
+import { closeLater, deleteFolder } from '../../cleanup.ts'
 
 const SERVER_NAMES = ['one', 'two', 'three'] as const
 export type ServerName = (typeof SERVER_NAMES)[number]
@@ -37,6 +39,8 @@ export interface DeploymentOptions {
   basePath?: string
   /** Whether the servers reach PostgreSQL through PgBouncer in transaction mode. */
   hasPooler?: boolean
+  /** Further environment variables of the servers. */
+  settings?: NodeJS.ProcessEnv
 }
 
 export class Deployment {
@@ -53,11 +57,11 @@ export class Deployment {
   #redisPort = 0
 
   /** Starts all programs. The caller must call `remove`, also after a failure. */
-  async start({ basePath = '', hasPooler = false }: DeploymentOptions = {}): Promise<void> {
+  async start({ basePath = '', hasPooler = false, settings = {} }: DeploymentOptions = {}): Promise<void> {
     this.#redisPort = await freePort()
     await Promise.all([this.database.start(), this.startRedis()])
     if (hasPooler) await (this.pooler = new PgBouncer(this.database)).start()
-    this.servers.push(...(await Promise.all(SERVER_NAMES.map(name => this.#addServer(name, basePath)))))
+    this.servers.push(...(await Promise.all(SERVER_NAMES.map(name => this.#addServer(name, basePath, settings)))))
     const site = `http://127.0.0.1:${await freePort()}`
     const upstreams = this.servers.map(({ name, url }) => [`SERVER_${name.toUpperCase()}`, new URL(url).host] as const)
     // The copy differs only in that it listens on the loopback interface alone.
@@ -78,7 +82,7 @@ export class Deployment {
     await retryUntilAdmitted('Caddy', () => fetch(`${this.url}/readyz`))
   }
 
-  async #addServer(name: ServerName, basePath: string): Promise<DeployedServer> {
+  async #addServer(name: ServerName, basePath: string, settings: NodeJS.ProcessEnv): Promise<DeployedServer> {
     const toDatabase = new Relay({ path: join((this.pooler ?? this.database).folder, '.s.PGSQL.5432') })
     const toRedis = new Relay({ host: '127.0.0.1', port: this.#redisPort })
     const address = `host=127.0.0.1&port=${await toDatabase.open()}&sslmode=disable`
@@ -90,6 +94,7 @@ export class Deployment {
       SERVER_NAME: name,
       BASE_PATH: basePath,
       TRUSTED_PROXIES: 'loopback',
+      ...settings,
     }
     const { url, ...process } = await this.#programs.serve(environment)
     this.#environments.set(name, { ...environment, PORT: new URL(url).port })
@@ -99,6 +104,11 @@ export class Deployment {
   /** Starts a server whose process has exited, on the same port. */
   async restart(server: DeployedServer): Promise<void> {
     server.process = await this.#programs.serve(this.#environments.get(server.name))
+  }
+
+  /** Waits until every server reports that it is ready. */
+  async untilReady(): Promise<void> {
+    for (const { url } of this.servers) while (!(await fetch(`${url}/readyz`)).ok) await sleep(100)
   }
 
   /** Starts Redis without any data. */
@@ -128,10 +138,18 @@ export class Deployment {
   }
 
   async remove(): Promise<void> {
-    this.#caddy?.kill('SIGKILL')
-    this.#programs.killAll()
+    if (this.#caddy?.kill('SIGKILL') === true) await once(this.#caddy, 'exit')
+    await this.#programs.killAll()
     for (const { toDatabase, toRedis } of this.servers) for (const relay of [toDatabase, toRedis]) relay.close()
     await Promise.all([this.killRedis(), this.pooler?.remove(), this.database.remove()])
-    rmSync(this.#folder, { recursive: true, force: true })
+    deleteFolder(this.#folder)
   }
+}
+
+/** Starts a deployment, which is removed after the test or the file. */
+export async function startDeployment(options: DeploymentOptions = {}): Promise<Deployment> {
+  const deployment = new Deployment()
+  closeLater(() => deployment.remove())
+  await deployment.start(options)
+  return deployment
 }

@@ -3,29 +3,47 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { until } from './classroom.ts'
 import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
+
+/** The Node option that gives a server's rounds the same seeds in every run. */
+export const FIXED_SEEDS = `--import=${new URL('./fixed-seeds.js', import.meta.url).href}`
+
+/** Settings that halve the timeouts of a server, and Colyseus's health check. A busy machine would exceed shorter ones. */
+export const HALVED_TIMEOUTS = { TIMEOUT_SCALE: '0.5', COLYSEUS_PRESENCE_SHORT_TIMEOUT: '1000' }
 
 export interface ServerProcess {
   child: ChildProcess
   out(): string
   err(): string
   exited: Promise<number | null>
+  /** Sends a signal, by default SIGKILL, and resolves to the exit status. */
+  kill(signal?: NodeJS.Signals): Promise<number | null>
 }
 
-/** Runs servers as child processes on one data directory, so that tests can kill them. */
+/** Runs servers as child processes on one data directory. Each is killed after the test that started it. */
 export class ServerProcesses {
-  readonly #folder: string
-  readonly #children: ChildProcess[] = []
+  readonly folder: string
+  readonly #settings: NodeJS.ProcessEnv
+  readonly #started: ServerProcess[] = []
 
-  constructor(folder: string) {
-    this.#folder = folder
+  /** `settings` are environment variables of every server. */
+  constructor(folder = temporaryFolder(), settings: NodeJS.ProcessEnv = {}) {
+    this.folder = folder
+    this.#settings = settings
   }
 
   run(env: NodeJS.ProcessEnv = {}): ServerProcess {
-    const child = spawn(process.execPath, [BUILT_PROGRAM, 'serve'], {
-      env: programEnvironment({ HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: this.#folder, DATABASE_URL: '', ...env }),
+    const child = spawn(process.execPath, [FIXED_SEEDS, BUILT_PROGRAM, 'serve'], {
+      env: programEnvironment({
+        HOST: '127.0.0.1',
+        PORT: '0',
+        NETSPLIT_DATA: this.folder,
+        DATABASE_URL: '',
+        ...this.#settings,
+        ...env,
+      }),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
-    this.#children.push(child)
     let out = ''
     let err = ''
     child.stdout?.setEncoding('utf8').on('data', (part: string) => {
@@ -34,12 +52,15 @@ export class ServerProcesses {
     child.stderr?.setEncoding('utf8').on('data', (part: string) => {
       err += part
     })
-    return {
-      child,
-      out: () => out,
-      err: () => err,
-      exited: once(child, 'close').then(([code]) => code as number | null),
+    const exited = once(child, 'close').then(([code]) => code as number | null)
+    const kill = (signal: NodeJS.Signals = 'SIGKILL'): Promise<number | null> => {
+      child.kill(signal)
+      return exited
     }
+    const started = { child, out: () => out, err: () => err, exited, kill }
+    this.#started.push(started)
+    closeLater(kill)
+    return started
   }
 
   /** Starts a server and waits until it is ready. */
@@ -49,7 +70,8 @@ export class ServerProcesses {
     return { ...serverProcess, url: url.replace('localhost', '127.0.0.1') }
   }
 
-  killAll(): void {
-    for (const child of this.#children.splice(0)) child.kill('SIGKILL')
+  /** Kills all servers, and waits until they have exited. */
+  async killAll(): Promise<void> {
+    await Promise.all(this.#started.splice(0).map(server => server.kill()))
   }
 }

@@ -1,8 +1,7 @@
 import { createServer, get } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { gunzipSync, gzipSync } from 'node:zlib'
@@ -15,11 +14,12 @@ import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)
 
 describe('assets', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-assets-'))
+  const folder = temporaryFolder()
   const servers: Server[] = []
 
   async function serve(dist: string): Promise<number> {
@@ -83,7 +83,6 @@ describe('assets', () => {
   })
   afterAll(() => {
     for (const server of servers) server.close()
-    rmSync(folder, { recursive: true, force: true })
   })
 
   test('serves gzip with the right type, immutable caching and security headers', async () => {

@@ -1,8 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs'
 import { request } from 'node:http'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CODE_ALPHABET } from '#shared/classroom/limits.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
@@ -17,6 +14,7 @@ import {
   until,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer
 beforeAll(async () => {
@@ -434,13 +432,12 @@ describe('the limit on failed attempts', () => {
   test('blocks a network after 60 wrong codes, except valid keys and classes that it already uses', async () => {
     // After a restart, the server does not know which networks the class uses.
     await server.stop()
-    const folder = mkdtempSync(join(tmpdir(), 'netsplit-guessing-'))
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-    server = await startTestServer({ folder })
+    const store = { ...memoryStore(), async close() {} }
+    server = await startTestServer({ store })
     const { opened, students } = await createTestClass(server.url, 1)
     const { token } = await students[0]!.first('welcome')
     await server.stop()
-    server = await startTestServer({ folder })
+    server = await startTestServer({ store })
     let status = 404
     for (let n = 0; n < 70 && status === 404; n++)
       status = (

@@ -1,20 +1,14 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder: string
 let programs: ServerProcesses
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-shares-'))
+  folder = temporaryFolder()
   programs = new ServerProcesses(folder)
-})
-afterEach(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 describe('share links after SIGKILL', () => {
@@ -32,8 +26,7 @@ describe('share links after SIGKILL', () => {
       (await httpRequest(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' }))
         .status,
     ).toBe(204)
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     // Add two expired links: one expired long ago, the other just now.
     const store = await openSqliteStore({ folder })
     await store.createShare({ shareId: 'long-ago', recordingId: id, names: true, untilMs: 1 })

@@ -1,16 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-logger-'))
-const programs = new ServerProcesses(folder)
-afterAll(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
-})
+const programs = new ServerProcesses()
 
 test("logs a class's events with seats, but no key, token, recording id or name", async () => {
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
@@ -35,8 +27,7 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   await until('the end of the line', () => ada.closed)
   await expectOk(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings', message => message.recordings.length > 0)
-  program.child.kill('SIGTERM')
-  await program.exited
+  await program.kill('SIGTERM')
 
   const lines = program
     .err()

@@ -1,16 +1,14 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { readdirSync } from 'node:fs'
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { IDLE_TRANSACTION_TIMEOUT_MS } from '#server/store/postgres-client.ts'
 import { isMissing } from '../../needs.ts'
 import { netsplit } from '../cli/run.ts'
-import { DatabaseServer, PASSWORD } from '../store/database.ts'
-import { temporaryFolder } from '../store/folder.ts'
+import { PASSWORD, startDatabase } from '../store/database.ts'
+import type { DatabaseServer } from '../store/database.ts'
 import { PgBouncer } from '../store/pgbouncer.ts'
 import { createTestClass, expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/server-process.ts'
+import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 /** No Redis listens there. */
 const REDIS_URL = 'redis://:hunter2@127.0.0.1:1'
@@ -21,15 +19,9 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
   let folder: string
   let programs: ServerProcesses
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'netsplit-database-'))
-    programs = new ServerProcesses(folder)
-    database = new DatabaseServer()
-    await database.start()
-  })
-  afterEach(() => programs.killAll())
-  afterAll(async () => {
-    rmSync(folder, { recursive: true, force: true })
-    await database.remove()
+    folder = temporaryFolder()
+    programs = new ServerProcesses(folder, HALVED_TIMEOUTS)
+    database = await startDatabase()
   })
 
   /** Starts a server that must exit 2 with `line` alone, which holds no password. */
@@ -67,8 +59,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       )
     await until('both acts', () => timeouts().length === 2)
     const factsBefore = factsOf(instructor, 0)
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     expect(first.err()).toMatch(
       /^(?:\{[^\n]+(?:"class":"\w{6}","msg":"The log cannot be written: |"err":")The database of DATABASE_URL cannot be used: [^\n]+\}\n)+$/,
     )
@@ -80,8 +71,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       factsOf(again, 0).length >= factsBefore.length ? factsOf(again, 0) : undefined,
     )
     expect(after.slice(0, factsBefore.length)).toEqual(factsBefore)
-    second.child.kill('SIGTERM')
-    expect(await second.exited).toBe(0)
+    expect(await second.kill('SIGTERM')).toBe(0)
   })
 
   test('exits 2 with one line, without the password, if DATABASE_URL is invalid or unreachable', async () => {
@@ -109,7 +99,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
 
   describe('and without REDIS_URL', () => {
     /** Returns the database sessions that hold a lock on the schema of `url`. */
-    const lockHolders = (url: string): Promise<object[]> =>
+    const lockHolders = (url: string): Promise<{ pid: number }[]> =>
       database.query(
         `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = 'netsplit_schema'::regclass`,
         url,
@@ -139,7 +129,9 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       await programs.serve({ DATABASE_URL: url })
       const holders = await lockHolders(url)
       expect(holders).toHaveLength(1)
-      await sleep(IDLE_TRANSACTION_TIMEOUT_MS + 1_000)
+      const select = `SELECT 1 FROM pg_stat_activity WHERE pid = ${holders[0]!.pid}
+        AND xact_start < now() - interval '${IDLE_TRANSACTION_TIMEOUT_MS} ms'`
+      await expect.poll(() => database.query(select), { interval: 500 }).toHaveLength(1)
       expect(await lockHolders(url)).toEqual(holders)
     })
 
@@ -147,9 +139,8 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       const url = await database.emptyUrl()
       const first = await programs.serve({ DATABASE_URL: url })
       await openClassAt(first.url)
-      first.child.kill('SIGKILL')
-      await first.exited
-      await expect.poll(() => lockHolders(url), { timeout: IDLE_TRANSACTION_TIMEOUT_MS / 2 }).toEqual([])
+      await first.kill()
+      await expect.poll(() => lockHolders(url)).toEqual([])
       expect((await programs.serve({ DATABASE_URL: url })).out()).toContain('One class was restored.')
     })
 
@@ -158,7 +149,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       const first = await programs.serve({ DATABASE_URL: url })
       await database.stop()
       await database.start()
-      await expect.poll(() => lockHolders(url), { timeout: 15_000 }).toHaveLength(1)
+      await expect.poll(() => lockHolders(url)).toHaveLength(1)
       await expectRefusedStart({ DATABASE_URL: url }, ANOTHER_SERVER)
       await openClassAt(first.url)
     })
@@ -171,14 +162,13 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
 
     test.skipIf(isMissing('pgbouncer'))('keeps a second server out through PgBouncer, until it is killed', async () => {
       const pooler = new PgBouncer(database)
-      onTestFinished(() => pooler.remove())
+      closeLater(() => pooler.remove())
       await pooler.start()
       const env = { DATABASE_URL: pooler.url(await database.emptyUrl()) }
       const first = await programs.serve(env)
       await expectRefusedStart(env, ANOTHER_SERVER)
       await openClassAt(first.url)
-      first.child.kill('SIGKILL')
-      await first.exited
+      await first.kill()
       expect((await programs.serve(env)).out()).toContain('One class was restored.')
     })
 
@@ -188,7 +178,6 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       vi.stubEnv('DATABASE_URL', url)
       onTestFinished(() => {
         vi.unstubAllEnvs()
-        rmSync(home, { recursive: true })
       })
       const server = await programs.serve({ DATABASE_URL: url })
       await netsplit(['backup', 'empty'], home)
@@ -196,8 +185,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       const restore = () => netsplit(['restore', 'empty', '--replace'], home)
       expect(await restore()).toMatchObject({ status: 2, err: expect.stringContaining('a server is using it') })
       expect(await database.query('SELECT 1 FROM classes', url)).toHaveLength(1)
-      server.child.kill('SIGTERM')
-      await server.exited
+      await server.kill('SIGTERM')
       expect(await restore()).toMatchObject({ status: 0, err: '' })
       expect(await database.query('SELECT 1 FROM classes', url)).toEqual([])
     })

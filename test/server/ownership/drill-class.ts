@@ -8,6 +8,7 @@ import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { CreatedClass, InstructorCommand } from '#shared/wire/messages.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { openClassAt, until } from '../harness/classroom.ts'
 
@@ -121,8 +122,8 @@ export class DrillClass {
   }
 
   async #play(student: RoomConnection, intervalMs: number): Promise<void> {
-    for (;;) {
-      await sleep(intervalMs * 2 * Math.random())
+    for (let n = 0; ; n++) {
+      await sleep(drawBetween(1, 'pause', this.#students.indexOf(student), n, 0, 2 * intervalMs))
       if (!this.#isPlaying) return
       const value = this.#nextValue++
       const sentAtMs = performance.now()

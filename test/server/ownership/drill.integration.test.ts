@@ -1,15 +1,14 @@
-import { describe, expect, onTestFinished, test } from 'vitest'
-import { Deployment, isDeploymentMissing } from '../harness/deployment.ts'
+import { describe, expect, test } from 'vitest'
+import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import { findProblems, runDrill } from './drill.ts'
+import { HALVED_TIMEOUTS } from '../harness/server-process.ts'
 
 /** The outage of Redis outlasts two health checks. */
-const SMALL = { classes: 3, studentsPerClass: 5, actionIntervalMs: 500, redisOutageMs: 6_000 }
+const SMALL = { classes: 3, studentsPerClass: 5, actionIntervalMs: 500, redisOutageMs: 3_000, settleMs: 1_500 }
 
 describe.skipIf(isDeploymentMissing())('three servers behind Caddy', () => {
   test('lose no action and disturb no healthy class in any failure of the drill', async () => {
-    const deployment = new Deployment()
-    onTestFinished(() => deployment.remove())
-    await deployment.start()
+    const deployment = await startDeployment({ settings: HALVED_TIMEOUTS })
     expect((await runDrill(deployment, SMALL)).flatMap(findProblems)).toEqual([])
   })
 })

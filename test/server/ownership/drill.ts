@@ -7,9 +7,6 @@ import type { DeployedServer, Deployment } from '../harness/deployment.ts'
 import type { Relay } from '../harness/relay.ts'
 import { DrillClass } from './drill-class.ts'
 
-/** Time after a failure is over in which its late effects, such as a needless takeover, would show. */
-const SETTLE_MS = 3_000
-
 /** Logs every claim, and every record that a server appends while another one holds the latest claim. */
 const AUDIT = `
   CREATE TABLE claims (n SERIAL, class_id TEXT, server TEXT);
@@ -33,6 +30,8 @@ export interface DrillSize {
   /** The mean time between two actions of a student. */
   readonly actionIntervalMs: number
   readonly redisOutageMs: number
+  /** Time after a failure in which its late effects, such as a needless takeover, would show. Default: 3 s. */
+  readonly settleMs?: number
 }
 
 export interface FailureResult {
@@ -68,7 +67,7 @@ interface Steps {
 async function partition({ busiest, interrupt, deployment }: Steps, relay: Relay): Promise<void> {
   await interrupt([busiest], () => relay.partition())
   relay.heal()
-  await untilReady(deployment)
+  await deployment.untilReady()
 }
 
 const FAILURES = {
@@ -79,7 +78,7 @@ const FAILURES = {
   async 'SIGSTOP and SIGCONT'({ deployment, busiest, interrupt }) {
     await interrupt([busiest], () => busiest.process.child.kill('SIGSTOP'))
     busiest.process.child.kill('SIGCONT')
-    await untilReady(deployment)
+    await deployment.untilReady()
   },
   async 'rolling restart'({ deployment, interrupt }) {
     for (const server of deployment.servers) {
@@ -106,10 +105,6 @@ const FAILURES = {
 
 export type FailureName = keyof typeof FAILURES
 const FAILURE_NAMES = Object.keys(FAILURES) as FailureName[]
-
-async function untilReady({ servers }: Deployment): Promise<void> {
-  for (const { url } of servers) while (!(await fetch(`${url}/readyz`)).ok) await sleep(200)
-}
 
 /** Looks up every class once a second, as projector views and late students do. Returns a function that stops it. */
 function startLookups(url: string, classes: readonly DrillClass[]): () => void {
@@ -182,7 +177,7 @@ async function runFailure(
   const before = countClasses(claims)
   const busiest = deployment.servers[before.indexOf(Math.max(...before))]!
   await FAILURES[failure]({ deployment, size, busiest, interrupt })
-  await sleep(SETTLE_MS)
+  await sleep(size.settleMs ?? 3_000)
   const settledMs = performance.now()
   await until(`every round to run after ${failure}`, () => classes.every(drillClass => drillClass.isBack(settledMs)))
   await countSideEffects([])

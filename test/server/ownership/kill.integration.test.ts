@@ -1,26 +1,22 @@
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let folder: string
 let programs: ServerProcesses
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-kill-'))
+  folder = temporaryFolder()
   programs = new ServerProcesses(folder)
-})
-afterEach(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 describe('a server killed in the middle of a round', () => {
@@ -61,8 +57,7 @@ describe('a server killed in the middle of a round', () => {
       'a good piece of a round',
       () => factsOf(instructor, 0).length > 80 && factsOf(instructor, 1).length > 40,
     )
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     clicking = false
     await Promise.all(clickers)
     const factsBefore = [factsOf(instructor, 0), factsOf(instructor, 1)]
@@ -125,8 +120,7 @@ describe('a server killed in the middle of a round', () => {
       expect({ damage, digestOk, closed }).toEqual({ damage: null, digestOk: true, closed: true })
       expect(facts.slice(0, factsBefore[cluster]!.length)).toEqual(factsBefore[cluster])
     }
-    second.child.kill('SIGTERM')
-    expect(await second.exited).toBe(0)
+    expect(await second.kill('SIGTERM')).toBe(0)
   })
 
   test('closes a round of another version where its log ends, and notifies the instructor', async () => {
@@ -137,15 +131,14 @@ describe('a server killed in the middle of a round', () => {
     const { token } = await student.first('welcome')
     await startRound(instructor, 3)
     await until('some time', () => instructor.all('times').some(item => item.nowMs[0]! > 3_000))
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
     db.exec(`UPDATE recordings SET header = replace(header, '"simVersion":${SIM_VERSION}', '"simVersion":0')`)
     db.close()
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(await host2.first('notice')).toMatchObject({
-      reason: { code: 'round-closed-by-update', round: 1, time: expect.stringMatching(/^00:0\d$/) },
+      reason: { code: 'round-closed-by-update', round: 1, time: expect.stringMatching(/^00:(?!00)\d\d$/) },
     })
     expect(host2.lobby.phase).toBe('debrief')
     const again = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
@@ -174,6 +167,7 @@ describe('starting and stopping', () => {
         [{ PORT: String(port) }, new RegExp(`^Port ${port} is in use\\..*\n$`)],
         [{ PORT: '70000' }, /^PORT must be a whole number from 0 to 65535, not "70000"\.\n$/],
         [{ PORT: 'http' }, /^PORT must be a whole number .*\n$/],
+        [{ TIMEOUT_SCALE: '0' }, /^TIMEOUT_SCALE must be a number from 0\.1 to 10\.\n$/],
         [{ TRUSTED_PROXIES: 'my proxy' }, /^TRUSTED_PROXIES must be addresses, .*, not "my proxy"\.\n$/],
         ...['0', '1e2'].map((days): [NodeJS.ProcessEnv, RegExp] => [
           { KEEP_DAYS: days },
@@ -202,8 +196,7 @@ describe('starting and stopping', () => {
     const factsBefore = await until('the act', () =>
       factsOf(instructor, 0).some(fact => fact.kind === 'acted') ? factsOf(instructor, 0) : undefined,
     )
-    first.child.kill('SIGTERM')
-    expect(await first.exited).toBe(0)
+    expect(await first.kill('SIGTERM')).toBe(0)
     expect((await until('the line to close', () => student.closed)).code).not.toBe(4103)
     expect(first.err()).toBe('')
     const second = await programs.serve()

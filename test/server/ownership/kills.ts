@@ -183,8 +183,7 @@ export async function runKillTest(
       await new Promise(resolve => {
         setTimeout(resolve, draw(900))
       })
-      early.child.kill('SIGKILL')
-      await early.exited
+      await early.kill()
       continue
     }
     const program = await programs.serve()
@@ -229,8 +228,7 @@ export async function runKillTest(
     await new Promise(resolve => {
       setTimeout(resolve, 200 + draw(UPTIME_MS_MAX))
     })
-    program.child.kill('SIGKILL')
-    await program.exited
+    await program.kill()
     // A command sent before the kill may never get a reply.
     await Promise.race([chaos, until('the end of the line', () => instructor.closed !== null)])
     await Promise.all(students.map(student => student.stopped()))
@@ -263,7 +261,6 @@ export async function runKillTest(
   result.rounds = rounds
   result.lost = acknowledged.filter(item => !counts.has(item))
   result.duplicated = [...counts].flatMap(([item, times]) => (times > 1 ? [item] : []))
-  last.child.kill('SIGTERM')
-  await last.exited
+  await last.kill('SIGTERM')
   return result
 }

@@ -1,20 +1,19 @@
 import { once } from 'node:events'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { deriveKeys, newCode } from '#server/infra/secrets.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { joinAt, openClassAt, retryUntilAdmitted } from '../harness/classroom.ts'
-import { Deployment, isDeploymentMissing } from '../harness/deployment.ts'
+import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
+import type { Deployment } from '../harness/deployment.ts'
 import { createShareLink, playedClass } from '../harness/played-class.ts'
 
 describe.skipIf(isDeploymentMissing())('requests to a cluster under a base path', () => {
   let deployment: Deployment
   beforeAll(async () => {
-    deployment = new Deployment()
-    await deployment.start({ basePath: '/cs' })
+    deployment = await startDeployment({ basePath: '/cs' })
   })
-  afterAll(() => deployment.remove())
 
   /** Opens a class, and returns it with its owner and a server that does not own it. */
   async function openClass() {

@@ -1,22 +1,20 @@
 // When a server loses its classes and when it keeps them, in cases that the drill does not reach.
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, joinAt, retryUntilAdmitted, startRound, until } from '../harness/classroom.ts'
-import { Deployment, isDeploymentMissing } from '../harness/deployment.ts'
-import type { DeploymentOptions } from '../harness/deployment.ts'
+import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
+import type { Deployment } from '../harness/deployment.ts'
+import { closeLater } from '../../cleanup.ts'
+import { HALVED_TIMEOUTS } from '../harness/server-process.ts'
 
 /** Longer than a server takes to leave the cluster, and than two health checks. */
 const BEYOND_TIMEOUTS_MS = 8_000
 
 const statusOf = async (url: string): Promise<number> => (await fetch(url)).status
 
-/** Starts a deployment with one running round. */
-async function startRunningClass(options: DeploymentOptions = {}) {
-  const deployment = new Deployment()
-  onTestFinished(() => deployment.remove())
-  await deployment.start(options)
+async function startRunningClass(deployment: Deployment) {
   const { opened, instructor } = await createTestClass(deployment.url, 0)
   await startRound(instructor, 3)
   const { code, secret } = opened
@@ -33,14 +31,15 @@ async function startRunningClass(options: DeploymentOptions = {}) {
     expect(await deployment.epochOf(code)).toBe(1)
     expect(instructor.closed).toBeNull()
   }
-  return { deployment, code, owner, other, instructor, expectTakeover, expectNoTakeover }
+  return { code, owner, other, instructor, expectTakeover, expectNoTakeover }
 }
 
 describe.skipIf(isDeploymentMissing())('another server takes a class over', () => {
   test.skipIf(isMissing('pgbouncer'))(
     'if its owner freezes before a commit, behind a PgBouncer that has renewed its sessions',
     async () => {
-      const { deployment, code, owner, other, expectTakeover } = await startRunningClass({ hasPooler: true })
+      const deployment = await startDeployment({ hasPooler: true, settings: HALVED_TIMEOUTS })
+      const { code, owner, other, expectTakeover } = await startRunningClass(deployment)
       await deployment.pooler!.reconnect()
       let appending: number | null = null
       let isFrozen = false
@@ -57,7 +56,8 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
   )
 
   test('if its owner freezes halfway through sending a statement', async () => {
-    const { deployment, code, owner, other, expectTakeover } = await startRunningClass()
+    const deployment = await startDeployment({ settings: HALVED_TIMEOUTS })
+    const { code, owner, other, expectTakeover } = await startRunningClass(deployment)
     let isFrozen = false
     owner.toDatabase.stallAt = chunk => {
       if (!chunk.includes('INSERT INTO records')) return null
@@ -71,7 +71,8 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
   })
 
   test("if its owner's main connection is lost for good, although the other connections work", async () => {
-    const { owner, instructor, expectTakeover } = await startRunningClass()
+    const deployment = await startDeployment({ settings: HALVED_TIMEOUTS })
+    const { owner, instructor, expectTakeover } = await startRunningClass(deployment)
     owner.toDatabase.isRefusing = true
     owner.toDatabase.connections[0]!.destroy()
     await until('the owner to let go', () => instructor.closed !== null)
@@ -81,17 +82,23 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
 })
 
 describe.skipIf(isDeploymentMissing())('a server keeps its class', () => {
+  // These servers have the default timeouts, which must not be too short. No test leaves one of them unhealthy.
+  let deployment: Deployment
+  beforeAll(async () => {
+    deployment = await startDeployment()
+  })
+
   test('while its main connection waits for a lock, and stays ready', async () => {
-    const { deployment, code, owner, expectNoTakeover } = await startRunningClass()
+    const { code, owner, expectNoTakeover } = await startRunningClass(deployment)
     const blocker = await deployment.database.connect()
-    onTestFinished(() => blocker.end())
+    closeLater(() => blocker.end())
     await blocker.query(`BEGIN; SELECT 1 FROM classes WHERE class_id = '${code}' FOR UPDATE`)
     await expectNoTakeover()
     expect(await statusOf(`${owner.url}/readyz`)).toBe(200)
   })
 
   test('if the connection for its polls goes silent', async () => {
-    const { owner, expectNoTakeover } = await startRunningClass()
+    const { owner, expectNoTakeover } = await startRunningClass(deployment)
     let stalled: number | null = null
     owner.toDatabase.stallAt = (chunk, connection) => {
       // Between transactions, where the database's idle timeout does not close the connection.
@@ -102,19 +109,20 @@ describe.skipIf(isDeploymentMissing())('a server keeps its class', () => {
     await expectNoTakeover()
   })
 
-  test('if the server that asks for it is cut off from Redis', async () => {
-    const { other, expectNoTakeover } = await startRunningClass()
-    other.toRedis.partition()
-    await expectNoTakeover()
-  })
-
   test('through a stall that fails one health check', async () => {
-    const { deployment, code, owner, other } = await startRunningClass()
+    const { code, owner, other } = await startRunningClass(deployment)
     owner.process.child.kill('SIGSTOP')
     const lookup = deployment.ownerOf(code, other)
     await sleep(2_300)
     owner.process.child.kill('SIGCONT')
     await lookup
     expect(await deployment.epochOf(code)).toBe(1)
+  })
+
+  test('if the server that asks for it is cut off from Redis', async () => {
+    const { other, expectNoTakeover } = await startRunningClass(deployment)
+    other.toRedis.partition()
+    closeLater(() => other.toRedis.heal())
+    await expectNoTakeover()
   })
 })

@@ -9,6 +9,7 @@ import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
@@ -81,6 +82,7 @@ test('a clock that is wrong for one day neither advances the confirmed date nor 
       expect(afterRunsOn([...before, ...wrong]).dates.sureMs).toBeLessThanOrEqual(1_040 * DAY_MS)
       expect(afterRunsOn([...before, ...wrong, 1_040.5]).distrusted).not.toContain(1_040.5)
     }),
+    propertyRuns({ test: 100, soak: 10_000 }),
   )
 })
 

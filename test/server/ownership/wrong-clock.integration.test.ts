@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
@@ -13,6 +12,7 @@ import type { TestServer } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 /** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */
 
@@ -20,12 +20,8 @@ describe('a server that starts with a wrong date', () => {
   let folder: string
   let programs: ServerProcesses
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'netsplit-clock-'))
+    folder = temporaryFolder()
     programs = new ServerProcesses(folder)
-  })
-  afterEach(() => {
-    programs.killAll()
-    rmSync(folder, { recursive: true, force: true })
   })
 
   /** Starts a server whose date is `days` ahead, as under `faketime`. */
@@ -70,18 +66,14 @@ describe('a server that starts with a wrong date', () => {
   ]
 
   test("loses no class, and warns at startup, in the log and in the instructor's retention info", async () => {
-    const stop = async ({ child, exited }: Awaited<ReturnType<ServerProcesses['serve']>>): Promise<void> => {
-      child.kill('SIGTERM')
-      await exited
-    }
     const first = await programs.serve()
     const opened = await twoClasses(first.url)
-    await stop(first)
+    await first.kill('SIGTERM')
     for (const days of [400, -40]) {
       const server = await serveAhead(days)
       expect([days, await classStates(server.url, opened)]).toEqual([days, expectedStates('number')])
       expect([server.out(), server.err()]).toEqual(Array(2).fill(expect.stringContaining(sentence(days))))
-      await stop(server)
+      await server.kill('SIGTERM')
     }
     const last = await programs.serve()
     expect([await classStates(last.url, opened), last.out()]).toEqual([

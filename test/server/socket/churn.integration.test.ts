@@ -1,23 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runChurnTest, STALL_MS_MAX } from './churn.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
 /** One student leaves every 1.5 s, so these 30 s have as many departures as 2.5 minutes of the soak test. */
 const PLAN = { forMs: 30_000, everyMs: 1_500, clickMs: 500 }
 
-let folder: string
-let programs: ServerProcesses
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
-  programs = new ServerProcesses(folder)
-})
-afterAll(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
-})
+const programs = new ServerProcesses()
 
 test('students who leave and return disturb no others, keep their seats, and lose or duplicate no click', async () => {
   const { left, acknowledged, reconnectTimesMs, longestStallMs, ...problems } = await runChurnTest(programs, PLAN)

@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runChurnTest, STALL_MS_MAX } from './churn.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
@@ -11,16 +8,7 @@ const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)
 const EVERY_MS = 7_500
 const CLICK_MS = 2_000
 
-let folder: string
-let programs: ServerProcesses
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-churn-'))
-  programs = new ServerProcesses(folder)
-})
-afterAll(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
-})
+const programs = new ServerProcesses()
 
 test(`${MINUTES} minutes in which 20% of the students leave and return each minute: no class is disturbed`, async () => {
   const { left, acknowledged, reconnectTimesMs, longestStallMs, ...problems } = await runChurnTest(programs, {

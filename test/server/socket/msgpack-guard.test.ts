@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
 import { classifyMsgpack } from '#server/socket/msgpack-guard.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 /** Encodes messages as the Colyseus SDK does. */
 const sdk = new Packr()
@@ -23,7 +24,7 @@ describe('classifyMsgpack', () => {
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
         expect(classifyMsgpack(sdk.pack(value))).not.toBeNull()
       }),
-      { numRuns: 2_000 },
+      propertyRuns({ test: 2_000, soak: 100_000 }),
     )
     // Many objects of one shape, a record with more than 15 fields, and an undefined field.
     const wide = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`field ${n}`, n * 1e6]))
@@ -109,7 +110,7 @@ describe('classifyMsgpack', () => {
           expect(countValues(value, all.length)).toBeLessThanOrEqual(all.length)
         },
       ),
-      { numRuns: 30_000 },
+      propertyRuns({ test: 30_000, soak: 100_000 }),
     )
     expect(plain).toBeGreaterThan(500)
     const named = unpack(bytes(0x92, 0xd6, 0x69, 0, 0, 0, 1, 0x94, 1, 1, 1, 1, 0xd6, 0x70, 0, 0, 0, 1)) as unknown

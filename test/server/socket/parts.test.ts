@@ -19,6 +19,7 @@ import type { NewRecord, Store } from '#server/store/types.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { memoryStore } from '../store/memory.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 describe('the simulation clock', () => {
   test('never jumps or runs backwards when paused, resumed or changed in speed', () => {
@@ -50,6 +51,7 @@ describe('the simulation clock', () => {
           }
         },
       ),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 })
@@ -81,6 +83,7 @@ describe("the JSON patch of a node's state", () => {
         expect(patches.applyPatch(structuredClone(before), patchOf(before, after), true).newDocument).toEqual(after)
         expect(before).toEqual(original)
       }),
+      propertyRuns({ test: 100, soak: 10_000 }),
     )
   })
 

@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { connectToRoom } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
@@ -141,19 +138,15 @@ describe('reconnecting', () => {
 })
 
 describe('reconnecting after the server was killed', () => {
-  let folder: string
   let programs: ServerProcesses
   let laptops: Laptops | null = null
   let instructor: RoomConnection | null = null
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'netsplit-back-'))
-    programs = new ServerProcesses(folder)
+    programs = new ServerProcesses()
   })
   afterEach(() => {
     laptops?.end()
     instructor?.close()
-    programs.killAll()
-    rmSync(folder, { recursive: true, force: true })
   })
 
   test('reconnects forty students within 5 s and the instructor within 3 s, even if laptops were asleep', async () => {
@@ -187,8 +180,7 @@ describe('reconnecting after the server was killed', () => {
     let program = first
     for (const asleep of [false, true]) {
       if (asleep) forty.sleep()
-      program.child.kill('SIGKILL')
-      await program.exited
+      await program.kill()
       await until("the instructor's page to notice", () => link.state.value === 'lost')
       program = await programs.serve({ PORT })
       let sinceMs = performance.now()

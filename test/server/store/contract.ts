@@ -8,6 +8,7 @@ import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { aPiece, workContract } from './work-contract.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
 
 /**
  * Declares the tests that every store must pass. `make` creates an empty store. `expectedFailures` lists title prefixes
@@ -402,7 +403,7 @@ export function storeContract(
       for (const id of ['C', 'D']) await store.createClass(aClass(id))
       expect([await store.logAgeMs('C'), await store.logAgeMs('NONE')]).toEqual([null, null])
       for (const id of ['C', 'D']) await store.append(id, 1, 1, [anInput(1)])
-      await expect.poll(() => store.logAgeMs('D'), { timeout: 10_000 }).toBeGreaterThanOrEqual(gapMs)
+      await expect.poll(() => store.logAgeMs('D')).toBeGreaterThanOrEqual(gapMs)
       const beganMs = Date.now()
       await store.append('C', 1, 2, [anInput(2)])
       await store.claim('D', 1, 'second')
@@ -495,7 +496,7 @@ export function storeContract(
           )
           expect(results).toEqual(planned.map(({ expected }) => expected))
         }),
-        { numRuns: 100 },
+        { ...propertyRuns({ test: 100, soak: 1_000 }), endOnFailure: expectedFailures.length > 0 },
       )
     })
   })

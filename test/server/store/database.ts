@@ -1,17 +1,30 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { hash } from 'node:crypto'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { Client } from 'pg'
 import { postgresFolder } from '../../needs.ts'
+import { closeLater, deleteFolder } from '../../cleanup.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 export const USER = 'netsplit'
 /** A password that needs escaping in a URL. No error message may contain it. */
 export const PASSWORD = 'p@ss/w?rd#1'
 const START_MS_MAX = 60_000
+const INITDB_OPTIONS = ['-U', USER, '--auth=scram-sha-256', '--encoding=UTF8', '--locale=C', '--no-sync']
 
 /** Returns the account to run PostgreSQL as. It refuses to run as root, so root uses `nobody`. */
 export function account(): { uid?: number; gid?: number } {
@@ -41,24 +54,21 @@ export class DatabaseServer {
   constructor() {
     const { uid, gid } = this.#runAs
     if (uid !== undefined && gid !== undefined) chownSync(this.folder, uid, gid)
-    const passwordFile = join(this.folder, 'password')
-    writeFileSync(passwordFile, PASSWORD)
-    const initdb = spawnSync(
-      join(postgresFolder(), 'initdb'),
-      [
-        '-D',
-        join(this.folder, 'data'),
-        '-U',
-        USER,
-        `--pwfile=${passwordFile}`,
-        '--auth=scram-sha-256',
-        '--encoding=UTF8',
-        '--locale=C',
-        '--no-sync',
-      ],
-      { ...this.#runAs, cwd: this.folder, encoding: 'utf8' },
-    )
-    if (initdb.status !== 0) throw new Error(`initdb: ${initdb.stderr}`)
+    const data = join(this.folder, 'data')
+    // Unpacking a new database takes a fraction of the time of `initdb`.
+    const name = `postgres-${hash('sha1', String([statSync(join(postgresFolder(), 'initdb')).mtimeMs, PASSWORD, INITDB_OPTIONS]))}.tar`
+    const template = join(REPO_ROOT, '.cache', name)
+    const options = { ...this.#runAs, cwd: this.folder, maxBuffer: Infinity }
+    if (existsSync(template)) {
+      execFileSync('tar', ['-xpf', '-'], { ...options, input: readFileSync(template) })
+      return
+    }
+    writeFileSync(join(this.folder, 'password'), PASSWORD)
+    execFileSync(join(postgresFolder(), 'initdb'), ['-D', data, '--pwfile=password', ...INITDB_OPTIONS], options)
+    mkdirSync(dirname(template), { recursive: true })
+    // Other workers must never see half of the file.
+    writeFileSync(`${template}.${process.pid}`, execFileSync('tar', ['-cf', '-', 'data'], options))
+    renameSync(`${template}.${process.pid}`, template)
   }
 
   /**
@@ -165,6 +175,14 @@ export class DatabaseServer {
   /** Stops the server immediately and removes its directory. */
   async remove(): Promise<void> {
     await this.#end('SIGQUIT')
-    rmSync(this.folder, { recursive: true, force: true })
+    deleteFolder(this.folder)
   }
+}
+
+/** Starts a PostgreSQL server, which is removed after the test or the file. */
+export async function startDatabase(): Promise<DatabaseServer> {
+  const database = new DatabaseServer()
+  closeLater(() => database.remove())
+  await database.start()
+  return database
 }

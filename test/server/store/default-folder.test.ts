@@ -1,8 +1,8 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { chooseDefaultFolder, describeLocalFolder } from '#server/store/default-folder.ts'
-import { temporaryFolder } from './folder.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 let local: string
 let perUser: string
@@ -11,7 +11,6 @@ beforeEach(() => {
   const root = temporaryFolder()
   local = join(root, 'data')
   perUser = join(root, 'user')
-  return () => rmSync(root, { recursive: true })
 })
 
 function createFolderWith(folder: string, file: string): void {

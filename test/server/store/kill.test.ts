@@ -3,14 +3,14 @@ import { once } from 'node:events'
 import { appendFileSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput, expectRefusal } from './samples.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { temporaryFolder } from './folder.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
-const KILLS = sampleSize({ fast: 2, test: 6, soak: 60 })
+const KILLS = sampleSize({ test: 6, soak: 60 })
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
 
 let folder: string
@@ -20,7 +20,6 @@ beforeEach(async () => {
   await store.createClass(aClass('C'))
   await store.close()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /**
  * Runs an appender, kills it after `acknowledgedMin` more acknowledgements, and returns the last acknowledged sequence
@@ -52,17 +51,21 @@ async function expectIntact(store: Store, atLeast: number): Promise<void> {
 }
 
 describe('a process killed in the middle of appends', () => {
-  test(`loses no acknowledged record in ${KILLS} kills, and does not block the next start`, async () => {
-    let before = 0
-    for (let kill = 0; kill < KILLS; kill += 1) {
-      const acknowledged = await appendUntilKilled(1 + ((kill * 13) % 60))
-      expect(acknowledged).toBeGreaterThan(before)
-      before = acknowledged
-    }
-    const store = await openSqliteStore({ folder })
-    await expectIntact(store, before)
-    await store.close()
-  })
+  test(
+    `loses no acknowledged record in ${KILLS} kills, and does not block the next start`,
+    { tags: 'slow' },
+    async () => {
+      let before = 0
+      for (let kill = 0; kill < KILLS; kill += 1) {
+        const acknowledged = await appendUntilKilled(1 + ((kill * 13) % 60))
+        expect(acknowledged).toBeGreaterThan(before)
+        before = acknowledged
+      }
+      const store = await openSqliteStore({ folder })
+      await expectIntact(store, before)
+      await store.close()
+    },
+  )
 
   test('loses only the last records if the write-ahead log has a torn tail', async () => {
     const acknowledged = await appendUntilKilled(50)
@@ -90,7 +93,8 @@ describe('a process killed in the middle of appends', () => {
       await expectRefusal(openSqliteStore({ folder }), 'in-use')
       await expect(openSqliteStore({ folder })).rejects.toThrow(`process ${child.pid}`)
       // Without the lock file, as when two processes start at once, SQLite's own lock still refuses the second.
-      rmSync(join(folder, 'netsplit.lock'))
+      // Windows does not let anybody remove the file while it is open.
+      if (process.platform !== 'win32') rmSync(join(folder, 'netsplit.lock'))
       await expectRefusal(openSqliteStore({ folder }), 'in-use')
     } finally {
       child.kill('SIGKILL')

@@ -1,13 +1,13 @@
 // Other programs and plain file copies on the data directory of a running store.
 
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
-import { temporaryFolder } from './folder.ts'
 import { aClass, anInput } from './samples.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 let home: string
 let file: string
@@ -17,10 +17,7 @@ beforeEach(async () => {
   file = join(home, 'live/netsplit.sqlite')
   store = await openSqliteStore({ folder: join(home, 'live') })
   await store.createClass({ ...aClass('C'), body: { name: 'Zebulon' } })
-  return async () => {
-    await store.close()
-    rmSync(home, { recursive: true, force: true })
-  }
+  closeLater(() => store.close())
 })
 
 async function classesIn(folder: string): Promise<string[]> {
@@ -29,8 +26,6 @@ async function classesIn(folder: string): Promise<string[]> {
   await copy.close()
   return classes.map(({ classId }) => classId)
 }
-
-const POLL = { timeout: 20_000 }
 
 describe('the data directory of a running store', () => {
   test('can be copied with VACUUM INTO', async () => {
@@ -51,7 +46,7 @@ describe('the data directory of a running store', () => {
       cpSync(file, join(home, 'copy/netsplit.sqlite'))
       return classesIn('copy')
     }
-    await expect.poll(copyAlone, POLL).toEqual(['C', 'D'])
+    await expect.poll(copyAlone).toEqual(['C', 'D'])
   })
 
   test('loses every trace of a class that was deleted during a backup, once the backup ends', async () => {
@@ -61,7 +56,7 @@ describe('the data directory of a running store', () => {
     const contents = (): string => readFileSync(file, 'latin1') + readFileSync(`${file}-wal`, 'latin1')
     expect(contents()).toContain('Zebulon')
     reader.close()
-    await expect.poll(() => contents().includes('Zebulon'), POLL).toBe(false)
+    await expect.poll(() => contents().includes('Zebulon')).toBe(false)
   })
 })
 

@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
-import { DatabaseServer } from './database.ts'
+import { startDatabase } from './database.ts'
+import type { DatabaseServer } from './database.ts'
 import { PgBouncer } from './pgbouncer.ts'
 import { aClass } from './samples.ts'
 
@@ -14,14 +15,12 @@ describe.skipIf(isMissing('postgres') || isMissing('pgbouncer'))('behind PgBounc
   let server: DatabaseServer
   let pooler: PgBouncer
   beforeAll(async () => {
-    server = new DatabaseServer()
-    await server.start()
+    server = await startDatabase()
     pooler = new PgBouncer(server)
     await pooler.start()
   })
   afterAll(async () => {
     await pooler.remove()
-    await server.remove()
   })
 
   storeContract('PgBouncer in transaction mode', async () =>

@@ -1,13 +1,14 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { chownSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chownSync, existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findPgBouncer } from '../../tools/postgres.ts'
 import { until } from '../harness/classroom.ts'
 import { account, PASSWORD, USER } from './database.ts'
 import type { DatabaseServer } from './database.ts'
+import { deleteFolder } from '../../cleanup.ts'
 
 /** A private PgBouncer in front of a `DatabaseServer`, reachable only through a Unix socket. */
 export class PgBouncer {
@@ -67,6 +68,6 @@ export class PgBouncer {
 
   async remove(): Promise<void> {
     if (this.#process?.kill('SIGKILL') === true) await once(this.#process, 'exit')
-    rmSync(this.folder, { recursive: true, force: true })
+    deleteFolder(this.folder)
   }
 }

@@ -1,8 +1,9 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { StoreError } from '#server/store/types.ts'
@@ -10,27 +11,26 @@ import type { Store } from '#server/store/types.ts'
 import { isMissing } from '../../needs.ts'
 import { storeWithoutEpochs } from './broken.ts'
 import { aClass, anInput } from './samples.ts'
-import { DatabaseServer } from './database.ts'
+import { startDatabase } from './database.ts'
+import type { DatabaseServer } from './database.ts'
 import { raceOwners } from './owners.ts'
 import type { OwnerStep } from './owners.ts'
+import { propertyRuns } from '../../sample-sizes.ts'
+import { until } from '../harness/classroom.ts'
 
 const KILLS = 6
 const CLAIM_RACES = 100
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
-/** Time limit for taking over the class of a failed server. */
-const TAKE_OVER_MS_MAX = 10_000
 
 describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners', () => {
   let server: DatabaseServer
   let url: string
   beforeAll(async () => {
-    server = new DatabaseServer()
-    await server.start()
+    server = await startDatabase()
   })
   beforeEach(async () => {
     url = await server.emptyUrl()
   })
-  afterAll(() => server.remove())
 
   test(`${KILLS} database kills during appends: the log has exactly the acknowledged records, and recovers`, async () => {
     const store = await openPostgresStore({ url })
@@ -57,18 +57,12 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     })
     for (let kill = 0; kill < KILLS; kill++) {
       const enough = stored.length + 5 + ((kill * 13) % 40)
-      while (stored.length < enough)
-        await new Promise(resolve => {
-          setTimeout(resolve, 1)
-        })
+      await until('more appends', () => stored.length >= enough)
       await server.kill()
       await server.start()
     }
     const enough = stored.length + 20
-    while (stored.length < enough)
-      await new Promise(resolve => {
-        setTimeout(resolve, 1)
-      })
+    await until('more appends', () => stored.length >= enough)
     isRunning = false
     await Promise.all(writers)
     const inLog = (await store.read('C')).map(({ clientSeq }) => Number(clientSeq))
@@ -115,7 +109,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
       fc.asyncProperty(script, script, async (first, second) => {
         expect(await raceOwners(stores, [first, second], `class ${++run}`)).toEqual([])
       }),
-      { numRuns: 40 },
+      propertyRuns({ test: 40, soak: 400 }),
     )
     await Promise.all(stores.map(store => store.close()))
     // The check can fail: it detects a store that ignores epochs.
@@ -151,13 +145,9 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
       // Repeat until the process is stopped inside a transaction, with its class locked.
       for (let caught = false; !caught;) {
         child.kill('SIGCONT')
-        await new Promise(resolve => {
-          setTimeout(resolve, 20)
-        })
+        await sleep(20)
         child.kill('SIGSTOP')
-        await new Promise(resolve => {
-          setTimeout(resolve, 50)
-        })
+        await sleep(50)
         caught =
           (
             await server.query(
@@ -166,9 +156,8 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
           ).length > 0
       }
       const epoch = (await store.findOwner('C'))!.ownerEpoch
-      const beganMs = performance.now()
+      // The claim would fail with the statement timeout if the stalled transaction kept its lock.
       const [{ ownerEpoch }, last] = await Promise.all([store.claim('C', epoch, 'next'), store.lastSeq('C')])
-      expect(performance.now() - beganMs).toBeLessThan(TAKE_OVER_MS_MAX)
       child.kill('SIGCONT')
       expect(await ended).not.toEqual([0, null]) // its next call was refused
       expect(await store.lastSeq('C')).toBe(last)

@@ -7,7 +7,7 @@ import { openPostgresStore } from '#server/store/postgres.ts'
 import { DatabaseLock } from '#server/store/postgres-lock.ts'
 import { requireSuitable } from '#server/store/postgres-schema.ts'
 import { isMissing } from '../../needs.ts'
-import { account, DatabaseServer, freePort, PASSWORD, USER } from './database.ts'
+import { account, DatabaseServer, freePort, PASSWORD, startDatabase, USER } from './database.ts'
 import { aClass } from './samples.ts'
 
 async function open(url: string): Promise<void> {
@@ -23,11 +23,9 @@ afterEach(() => {
 describe.skipIf(isMissing('postgres'))('the checks of a PostgreSQL database at start', () => {
   let server: DatabaseServer
   beforeAll(async () => {
-    server = new DatabaseServer()
-    await server.start()
+    server = await startDatabase()
     await server.query(`CREATE ROLE app LOGIN PASSWORD 'app'`)
   })
-  afterAll(() => server.remove())
 
   test.for(['LATIN1', 'SQL_ASCII'])('refuses the encoding %s', async encoding => {
     await server.query(`CREATE DATABASE "${encoding}" ENCODING '${encoding}' TEMPLATE template0`)

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { logger } from '#server/infra/logger.ts'
 import { deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
@@ -8,20 +8,19 @@ import { openPostgresStore } from '#server/store/postgres.ts'
 import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
-import { DatabaseServer, PASSWORD } from './database.ts'
+import { PASSWORD, startDatabase } from './database.ts'
+import type { DatabaseServer } from './database.ts'
 import { expectMigrated, ROWS, TABLES } from './schema-6.ts'
 
 describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
   let server: DatabaseServer
   let url: string
   beforeAll(async () => {
-    server = new DatabaseServer()
-    await server.start()
+    server = await startDatabase()
   })
   beforeEach(async () => {
     url = await server.emptyUrl()
   })
-  afterAll(() => server.remove())
 
   storeContract('PostgreSQL', () => openPostgresStore({ url }))
 
@@ -242,14 +241,8 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await lost.query(
       `BEGIN; SELECT 1 FROM classes WHERE class_id = 'C' FOR UPDATE; INSERT INTO records VALUES ('C', 1, 1, 0, 'host', 1, 'null')`,
     )
-    let isSettled = false
-    const lastSeq = store.lastSeq('C').finally(() => {
-      isSettled = true
-    })
-    await new Promise(resolve => {
-      setTimeout(resolve, 300)
-    })
-    expect(isSettled).toBe(false)
+    const lastSeq = store.lastSeq('C')
+    await expect.poll(() => server.query('SELECT 1 FROM pg_locks WHERE NOT granted')).toHaveLength(1)
     await lost.query('COMMIT')
     expect(await lastSeq).toBe(1)
     await lost.end()

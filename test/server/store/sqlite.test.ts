@@ -1,12 +1,12 @@
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import type { Worker } from 'node:worker_threads'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
-import { temporaryFolder } from './folder.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 /** The schema of version 1. */
 const FIRST_VERSION = `CREATE TABLE classes (class_id TEXT PRIMARY KEY, created_at_ms INTEGER NOT NULL, host_secret_hash TEXT NOT NULL, body TEXT NOT NULL, owner_epoch INTEGER NOT NULL, closed_at_ms INTEGER) STRICT;
@@ -19,7 +19,6 @@ let folder: string
 beforeEach(() => {
   folder = temporaryFolder()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const largeInput = (clientSeq: number) => ({ ...anInput(clientSeq), body: { text: 'x'.repeat(20_000) } })
 

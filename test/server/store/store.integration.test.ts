@@ -1,5 +1,3 @@
-import { rmSync } from 'node:fs'
-import { afterAll } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import {
   storeThatCountsWrites,
@@ -10,18 +8,9 @@ import {
   storeWithoutCompareAndSet,
 } from './broken.ts'
 import { storeContract } from './contract.ts'
-import { temporaryFolder } from './folder.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
-const folders: string[] = []
-afterAll(() => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
-})
-
-storeContract('SQLite', () => {
-  const folder = temporaryFolder()
-  folders.push(folder)
-  return openSqliteStore({ folder })
-})
+storeContract('SQLite', () => openSqliteStore({ folder: temporaryFolder() }))
 
 // The contract can fail: each broken store fails exactly the tests whose titles start as listed.
 storeContract('without the epoch check', async () => storeWithoutEpochs(), [

@@ -1,10 +1,11 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { inspectData } from '#server/store/backup/backup.ts'
 import { forPostgres } from '#server/store/migrations.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { isMissing } from '../../needs.ts'
-import { DatabaseServer } from './database.ts'
+import { startDatabase } from './database.ts'
+import type { DatabaseServer } from './database.ts'
 import stored from './version-1.0/class.json' with { type: 'json' }
 import { DUMP, testClassOfVersion1 } from './version-1.0/suite.ts'
 
@@ -14,10 +15,8 @@ const TABLES = ['classes', 'records', 'recordings', 'shares', 'servers', 'seen_d
 describe.skipIf(isMissing('postgres'))('a PostgreSQL database of version 1.0', () => {
   let database: DatabaseServer
   beforeAll(async () => {
-    database = new DatabaseServer()
-    await database.start()
+    database = await startDatabase()
   })
-  afterAll(() => database.remove())
 
   /** Loads the dump into a new schema, with its class under a server's lease, and returns the URL. */
   async function loadDump(leaseUntilMs = 0): Promise<string> {

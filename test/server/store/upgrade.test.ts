@@ -1,8 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { parseDraft } from '#client/model/sheets/draft.ts'
 import { loadRecordingFile } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
@@ -39,14 +38,14 @@ import {
 } from './schema-6.ts'
 import { netsplit } from '../cli/run.ts'
 import { parseRecording } from '../../recordings.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
 const simVersions = { recorded: 6, current: SIM_VERSION }
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-upgrade-'))
+  folder = temporaryFolder()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('a database of schema version 6', () => {
   beforeEach(() => {
@@ -57,7 +56,7 @@ describe('a database of schema version 6', () => {
 
   test('gets the current names, and keeps typed text, grades and recordings', async () => {
     const store = await openSqliteStore({ folder })
-    onTestFinished(() => store.close())
+    closeLater(() => store.close())
     await expectMigrated(store)
   })
 

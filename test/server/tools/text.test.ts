@@ -1,12 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { runInThisContext } from 'node:vm'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { compileCatalogue, declareEntry } from '#server/tools/text/compile-catalogue.ts'
 import type { Entry } from '#server/tools/text/compile-catalogue.ts'
 import { readLocales } from '#server/tools/text/locales.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
   const { code, errors } = compileCatalogue(english, translation, language)
@@ -80,8 +80,7 @@ describe('a translation', () => {
 
 describe('readLocales', () => {
   function readWith(files: Record<string, string | Buffer>) {
-    const directory = mkdtempSync(join(tmpdir(), 'netsplit-locales-'))
-    onTestFinished(() => rmSync(directory, { recursive: true }))
+    const directory = temporaryFolder()
     for (const [path, content] of Object.entries({ 'en/join.json': '{ "yes": "Yes" }', ...files })) {
       mkdirSync(dirname(join(directory, path)), { recursive: true })
       writeFileSync(join(directory, path), content)

@@ -1,14 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { Deployment, isDeploymentMissing } from '../harness/deployment.ts'
+import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 
 const STUDENTS = 40
 /** Students submit eight at a time, so that the kill interrupts writes in flight. */
@@ -18,12 +16,8 @@ const WITHIN_MS = 10_000
 let folder: string
 let programs: ServerProcesses
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-work-'))
+  folder = temporaryFolder()
   programs = new ServerProcesses(folder)
-})
-afterEach(() => {
-  programs.killAll()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 /**
@@ -63,8 +57,7 @@ test('a kill during forty submissions loses no acknowledged one, and the rest ar
   await submitAll(
     () => server.url,
     async acknowledged => {
-      server.child.kill('SIGKILL')
-      await server.exited
+      await server.kill()
       // Inspect the store before a server runs again, so that a retry cannot hide a loss.
       const store = await openSqliteStore({ folder })
       const [row] = await store.openClasses()
@@ -79,9 +72,7 @@ test('a kill during forty submissions loses no acknowledged one, and the rest ar
 })
 
 test.skipIf(isDeploymentMissing())('submissions to a cluster survive a kill of the owner', async () => {
-  const deployment = new Deployment()
-  onTestFinished(() => deployment.remove())
-  await deployment.start()
+  const deployment = await startDeployment()
   await submitAll(
     () => deployment.url,
     async (_acknowledged, code) => void (await deployment.ownerOf(code)).process.child.kill('SIGKILL'),

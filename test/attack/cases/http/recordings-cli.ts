@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
 import { BUILT_PROGRAM } from '../../../tools/built-program.ts'
+import { deleteFolder } from '../../../cleanup.ts'
 
 /** Limits on heap and CPU time for one recording. Wall-clock time is unreliable on a busy machine. */
 const HEAP_MB = 1_500
@@ -44,7 +45,7 @@ export const recordingsCli: Attack = {
       }
       return `${cpuTimesS.length} were read or refused, each in ${HEAP_MB} MB and at most ${Math.max(...cpuTimesS).toFixed(0)} s`
     } finally {
-      rmSync(folder, { recursive: true, force: true })
+      deleteFolder(folder)
     }
   },
 }

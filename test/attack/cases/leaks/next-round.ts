@@ -11,8 +11,7 @@ const BRUTE_FORCE_RANGE = 2 ** 32
 export const nextRound: Attack = {
   description: 'a student who saw one replay foretells the faults of the next round, or looks for its seed',
   async run({ startServer }) {
-    // A class for each mission would use up much of the shared server's limit on new classes.
-    const { url } = await startServer()
+    const { url } = await startServer({ hasRandomSeeds: true })
     for (const mission of Object.keys(missions)) {
       const {
         instructor,

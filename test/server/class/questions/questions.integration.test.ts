@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import {
   createTestClass,
   expectOk,
@@ -186,15 +183,9 @@ describe('class questions', () => {
 })
 
 describe('class questions after SIGKILL', () => {
-  let folder: string
   let programs: ServerProcesses
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
-    programs = new ServerProcesses(folder)
-  })
-  afterEach(() => {
-    programs.killAll()
-    rmSync(folder, { recursive: true, force: true })
+    programs = new ServerProcesses()
   })
 
   test('restores the question and its answers, which can still be changed', async () => {
@@ -206,8 +197,7 @@ describe('class questions after SIGKILL', () => {
     await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await expectOk(answer(student, 1, 1, 0, 50))
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     const { token } = await student.first('welcome')
@@ -236,8 +226,7 @@ describe('class questions after SIGKILL', () => {
     await expectOk(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await expectOk(answer(student, 1, lastQuestion(student)!.n, 1, 75))
-    first.child.kill('SIGKILL')
-    await first.exited
+    await first.kill()
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect((await host2.first('question')).question).toMatchObject({

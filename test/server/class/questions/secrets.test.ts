@@ -1,5 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
@@ -18,8 +17,9 @@ import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
 import { parseRecording } from '../../../recordings.ts'
+import { temporaryFolder } from '../../../cleanup.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
+const folder = temporaryFolder()
 let server: TestServer
 beforeAll(async () => {
   startRecordingFrames()
@@ -28,7 +28,6 @@ beforeAll(async () => {
 afterAll(async () => {
   stopRecordingFrames()
   await server.stop()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 /** Restarts the server on the same data directory, and rejoins with the instructor and one student. */
