@@ -1,9 +1,15 @@
 // Work that grows with the class must wait for the round's turn on the event loop, so that other classes are served.
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { ClassSession } from '#server/class/class-session.ts'
+import { ClassSession } from '#server/class/class-session.ts'
 import type { Round } from '#server/round/round.ts'
+import { LoopShare } from '#server/infra/loop-share.ts'
+import { runInSlices } from '#server/infra/time-slices.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { closeLater } from '../../cleanup.ts'
+import { createTestClass, joinAt, until } from '../harness/classroom.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 
 describe('a round on a busy event loop', () => {
   let session: ClassSession
@@ -40,6 +46,30 @@ describe('a round on a busy event loop', () => {
     expect(advance).toHaveBeenCalled()
   })
 
+  test('advances a cluster whose timer fires, and sends the time, in its turn', async () => {
+    await instructor.command({ kind: 'speed', speed: 2 })
+    takeTurn()
+    const advance = vi.spyOn(round.clusters[0]!, 'advance')
+    instructor.received.times = []
+    // No write can complete meanwhile, so only timers act.
+    vi.advanceTimersByTime(60_000)
+    expect([advance.mock.calls, instructor.received.times]).toEqual([[], []])
+    takeTurn()
+    expect(advance).toHaveBeenCalled()
+    expect(instructor.received.times).not.toEqual([])
+  })
+
+  test('sends facts to the instructor in its turn', async () => {
+    await students[0]!.act({ kind: 'start-election' })
+    await vi.advanceTimersByTimeAsync(50)
+    takeTurn()
+    instructor.received.facts = []
+    await vi.advanceTimersByTimeAsync(1)
+    expect(instructor.received.facts).toEqual([])
+    takeTurn()
+    expect(instructor.received.facts).not.toEqual([])
+  })
+
   test('traces violations in its turn', () => {
     const causes = vi.spyOn(round.clusters[0]!.results, 'causes')
     session.scores.sendLive(performance.now())
@@ -56,4 +86,55 @@ describe('a round on a busy event loop', () => {
     takeTurn()
     expect(readNode).toHaveBeenCalledTimes(2)
   })
+})
+
+test('a long computation lets other work run between its slices', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  closeLater(() => vi.useRealTimers())
+  let order = ''
+  function* steps(): Generator<void> {
+    for (let n = 0; n < 4; n++) {
+      order += 'step '
+      if (n === 0) setImmediate(() => (order += 'other '))
+      vi.advanceTimersByTime(3)
+      yield
+    }
+  }
+  await runInSlices(steps())
+  expect(order).toBe('step step other step step ')
+})
+
+test('a room handles a message in its turn', async () => {
+  const { instructor } = await createTestClass((await startHeldServer()).url, 0)
+  const receive = vi.spyOn(ClassSession.prototype, 'receive')
+  const run = vi.spyOn(LoopShare.prototype, 'run').mockImplementation(() => {})
+  closeLater(() => vi.restoreAllMocks())
+  instructor.room.send('ping', { n: 1 })
+  const [task] = await until('the message to be queued', () => run.mock.calls[0])
+  expect(receive).not.toHaveBeenCalled()
+  task()
+  await instructor.first('pong')
+})
+
+test('a burst of votes takes one write of the class record', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  closeLater(() => vi.useRealTimers())
+  const session = await createTestSession()
+  closeLater(() => session.dispose())
+  const instructor = await FakePage.instructor(session)
+  const students = await Promise.all(['Ann', 'Ben', 'Cho'].map(name => FakePage.student(session, name)))
+  await instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] })
+  const write = vi.spyOn(session.store, 'updateBody')
+  expect(await Promise.all(students.map(student => student.vote(1, 0)))).toEqual([null, null, null])
+  expect(write).toHaveBeenCalledOnce()
+})
+
+test('a join normalises no name of the class list', async () => {
+  const { url } = await startHeldServer()
+  const { code } = await createClassWithListedAna(url)
+  const normalize = vi.spyOn(String.prototype, 'normalize')
+  closeLater(() => normalize.mockRestore())
+  await joinAt(url, code, { role: 'student', name: 'Zoe', namesake: 'ask' })
+  const texts = normalize.mock.contexts.map(String)
+  expect([texts.includes('Zoe'), texts.includes('Ana')]).toEqual([true, false])
 })

@@ -5,9 +5,9 @@ import { crash } from '#shared/faults/node/crash.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
-import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, textOf } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { startHeldServer } from '../harness/held-server.ts'
 
 const CRASH = {
   kind: 'fault',
@@ -51,7 +51,7 @@ describe('starting a fault', () => {
     const { session, students, run, active } = await startPausedRound(2, 'election')
     await run({ kind: 'resume' })
     for (const kind of ['start-election', 'become-leader']) await students.at(-1)!.act({ kind })
-    await until('a leader', () => session.round!.clusters[1]!.leaders?.[0])
+    await server.clock.advanceUntil('a leader', () => session.round!.clusters[1]!.leaders?.[0])
     await run({ kind: 'pause' })
     await run(CRASH)
     expect(active().map(([fault]) => fault?.params)).toEqual([{ nodes: ['A'] }, { nodes: ['C'] }])
@@ -88,9 +88,7 @@ describe('healing', () => {
   })
 
   test.each([false, true])('a planned fault keeps the rest of the plan (restart: %s)', async restarts => {
-    const folder = temporaryFolder()
-    let server = await startTestServer({ folder })
-    closeLater(() => server.stop())
+    const server = await startHeldServer()
     const { opened, instructor } = await createTestClass(server.url, 6)
     const plan = makePlan([
       partitionStep(0, { id: 'first', durationMs: null }),
@@ -98,20 +96,17 @@ describe('healing', () => {
     ])
     await expectOk(instructor.command({ kind: 'plan', plan }))
     await startRound(instructor, 3, true)
-    for (const cluster of [0, 1]) await until('the first fault', () => startedFaults(instructor, cluster)[0])
+    for (const cluster of [0, 1])
+      await server.clock.advanceUntil('the first fault', () => startedFaults(instructor, cluster)[0])
     await expectOk(instructor.command({ kind: 'pause' }))
-    await expectOk(instructor.command({ kind: 'heal', cluster: null, id: 'own.first' }))
-    if (restarts) {
-      await server.stop()
-      server = await startTestServer({ folder })
-    }
+    await server.apply(instructor.command({ kind: 'heal', cluster: null, id: 'own.first' }))
+    if (restarts) await server.restart()
     const page = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     await page.first('instructorView')
     await expectOk(page.command({ kind: 'resume' }))
     for (const cluster of [0, 1]) {
-      await expect
-        .poll(() => startedFaults(page, cluster).map(({ fault }) => fault))
-        .toEqual(['own.first', 'own.second'])
+      await server.clock.advanceUntil('the second fault', () => startedFaults(page, cluster)[1])
+      expect(startedFaults(page, cluster).map(({ fault }) => fault)).toEqual(['own.first', 'own.second'])
       expect(endedFaultIds(page, cluster)).toEqual(['own.first'])
     }
   })

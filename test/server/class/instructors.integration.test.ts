@@ -1,24 +1,12 @@
-import { setTimeout as wait } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import {
-  createTestClass,
-  expectOk,
-  factsOf,
-  joinAt,
-  startRound,
-  startTestServer,
-  textOf,
-  until,
-} from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
-let server: TestServer
-beforeAll(async () => {
-  server = await startTestServer()
-})
-afterAll(async () => {
-  await server.stop()
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer()
 })
 
 const fetchProjectorView = async (
@@ -41,18 +29,18 @@ describe('several instructor pages', () => {
     expect((await instructor.first('instructors', ({ pages }) => pages === 2)).pages).toBe(2)
     await startRound(instructor, 3)
     // Sequence numbers are per device, so both start at 1.
-    await expectOk(
+    await server.apply(
       tablet.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }, 1),
     )
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 }),
     )
-    const ids = await until('both faults', () => {
+    const ids = await server.clock.advanceUntil('both faults', () => {
       const started = factsOf(instructor, 0).flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
       return started.length === 2 ? started : undefined
     })
     expect(new Set(ids).size).toBe(2)
-    await until('the same facts on the tablet', () =>
+    await server.clock.advanceUntil('the same facts on the tablet', () =>
       factsOf(tablet, 0).some(fact => fact.kind === 'fault-started' && fact.fault === ids[1]),
     )
     // A resent command is not applied again.
@@ -82,7 +70,7 @@ describe('several instructor pages', () => {
     const co = await joinAt(server.url, opened.code, { role: 'instructor', secret: links.coInstructor, device: 'co' })
     expect((await co.first('instructorWelcome')).links).toBeNull()
     await startRound(co, 3)
-    await expectOk(co.command({ kind: 'end' }))
+    await server.apply(co.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({
       ok: false,
@@ -104,7 +92,7 @@ describe('several instructor pages', () => {
       students: [student],
     } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    await wait(700)
+    await server.clock.advance(700)
     const { lobby } = await joinAt(server.url, opened.code, {
       role: 'instructor',
       secret: opened.secret,
@@ -112,8 +100,8 @@ describe('several instructor pages', () => {
     })
     const { elapsedMs } = lobby
     expect(elapsedMs).toBeGreaterThan(0)
-    await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs, 500)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs)
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 })
 
@@ -129,7 +117,7 @@ describe('the projector view', () => {
     expect(lobby.body.clusters[0]?.seats.map(({ connected }) => connected)).toEqual([true, true, false, false, false])
     await startRound(instructor, 5, false, { level: 'L2' })
     // A partition can leave two leaders of different terms serving, a violation that must stay hidden.
-    await expectOk(
+    await server.apply(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -139,10 +127,9 @@ describe('the projector view', () => {
       }),
     )
     // The arrival times of clients depend on the seed.
-    await until(
+    await server.clock.advanceUntil(
       'some clients',
       () => factsOf(instructor, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
-      60_000,
     )
     const live = await fetchProjectorView(opened.code, key)
     expect(live.body.clusters[0]).toMatchObject({ result: null })
@@ -153,7 +140,7 @@ describe('the projector view', () => {
       stars: expect.any(Number) as number,
       addedFaultCount: 0,
     })
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     const after = await fetchProjectorView(opened.code, key)
     expect(after.body.clusters[0]?.result).toMatchObject({ addedFaultCount: 1 })

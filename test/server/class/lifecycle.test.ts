@@ -1,5 +1,5 @@
 import { parseCachedFacts } from '#shared/recording/cached-facts.ts'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeRecording } from '#shared/recording/format.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import {
@@ -9,18 +9,18 @@ import {
   joinAt,
   openClassAt,
   startRound,
-  startTestServer,
   textOf,
   until,
 } from '../harness/classroom.ts'
-import type { TestServer, TestPage } from '../harness/classroom.ts'
+import type { TestPage } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
-let server: TestServer
-beforeAll(async () => {
-  server = await startTestServer({ gracePeriodMs: 150 })
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer({ gracePeriodMs: 150 })
 })
-afterAll(() => server.stop())
 
 const factsOf = (instructor: Awaited<ReturnType<typeof createTestClass>>['instructor'], cluster = 0) =>
   instructor
@@ -43,13 +43,13 @@ describe('the class lifecycle', () => {
     const ada = students[0]!
     const self = await ada.first('self')
     expect(self).toMatchObject({ round: 1, mission: 'election', level: 'L0', frozen: false, crashed: null })
-    expect(await ada.act({ kind: 'start-election' })).toEqual({ ok: true })
+    await server.apply(ada.act({ kind: 'start-election' }))
     const step = await ada.first('step', item => item.visibleFacts.some(fact => fact.kind === 'acted'))
     expect(step.patch).toContainEqual({ op: 'replace', path: '/memory/role', value: 'candidate' })
-    await until('the instructor sees it', () =>
+    await server.clock.advanceUntil('the instructor sees it', () =>
       factsOf(instructor).some(fact => fact.kind === 'acted' && fact.rule === null),
     )
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const mine = await ada.first('recordings')
     expect(mine).toMatchObject({ round: 1, recordings: [{ cluster: 0, name: 'Heron' }] })
     const text = await (await fetch(`${server.url}/api/recordings/${mine.recordings[0]!.id}`)).text()
@@ -77,7 +77,7 @@ describe('the class lifecycle', () => {
     expect(instructor.lobby.round).toBe(2)
     expect(instructor.lobby.clusters[0]!.seats.map(seat => seat.student)).toEqual(seatsBefore)
     expect(await instructor.command({ kind: 'close' })).toMatchObject({ ok: false })
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     await expectOk(instructor.command({ kind: 'close' }))
     expect(await until('the end', () => ada.closed)).toEqual({ code: 4103, reason: textOf({ code: 'class-ended' }) })
@@ -98,7 +98,7 @@ describe('the class lifecycle', () => {
     ])
     const nodes = await Promise.all(students.map(async item => (await item.first('self')).self.id))
     expect(nodes.sort()).toEqual(['A', 'A', 'B', 'B'])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const instructorView = await instructor.first('recordings')
     expect(instructorView.recordings).toHaveLength(2)
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
@@ -109,16 +109,19 @@ describe('the class lifecycle', () => {
     await startRound(instructor, 3)
     const late = await joinAt(server.url, opened.code, { role: 'student', name: 'Late' })
     expect((await late.first('self')).self.id).toBe('C')
-    await until('the bot gives way', () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
+    await server.clock.advanceUntil(
+      'the bot gives way',
+      () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student',
+    )
     await joinAt(server.url, opened.code, { role: 'student', name: 'Too late' })
     await expect.poll(() => instructor.lobby.waiting.toJSON()).toMatchObject([{ name: 'Too late' }])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('removes a student from the lobby immediately', async () => {
     const { instructor, students } = await createTestClass(server.url, 2)
-    await expectOk(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
-    await until('one is left', () => instructor.lobby.here === 1)
+    await server.apply(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    await server.clock.advanceUntil('one is left', () => instructor.lobby.here === 1)
     expect(instructor.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
   })
 
@@ -128,14 +131,14 @@ describe('the class lifecycle', () => {
     const token = (await students[0]!.first('welcome')).token
     await students[0]!.leave()
     expect(instructor.lobby.clusters[0]!.seats[0]!.playedBy).toBe('student')
-    await until('the bot', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
+    await server.clock.advanceUntil('the bot', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
     const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
     expect((await again.first('self')).self.id).toBe('A')
-    await until('the student', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'student')
+    await server.clock.advanceUntil('the student', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'student')
     const changes = (): string[] =>
       factsOf(instructor).flatMap(fact => (fact.kind === 'seat-changed' ? [`${fact.node} ${fact.playedBy}`] : []))
     await expect.poll(changes).toEqual(['A bot', 'A student'])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('lets a second tab replace the first, which is notified and closed', async () => {
@@ -150,7 +153,7 @@ describe('the class lifecycle', () => {
     const otherInstructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(await until('the first instructor view', () => instructor.closed)).toMatchObject({ code: 4100 })
     expect((await otherInstructor.first('instructorView')).clusters).toHaveLength(1)
-    await expectOk(otherInstructor.command({ kind: 'end' }))
+    await server.apply(otherInstructor.command({ kind: 'end' }))
   })
 
   test('refuses an automatic reconnect while the student is connected from another page', async () => {
@@ -182,20 +185,20 @@ describe('the class lifecycle', () => {
     ada.room.send('act', { seq: 1, action: { kind: 'start-election' } })
     await until('two answers', () => ada.all('ack').filter(item => item.seq === 1).length === 2)
     expect(await ada.act({ kind: 'start-election' }, 1)).toEqual({ ok: true })
-    await expectOk(
+    await server.apply(
       instructor.command(
         { kind: 'fault', cluster: null, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
         50,
       ),
     )
-    await expectOk(
+    await server.apply(
       instructor.command(
         { kind: 'fault', cluster: null, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
         50,
       ),
     )
-    await expectOk(instructor.command({ kind: 'end' }, 51))
-    await until('the end', () => factsOf(instructor).some(fact => fact.kind === 'ended'))
+    await server.apply(instructor.command({ kind: 'end' }, 51))
+    await server.clock.advanceUntil('the end', () => factsOf(instructor).some(fact => fact.kind === 'ended'))
     const kinds = factsOf(instructor).map(fact =>
       fact.kind === 'acted' && fact.node === 'A' ? fact.action.kind : fact.kind,
     )
@@ -218,13 +221,13 @@ describe('the class lifecycle', () => {
     const before = instructor.all('times').at(-1)!.nowMs[0]!
     const factsBefore = factsOf(instructor).length
     await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
-    const after = await until('time', () =>
+    const after = await server.clock.advanceUntil('time', () =>
       instructor
         .all('times')
         .map(item => item.nowMs[0]!)
         .find(ms => ms > before),
     )
-    await until('the facts of that event', () => factsOf(instructor).length > factsBefore)
+    await server.clock.advanceUntil('the facts of that event', () => factsOf(instructor).length > factsBefore)
     expect(
       factsOf(instructor)
         .slice(factsBefore)
@@ -240,16 +243,16 @@ describe('the class lifecycle', () => {
       ok: false,
       reason: textOf({ code: 'pause-required' }),
     })
-    await until('time goes on', () => instructor.all('times').some(item => item.nowMs[0]! > after))
+    await server.clock.advanceUntil('time goes on', () => instructor.all('times').some(item => item.nowMs[0]! > after))
     expect(instructor.lobby.speed).toBe(2)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test("steps all clusters to the same time and updates a crashed node's countdown", async () => {
     const { instructor, students } = await createTestClass(server.url, 6)
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'pause' }))
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 }),
     )
     const ada = students[0]!
@@ -261,48 +264,49 @@ describe('the class lifecycle', () => {
     }
     const steppedMs = instructor.all('times').at(-1)!.nowMs[0]! - beforeMs
     expect(steppedMs).toBeGreaterThan(0)
-    const countdown = await until(
+    const countdown = await server.clock.advanceUntil(
       'a countdown told anew',
       () => ada.all('crashed').at(-1)!.restartInMs !== first.restartInMs && ada.all('crashed').at(-1)!,
     )
     expect(countdown.restartInMs).toBeLessThan(first.restartInMs!)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('returns from the briefing to the lobby on set-up, keeping the seats', async () => {
     const { instructor } = await createTestClass(server.url, 4)
     await expectOk(instructor.command({ kind: 'brief' }))
-    await until('the briefing', () => instructor.lobby.phase === 'briefing')
+    await server.clock.advanceUntil('the briefing', () => instructor.lobby.phase === 'briefing')
     const seatsOf = () => [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(seat => seat.student))
     const seats = seatsOf()
     await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5 }))
-    await until('the lobby', () => instructor.lobby.phase === 'lobby' && instructor.lobby.level === 'L1')
+    await server.clock.advanceUntil(
+      'the lobby',
+      () => instructor.lobby.phase === 'lobby' && instructor.lobby.level === 'L1',
+    )
     expect(seatsOf()).toEqual(seats)
     await expectOk(instructor.command({ kind: 'brief' }))
-    await until('the briefing again', () => instructor.lobby.phase === 'briefing')
+    await server.clock.advanceUntil('the briefing again', () => instructor.lobby.phase === 'briefing')
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
       reason: textOf({ code: 'mission-locked' }),
     })
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('sends nothing to a paused node, and restarts a crashed node with only its persisted state', async () => {
     const { instructor, students } = await createTestClass(server.url, 2)
     await startRound(instructor, 3)
-    // The faults must not end before the test has looked at them, even on a slow machine.
-    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     const [ada, ben] = [students[0]!, students[1]!]
-    await expectOk(ada.act({ kind: 'start-election' }))
-    await expectOk(
+    await server.apply(ada.act({ kind: 'start-election' }))
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }),
     )
     await ada.first('frozen', item => item.frozen)
     const messageCount = ada.received.length
     // The paused node queues the student's actions.
-    await expectOk(ada.act({ kind: 'set-timeout', timeoutMs: 30_000 }))
-    await expectOk(
+    await server.apply(ada.act({ kind: 'set-timeout', timeoutMs: 30_000 }))
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['B'] }, durationMs: 4_000 }),
     )
     const { restartInMs } = await ben.first('crashed')
@@ -314,13 +318,13 @@ describe('the class lifecycle', () => {
     })
     expect(ada.received.slice(messageCount).map(item => item.type)).toEqual(['ack'])
     const snapshots = ben.all('self').length
-    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await until('the restart', () => ben.all('self').length > snapshots)
+    await server.clock.advanceUntil('the restart', () => ben.all('self').length > snapshots)
     expect(ben.all('self').at(-1)).toMatchObject({ crashed: null, self: { inbox: [], memory: { role: 'follower' } } })
+    await server.clock.advanceUntil('the end of the pause', () => ada.all('frozen').length === 2)
     const woken = await ada.first('step', item => item.visibleFacts.some(fact => fact.kind === 'resumed'))
     expect(woken.visibleFacts.map(fact => fact.kind)).toContain('acted')
     expect(ada.all('frozen').map(item => item.frozen)).toEqual([true, false])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('supports rename, remove, halt and heal', async () => {
@@ -329,33 +333,40 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'rename', student, name: '  Ada\u202e Lovelace ' }))
     await startRound(instructor, 3)
     expect(instructor.lobby.clusters[0]!.seats[0]!.name).toBe('Ada Lovelace')
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    const started = await until('the cut', () => factsOf(instructor).find(fact => fact.kind === 'fault-started'))
+    const started = await server.clock.advanceUntil('the cut', () =>
+      factsOf(instructor).find(fact => fact.kind === 'fault-started'),
+    )
     const id = started.kind === 'fault-started' ? started.fault : ''
-    await expectOk(instructor.command({ kind: 'heal', cluster: 0, id }))
-    await until('the heal', () => factsOf(instructor).some(fact => fact.kind === 'fault-ended' && fact.healed))
+    await server.apply(instructor.command({ kind: 'heal', cluster: 0, id }))
+    await server.clock.advanceUntil('the heal', () =>
+      factsOf(instructor).some(fact => fact.kind === 'fault-ended' && fact.healed),
+    )
     expect(await instructor.command({ kind: 'heal', cluster: 0, id })).toEqual({
       ok: false,
       reason: textOf({ code: 'fault-ended' }),
     })
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 40_000 }),
     )
-    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
-    await until('both are over', () => factsOf(instructor).filter(fact => fact.kind === 'fault-ended').length === 3)
+    await server.apply(instructor.command({ kind: 'halt', cluster: null }))
+    await server.clock.advanceUntil(
+      'both are over',
+      () => factsOf(instructor).filter(fact => fact.kind === 'fault-ended').length === 3,
+    )
     const token = (await students[1]!.first('welcome')).token
-    await expectOk(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    await server.apply(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
     expect(await until('the line', () => students[1]!.closed)).toMatchObject({ code: 4101 })
     await expect(joinAt(server.url, opened.code, { role: 'student', name: 'x', token })).rejects.toMatchObject({
       code: 401,
     })
-    await until('the bot', () => instructor.lobby.clusters[0]?.seats[1]?.playedBy === 'bot')
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.clock.advanceUntil('the bot', () => instructor.lobby.clusters[0]?.seats[1]?.playedBy === 'bot')
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('isolates two classes from each other', async () => {
@@ -364,7 +375,7 @@ describe('the class lifecycle', () => {
     const student = await joinAt(server.url, two.code, { role: 'student', name: 'Eve' })
     const messageCount = student.received.length
     await startRound(item.instructor, 3)
-    await expectOk(item.instructor.command({ kind: 'end' }))
+    await server.apply(item.instructor.command({ kind: 'end' }))
     expect(student.received.length).toBe(messageCount)
     expect(student.lobby.phase).toBe('lobby')
   })

@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises'
 import { Encoder, Reflection } from '@colyseus/schema'
 import { describe, expect, test } from 'vitest'
 import { toLobbyView } from '#client/link/room/lobby-view.ts'
@@ -15,9 +14,10 @@ import { missions, firstMission } from '#shared/missions/index.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
-import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { systemClock } from '#server/infra/clock.ts'
+import { TestClock } from '../harness/clock.ts'
+
+const clock = new TestClock()
 
 test('updates the elapsed time every 10 s, and immediately on any other change or a join', () => {
   const lobby = new Lobby()
@@ -125,10 +125,9 @@ async function createRound(
   })
   const mission = missions['election']!
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
-  const beganMs = performance.now()
   return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
-    clock: { ...systemClock, now: () => performance.now() - beganMs },
+    clock,
     pageAt: () => null,
     timeAdvanced() {},
     playerChanged() {},
@@ -150,7 +149,7 @@ test('notifies the lobby as soon as a seat changes its player', async () => {
   try {
     await round.run(null)
     await round.setPlayer(0, 0, 'bot')
-    await until('the change', () => round.playedBy(0, 0) === 'bot')
+    await clock.advanceUntil('the change', () => round.playedBy(0, 0) === 'bot')
     expect(players.at(-1)).toBe('bot')
   } finally {
     round.dispose()
@@ -163,7 +162,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
   const saved = new Promise<void>(resolve => {
     finishSave = resolve
   })
-  const session = await createTestSession({ store: { ...memoryStore(), saveFacts: () => saved } })
+  const session = await createTestSession({ clock, store: { ...memoryStore(), saveFacts: () => saved } })
   session.events = {
     changed: () => {
       notifications.push(session.record.phase)
@@ -178,7 +177,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
         type: 'command',
         body: { seq: seq + 1, command: kind === 'start' ? { kind, chaos: false } : { kind } },
       })
-    await until('the change', () => notifications.at(-1) === 'debrief')
+    await clock.advanceUntil('the change', () => notifications.at(-1) === 'debrief')
   } finally {
     finishSave()
     await session.dispose()
@@ -201,10 +200,10 @@ test('stops sending time updates once a round is over', async () => {
   try {
     await round.run(null)
     await round.end(null)
-    await until('the change', () => isOver)
-    await wait(200)
+    await clock.advanceUntil('the change', () => isOver)
+    await clock.advance(200)
     notifications = 0
-    await wait(1_200)
+    await clock.advance(1_200)
     expect(notifications).toBe(0)
   } finally {
     round.dispose()

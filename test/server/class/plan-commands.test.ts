@@ -12,7 +12,6 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 import { withOverrides } from '../../shared/sim/probe.ts'
-import { sampleSize } from '../../sample-sizes.ts'
 
 /**
  * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
@@ -128,27 +127,32 @@ test('a restored cluster starts its faults at the same random times', () => {
   }
 })
 
-test("a cluster killed at any point of the mission's plan keeps its facts and runs each fault once", () => {
-  for (let seed = 1; seed <= sampleSize({ fast: 4, test: 60, soak: 60 }); seed++) {
-    const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
-    // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
-    const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0
-    const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
-    const before = new ClusterRun(seed, [])
-    for (let n = 0; before.wallMs < killedMs; n++) {
-      const far = killedMs - before.wallMs > 2_000
-      if (far || draw('disk', n, 1, 3) === 1) before.sync()
-      before.advance(far ? draw('far', n, 50, 400) : draw('ms', n, 1, 25))
+test(
+  "a cluster killed at any point of the mission's plan keeps its facts and runs each fault once",
+  { tags: 'slow' },
+  () => {
+    for (let seed = 1; seed <= 60; seed++) {
+      const draw = (what: string, n: number, min: number, max: number): number =>
+        drawBetween(seed, what, n, 0, min, max)
+      // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
+      const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0
+      const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
+      const before = new ClusterRun(seed, [])
+      for (let n = 0; before.wallMs < killedMs; n++) {
+        const far = killedMs - before.wallMs > 2_000
+        if (far || draw('disk', n, 1, 3) === 1) before.sync()
+        before.advance(far ? draw('far', n, 50, 400) : draw('ms', n, 1, 25))
+      }
+      const after = new ClusterRun(seed, before.log)
+      expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
+      while (!after.cluster.ended) {
+        after.sync()
+        after.advance(400)
+      }
+      expect(faultsOf(after.facts), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2'])
     }
-    const after = new ClusterRun(seed, before.log)
-    expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
-    while (!after.cluster.ended) {
-      after.sync()
-      after.advance(400)
-    }
-    expect(faultsOf(after.facts), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2'])
-  }
-})
+  },
+)
 
 test("the mission's plan repeats in a twelve-minute round and continues after a restore", () => {
   const durationMs = 720_000

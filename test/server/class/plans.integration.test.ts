@@ -1,35 +1,36 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
 import {
-  createTestClass,
-  expectOk,
-  factsOf,
-  formatRejection,
-  startRound,
-  startTestServer,
-  textOf,
-  until,
-} from '../harness/classroom.ts'
-import type { Reply, TestServer } from '../harness/classroom.ts'
+  advanceToSimTime,
+  endedFaultIds,
+  makePlan,
+  partitionStep,
+  refusedWith,
+  startedFaults,
+} from '../harness/chaos.ts'
+import { createTestClass, expectOk, factsOf, formatRejection, startRound, textOf, until } from '../harness/classroom.ts'
+import type { Reply } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 const registry = missions as { [id: string]: Mission }
-let server: TestServer
-beforeAll(async () => {
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer()
+})
+beforeAll(() => {
   registry['bendable'] = {
     ...registry['election']!,
     id: 'bendable',
     faults: { ...registry['election']!.faults, allowsClockFaults: true },
   }
-  server = await startTestServer()
 })
-afterAll(async () => {
-  await server.stop()
+afterAll(() => {
   delete registry['bendable']
 })
 
@@ -72,9 +73,9 @@ describe('the custom plan for the next rounds', () => {
     expect(instructor.lobby.phase).toBe('briefing')
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await waitForSimTime(instructor, 3_000)
+    await advanceToSimTime(server, instructor, 3_000)
     expect(factsOf(instructor, 0).filter(fact => fact.kind.startsWith('fault'))).toEqual([])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 })
 
@@ -87,17 +88,17 @@ describe('a plan started during a round', () => {
     })
     await startRound(instructor, 5)
     expect(instructor.lobby.clusters).toHaveLength(2)
-    await waitForSimTime(instructor, 2_000)
+    await advanceToSimTime(server, instructor, 2_000)
     const steps = [
       partitionStep(0, { id: 'cut' }),
       partitionStep(1_000, { id: 'again', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
       partitionStep(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
       partitionStep(9_000),
     ]
-    await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan(steps) }, 101))
-    await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
+    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan(steps) }, 101))
+    await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
     // A resent command is acknowledged but does not start the plan again.
-    await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
+    await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
     const planNames = (): string[] =>
       [0, 1].map(
         cluster =>
@@ -107,8 +108,8 @@ describe('a plan started during a round', () => {
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
-    await until('the page to hear of both plans', () => planNames().join() === 'p101 p102,p102')
-    await until(
+    await server.clock.advanceUntil('the page to hear of both plans', () => planNames().join() === 'p101 p102,p102')
+    await server.clock.advanceUntil(
       'the second steps',
       () => startedFaults(instructor, 1).length === 2 && startedFaults(instructor, 0).length === 4,
     )
@@ -117,13 +118,13 @@ describe('a plan started during a round', () => {
     expect(second.map(({ fault }) => fault)).toEqual(['p102.cut', 'p102.again'])
     expect(second[0]!.atMs).toBeGreaterThan(2_000)
     expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
-    await expectOk(instructor.command({ kind: 'halt', cluster: 0 }))
-    await until('both cuts to end', () =>
+    await server.apply(instructor.command({ kind: 'halt', cluster: 0 }))
+    await server.clock.advanceUntil('both cuts to end', () =>
       ['p101.cut', 'p102.cut'].every(id => endedFaultIds(instructor, 0).includes(id)),
     )
-    await until('the page to hear that they are called off', () => planNames().join() === ',p102')
+    await server.clock.advanceUntil('the page to hear that they are called off', () => planNames().join() === ',p102')
     // The other cluster's plan continues.
-    const third = await until('the last step', () => startedFaults(instructor, 1)[2])
+    const third = await server.clock.advanceUntil('the last step', () => startedFaults(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
     expect(startedFaults(instructor, 0)).toHaveLength(4)
     for (const [targetCluster, value, reason] of [
@@ -153,7 +154,7 @@ describe('a plan started during a round', () => {
         reason: textOf({ code: 'instructor-only' }),
       },
     )
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     for (const { id, cluster } of recordings) {
       const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
@@ -170,7 +171,7 @@ describe('a replacing plan', () => {
   test("replaces one cluster's plans, leaves active faults alone, and replays", async () => {
     const { instructor, students } = await createTestClass(server.url, 6)
     await startRound(instructor, 5)
-    await expectOk(
+    await server.apply(
       instructor.command(
         {
           kind: 'run-plan',
@@ -184,7 +185,7 @@ describe('a replacing plan', () => {
         201,
       ),
     )
-    await until(
+    await server.clock.advanceUntil(
       'the first cuts',
       () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
     )
@@ -203,7 +204,7 @@ describe('a replacing plan', () => {
         replace: true,
       }),
     ).toEqual(refusedWith(/^The fault plan does not fit this round/))
-    await expectOk(
+    await server.apply(
       instructor.command(
         { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]), replace: true },
         212,
@@ -218,18 +219,21 @@ describe('a replacing plan', () => {
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
-    await until('the page to hear of it', () => planNames().join() === 'p212,p201')
-    await until('the other cluster to go on as planned', () => startedFaults(instructor, 1).length === 2)
-    await until('the other cut', () => startedFaults(instructor, 0).length === 2)
+    await server.clock.advanceUntil('the page to hear of it', () => planNames().join() === 'p212,p201')
+    await server.clock.advanceUntil(
+      'the other cluster to go on as planned',
+      () => startedFaults(instructor, 1).length === 2,
+    )
+    await server.clock.advanceUntil('the other cut', () => startedFaults(instructor, 0).length === 2)
     expect(startedFaults(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
     // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
     for (let n = 0; n < 17; n++)
-      await expectOk(
+      await server.apply(
         instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(400_000)]), replace: true }),
       )
     // An empty plan cancels all others and heals nothing.
-    await expectOk(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true }))
-    await until(
+    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true }))
+    await server.clock.advanceUntil(
       'nothing to be planned',
       () =>
         (
@@ -240,7 +244,7 @@ describe('a replacing plan', () => {
         ).length === 0,
     )
     expect(endedFaultIds(instructor, 0)).not.toContain('p201.now')
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     for (const { id } of (await instructor.first('recordings')).recordings) {
       const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
@@ -262,7 +266,7 @@ describe("the mission's plan", () => {
     const stepCount = missionSteps(registry['heartbeat']!, 1, 300_000).length
     expect(times.map(({ length }) => length)).toEqual([stepCount, stepCount])
     expect(new Set(times.map(String)).size).toBe(sets)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 })
 
@@ -273,7 +277,7 @@ describe('the limit on concurrent plans', () => {
     const endless = makePlan([partitionStep(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
     const run = (): Promise<Reply> => instructor.command({ kind: 'run-plan', cluster: null, plan: endless })
     for (let n = 0; n < 3; n++)
-      await expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([]) }))
+      await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([]) }))
     // Send them concurrently: plans that are still being persisted count too.
     const answers = await Promise.all(Array.from({ length: 20 }, run))
     expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
@@ -282,9 +286,9 @@ describe('the limit on concurrent plans', () => {
     )
     // While paused, the halt takes effect immediately.
     await expectOk(instructor.command({ kind: 'pause' }))
-    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+    await server.apply(instructor.command({ kind: 'halt', cluster: null }))
     expect(await run()).toEqual({ ok: true })
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 })
 
@@ -304,7 +308,7 @@ describe('clocks', () => {
     expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
       refusedWith(formatRejection({ code: 'lies' })),
     )
-    await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
+    await server.apply(instructor.command({ kind: 'set-clocks', cluster: null }))
     expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
       ok: false,
       reason: textOf({ code: 'cluster-not-found' }),
@@ -319,7 +323,7 @@ describe('clocks', () => {
     expect(
       factsOf(instructor, 0).filter(item => item.kind === 'clock-changed' || item.kind.startsWith('fault')),
     ).toEqual([])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('sends a clock jump only to its node, and keeps it after a halt until the clocks are set', async () => {
@@ -333,7 +337,7 @@ describe('clocks', () => {
     const [ada] = students
     const clockJumps = (): FactOf<'clock-changed'>[] =>
       factsOf(instructor, 0).filter(item => item.kind === 'clock-changed')
-    await expectOk(
+    await server.apply(
       instructor.command({
         kind: 'fault',
         cluster: 0,
@@ -344,9 +348,9 @@ describe('clocks', () => {
       }),
     )
     const ahead = (await ada!.first('step')).clockMs
-    await expectOk(instructor.command({ kind: 'halt', cluster: 0 }))
-    await expectOk(instructor.command({ kind: 'set-clocks', cluster: 0 }))
-    await until('the second step', () => ada!.all('step').length === 2)
+    await server.apply(instructor.command({ kind: 'halt', cluster: 0 }))
+    await server.apply(instructor.command({ kind: 'set-clocks', cluster: 0 }))
+    await server.clock.advanceUntil('the second step', () => ada!.all('step').length === 2)
     expect(clockJumps().map(({ node, byMs }) => [node, byMs])).toEqual([
       ['A', 5_000],
       ['A', -5_000],
@@ -357,7 +361,7 @@ describe('clocks', () => {
       [-5_000, []],
     ])
     expect(students[1]!.received.filter(item => item.type !== 'pong')).toEqual([])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

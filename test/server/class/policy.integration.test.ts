@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -9,13 +9,13 @@ import {
   joinAt,
   openClassAt,
   startRound,
-  startTestServer,
   textOf,
   until,
 } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../harness/frames.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 beforeAll(startRecordingFrames)
 afterAll(stopRecordingFrames)
@@ -24,11 +24,10 @@ afterAll(stopRecordingFrames)
  * Tests rounds at help level L3, where nodes are fully automated, students tune parameters, and speed 10 is allowed.
  */
 describe('help level L3', () => {
-  let server: TestServer
-  beforeAll(async () => {
-    server = await startTestServer()
+  let server: HeldServer
+  beforeEach(async () => {
+    server = await startHeldServer()
   })
-  afterAll(() => server.stop())
 
   test.each(Object.keys(missions))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
     const { code, secret } = await openClassAt(server.url)
@@ -42,15 +41,15 @@ describe('help level L3', () => {
       ok: false,
       reason: textOf({ code: 'speed-not-allowed' }),
     })
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level: 'L3', clusterSize: 5 }))
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
-    await until('ten times as fast', () => instructor.lobby.speed === 10)
+    await server.clock.advanceUntil('ten times as fast', () => instructor.lobby.speed === 10)
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief of the student', () => student.lobby.phase === 'debrief')
   })
   test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
@@ -61,20 +60,21 @@ describe('help level L3', () => {
     expect(instructor.lobby.clusters.length).toBe(2)
     const clusterOf = (name: string): number =>
       [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
-    await until(
-      'answers in both clusters',
-      () => students.every(page => Number.isFinite(page.all('metrics').at(-1)?.recent['read-time'] ?? Number.NaN)),
-      60_000,
+    await server.clock.advanceUntil('answers in both clusters', () =>
+      students.every(page => Number.isFinite(page.all('metrics').at(-1)?.recent['read-time'] ?? Number.NaN)),
     )
-    const fromMs = performance.now()
+    const fromMs = server.clock.now()
     const before = students[0]!.all('metrics').length
-    await until('more of them', () => students[0]!.all('metrics').length >= before + 4)
-    expect(performance.now() - fromMs).toBeGreaterThan(1_000)
+    await server.clock.advanceUntil('more of them', () => students[0]!.all('metrics').length >= before + 4)
+    expect(server.clock.now() - fromMs).toBeGreaterThan(1_000)
     await expectOk(instructor.command({ kind: 'pause' }))
     await until('the last times', () => instructor.lobby.paused)
-    await new Promise(resolve => {
-      setTimeout(resolve, 300)
-    })
+    // A pong follows everything that the server has sent to that page.
+    await server.clock.settle()
+    for (const page of [instructor, ...students]) {
+      page.room.send('ping', { n: 1 })
+      await page.first('pong')
+    }
     const lastValues = students.map(page => page.all('metrics').at(-1)?.recent)
     expect(new Set(lastValues.map(values => JSON.stringify(values))).size).toBe(2)
     for (const [index, values] of lastValues.entries()) {
@@ -84,7 +84,7 @@ describe('help level L3', () => {
       const { recent } = watch.valuesAt(instructor.all('times').at(-1)!.nowMs[cluster]!)
       expect([cluster, values]).toEqual([cluster, recent])
     }
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('resends metrics on a rejoin, and sends none at other levels', async () => {
@@ -96,19 +96,19 @@ describe('help level L3', () => {
       const from = framesOf(page.room.sessionId).length
       await startRound(instructor, 3, false, { mission: 'heartbeat', level })
       const times = instructor.all('times').length
-      await until('some time', () => instructor.all('times').length > times + 4)
+      await server.clock.advanceUntil('some time', () => instructor.all('times').length > times + 4)
       const selves = page.all('self').length
       page.room.send('resync', {})
-      await until('an answer', () => page.all('self').length > selves)
+      await server.clock.advanceUntil('an answer', () => page.all('self').length > selves)
       const sent = framesToText(framesOf(page.room.sessionId).slice(from))
       expect(sent).toContain('heartbeat')
       for (const name of ['metrics', ...ids]) expect([name, sent.includes(name)]).toEqual([name, false])
-      await expectOk(instructor.command({ kind: 'end' }))
+      await server.apply(instructor.command({ kind: 'end' }))
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
     const before = page.all('metrics').length
     await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L3' })
-    await until(
+    await server.clock.advanceUntil(
       'metrics while it runs',
       () => page.all('metrics').length > before && instructor.lobby.phase === 'round',
     )
@@ -118,7 +118,7 @@ describe('help level L3', () => {
     await page.leave()
     const again = await joinAt(server.url, opened.code, { role: 'student', name: 'Student 1', token })
     expect(Object.keys((await again.first('metrics')).recent)).toEqual(ids)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

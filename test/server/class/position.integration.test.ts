@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest'
-import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
-import { createTestClass, expectOk, joinAt, textOf, until } from '../harness/classroom.ts'
-import { ServerProcesses } from '../harness/server-process.ts'
+import { advanceToSimTime, endedFaultIds, refusedWith, startedFaults } from '../harness/chaos.ts'
+import { createTestClass, expectOk, joinAt, textOf } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { startHeldServer } from '../harness/held-server.ts'
 
-const programs = new ServerProcesses()
-
-test('starts a round from a start position with students in its key seats, and resumes after SIGKILL', async () => {
-  const first = await programs.serve()
-  const { opened, instructor } = await createTestClass(first.url, 7)
+test('starts a round from a start position with students in its key seats, and resumes after a crash', async () => {
+  const server = await startHeldServer()
+  const { opened, instructor } = await createTestClass(server.url, 7)
   const setUpCommand = {
     kind: 'set-up',
     missionId: 'replicated-log',
@@ -31,27 +29,28 @@ test('starts a round from a start position with students in its key seats, and r
   )
   await expectOk(instructor.command(setUpCommand))
   await expectOk(instructor.command({ kind: 'brief' }))
-  await until('the briefing', () => instructor.lobby.phase === 'briefing')
+  await server.clock.advanceUntil('the briefing', () => instructor.lobby.phase === 'briefing')
   expect(
     instructor.lobby.clusters.map(({ seats }) =>
       [...seats].flatMap(({ node, student }) => (student ? [node] : [])).join(''),
     ),
   ).toEqual(['ABCE', 'ABE'])
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
-  await waitForSimTime(instructor, 5_000)
+  await advanceToSimTime(server, instructor, 5_000)
   await expectOk(instructor.command({ kind: 'pause' }))
-  await first.kill()
+  await server.crashAndRestart()
 
-  const second = await programs.serve()
-  const again = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+  const again = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
   await again.first('instructorView')
   expect(startedFaults(again).map(({ fault }) => fault)).toEqual(['a-is-gone', 'e-is-away', 'only-e'])
   expect(endedFaultIds(again)).not.toContain('a-is-gone')
   await expectOk(again.command({ kind: 'resume' }))
-  await until('the network to heal at its milestone', () => endedFaultIds(again).includes('a-is-gone'))
-  await expectOk(again.command({ kind: 'end' }))
+  await server.clock.advanceUntil('the network to heal at its milestone', () =>
+    endedFaultIds(again).includes('a-is-gone'),
+  )
+  await server.apply(again.command({ kind: 'end' }))
   const { position, recordings } = await again.first('recordings')
-  const read = parseRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
+  const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${recordings[0]?.id}`)).text())
   expect(position).toBe('figure-8')
   if (!read.ok) throw new Error('the recording cannot be read')
   expect(read.recording.header.settings.position).toBe('figure-8')

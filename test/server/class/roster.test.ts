@@ -1,13 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createTestClass, expectOk, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
-import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { createTestClass, expectOk, startRound, textOf, until } from '../harness/classroom.ts'
+import type { TestPage } from '../harness/classroom.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
-let server: TestServer
-beforeAll(async () => {
-  server = await startTestServer()
-})
-afterAll(async () => {
-  await server.stop()
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer()
 })
 
 const idOf = async (page: TestPage): Promise<string> => (await page.first('welcome')).student
@@ -27,7 +26,7 @@ describe('roster commands', () => {
     const student = await idOf(ann)
     ann.clearReceived()
     bob.clearReceived()
-    await expectOk(instructor.command({ kind: 'move', student, cluster: 0, seat: 1 }))
+    await server.apply(instructor.command({ kind: 'move', student, cluster: 0, seat: 1 }))
     expect((await ann.first('self')).self.id).toBe('B')
     expect((await bob.first('self')).self.id).toBe('A')
     // No step of the new node precedes its snapshot.
@@ -36,7 +35,7 @@ describe('roster commands', () => {
         page.received.findIndex(({ type }) => type === 'step') >
           page.received.findIndex(({ type }) => type === 'self') || page.all('step').length === 0,
       ).toBe(true)
-    await expectOk(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
+    await server.apply(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
     const step = await ann.first('step', ({ visibleFacts }) => visibleFacts.some(fact => fact.kind === 'acted'))
     expect(step.visibleFacts.some(fact => fact.kind === 'acted')).toBe(true)
     expect(seatLabels(instructor)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
@@ -46,9 +45,9 @@ describe('roster commands', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     const student = [...instructor.lobby.clusters[0]!.seats][0]!.student
-    await expectOk(instructor.command({ kind: 'move', student, cluster: 0, seat: 2 }))
+    await server.apply(instructor.command({ kind: 'move', student, cluster: 0, seat: 2 }))
     expect((await students[0]!.first('self', ({ self }) => self.id === 'C')).self.id).toBe('C')
-    await until('the seats', () => seatLabels(instructor).join() === ':bot,:bot,Student 1:student')
+    await server.clock.advanceUntil('the seats', () => seatLabels(instructor).join() === ':bot,:bot,Student 1:student')
     expect(await instructor.command({ kind: 'move', student, cluster: 0, seat: 7 })).toEqual({
       ok: false,
       reason: textOf({ code: 'seat-not-found' }),
@@ -69,10 +68,10 @@ describe('roster commands', () => {
       () => instructor.command({ kind: 'bot', student, on: false }),
       () => page.act({ kind: 'set-timeout', timeoutMs: 33_000 }),
     ]) {
-      await expectOk(instructor.command({ kind: 'bot', student, on: true }))
-      await until('the bot', () => seatLabels(instructor)[0] === 'Student 1:bot')
-      await expectOk(returnSeat())
-      await until('the student', () => seatLabels(instructor)[0] === 'Student 1:student')
+      await server.apply(instructor.command({ kind: 'bot', student, on: true }))
+      await server.clock.advanceUntil('the bot', () => seatLabels(instructor)[0] === 'Student 1:bot')
+      await server.apply(returnSeat())
+      await server.clock.advanceUntil('the student', () => seatLabels(instructor)[0] === 'Student 1:student')
     }
   })
 
@@ -99,12 +98,12 @@ describe('roster commands', () => {
   test('sends scores after the round, and during it only if live scores are enabled', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    await until('some time', () => instructor.all('times').length > 3)
+    await server.clock.advanceUntil('some time', () => instructor.all('times').length > 3)
     expect(students[0]!.all('result')).toEqual([])
     await expectOk(instructor.command({ kind: 'scores', live: true }))
-    expect(await students[0]!.first('result')).toHaveProperty('safety')
+    expect(await server.clock.advanceUntil('a score', () => students[0]!.all('result')[0])).toHaveProperty('safety')
     await expectOk(instructor.command({ kind: 'scores', live: false }))
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(students[0]!.all('result').length).toBeGreaterThan(0)
   })
@@ -124,16 +123,18 @@ describe('roster commands', () => {
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectOk(instructor.command({ kind: 'scores', live: true }))
-    await until('some time', () => instructor.all('times').length > 3)
+    await server.clock.advanceUntil('some time', () => instructor.all('times').length > 3)
     expect(students[0]!.all('result')).toEqual([])
   })
 
   test('sends instructors the result and its causes, throttled and only on change', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3, false, { level: 'L2' })
-    await expectOk(students[0]!.act({ kind: 'start-election' }))
-    await expectOk(students[0]!.act({ kind: 'become-leader' }))
-    const update = await until('the cause', () => instructor.all('clusterResult').find(({ causes }) => causes?.length))
+    await server.apply(students[0]!.act({ kind: 'start-election' }))
+    await server.apply(students[0]!.act({ kind: 'become-leader' }))
+    const update = await server.clock.advanceUntil('the cause', () =>
+      instructor.all('clusterResult').find(({ causes }) => causes?.length),
+    )
     expect(update.causes?.[0]?.decision).toMatchObject({
       kind: 'wrong-move',
       node: 'A',
@@ -141,7 +142,7 @@ describe('roster commands', () => {
     })
     expect(update.result).toMatchObject({ safety: { causes: 1 }, moves: { wrong: 1 } })
     const timeUpdates = instructor.all('times').length
-    await until('more time updates', () => instructor.all('times').length > timeUpdates + 2)
+    await server.clock.advanceUntil('more time updates', () => instructor.all('times').length > timeUpdates + 2)
     const updates = instructor.all('clusterResult')
     expect(updates.length).toBeLessThanOrEqual(instructor.all('times').length)
     expect(new Set(updates.map(item => JSON.stringify(item))).size).toBe(updates.length)

@@ -334,7 +334,7 @@ describe('unusual files', () => {
     expect((await check('wide.edn')).status).toBe(1)
   })
 
-  test('reads stdin in a separate process', () => {
+  test('reads stdin in a separate process', { tags: 'slow' }, () => {
     const result = spawnSync(process.execPath, [BUILT_PROGRAM, 'check', '-', '--json'], {
       input: stale,
       encoding: 'utf8',

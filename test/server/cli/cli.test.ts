@@ -65,44 +65,48 @@ describe('netsplit sim', () => {
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })
 
-  test('gives the same round for the same seed, in this process and in a child process', async () => {
+  test('gives the same round for the same seed, in this process and in a child process', { tags: 'slow' }, async () => {
     const [first, second] = await Promise.all([netsplit([...eager, '--json']), runCliProcess([...eager, '--json'])])
     expect(first.status).toBe(second.status)
     expect(first.out).toBe(second.out)
     expect(simReport.parse(JSON.parse(first.out)).violations[0]?.invariant).toBe('quorum-to-lead')
   })
 
-  test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
-    const file = join(folder, 'first.jsonl')
-    const { status, out } = await runCliProcess([
-      'sim',
-      '--seed',
-      '1',
-      '--seeds',
-      '20',
-      '--rules',
-      'double-voter',
-      '--chaos',
-      'random',
-      '--minutes',
-      '3',
-      '--json',
-      '--no-shrink',
-      '--out',
-      file,
-    ])
-    expect(status).toBe(1)
-    const report = swarmReport.parse(JSON.parse(out))
-    expect(report.invariants['one-vote']?.seeds).toBe(report.failingSeeds)
-    expect(report.out).toBe(file)
-    const [, command = ''] = report.first?.command.split(' -- ') ?? []
-    const again = await netsplit([...command.split(' '), '--json'])
-    expect(again.status).toBe(1)
-    const replayed = replayReport.parse(JSON.parse((await netsplit(['replay', file, '--json'])).out))
-    expect(replayed.digest).toBe(simReport.parse(JSON.parse(again.out)).digest)
-  })
+  test(
+    'with many seeds, counts violations, saves the first failure and prints how to reproduce it',
+    { tags: 'slow' },
+    async () => {
+      const file = join(folder, 'first.jsonl')
+      const { status, out } = await runCliProcess([
+        'sim',
+        '--seed',
+        '1',
+        '--seeds',
+        '20',
+        '--rules',
+        'double-voter',
+        '--chaos',
+        'random',
+        '--minutes',
+        '3',
+        '--json',
+        '--no-shrink',
+        '--out',
+        file,
+      ])
+      expect(status).toBe(1)
+      const report = swarmReport.parse(JSON.parse(out))
+      expect(report.invariants['one-vote']?.seeds).toBe(report.failingSeeds)
+      expect(report.out).toBe(file)
+      const [, command = ''] = report.first?.command.split(' -- ') ?? []
+      const again = await netsplit([...command.split(' '), '--json'])
+      expect(again.status).toBe(1)
+      const replayed = replayReport.parse(JSON.parse((await netsplit(['replay', file, '--json'])).out))
+      expect(replayed.digest).toBe(simReport.parse(JSON.parse(again.out)).digest)
+    },
+  )
 
-  test('with many passing seeds, exits 0, saves nothing and prints metric quantiles', async () => {
+  test('with many passing seeds, exits 0, saves nothing and prints metric quantiles', { tags: 'slow' }, async () => {
     const file = join(folder, 'none.jsonl')
     const { status, out } = await runCliProcess([
       'sim',
@@ -246,7 +250,7 @@ describe('netsplit replay', () => {
     expect(report.facts).toBeGreaterThan(0)
   })
 
-  test('reads a gzipped recording, and rejects a gzip bomb or damaged gzip data', async () => {
+  test('reads a gzipped recording, and rejects a gzip bomb or damaged gzip data', { tags: 'slow' }, async () => {
     const packed = gzipSync(readFileSync(file))
     const corrupted = Uint8Array.from(packed)
     corrupted[packed.length >> 1]! ^= 0xff

@@ -70,7 +70,7 @@ describe('netsplit export', () => {
     }
   })
 
-  test('prints the same as a process, and tolerates a closed pipe', async () => {
+  test('prints the same as a process, and tolerates a closed pipe', { tags: 'slow' }, async () => {
     expect((await runCliProcess(['export', 'round.jsonl', '--format', 'csv'], folder)).out).toBe(
       (await runExport('round.jsonl', '--format', 'csv')).out,
     )

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../cleanup.ts'
 const folder = temporaryFolder()
 const REPLICATED_LOG_ARGS = ['--mission', 'replicated-log']
 
-test('shrinks a failure from a start position to a recording that replays and exports', async () => {
+test('shrinks a failure from a start position to a recording that replays and exports', { tags: 'slow' }, async () => {
   const misconceptionArgs = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
   const result = await runCliProcess(
     ['sim', ...REPLICATED_LOG_ARGS, ...misconceptionArgs, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],

@@ -79,7 +79,7 @@ const PARTITION: InstructorCommand & { kind: 'fault' } = {
   seed: 1,
 }
 
-describe('the tour of the demo class', () => {
+describe('the tour of the demo class', { tags: 'slow' }, () => {
   const at = {} as Record<Moment, ReturnType<typeof observe>>
   beforeAll(() =>
     withTour(async tour => {

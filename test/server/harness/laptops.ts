@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
@@ -5,8 +6,11 @@ import { fileURLToPath } from 'node:url'
 import { connectToRoom } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
+import { drawBetween } from '#shared/sim/engine/random.ts'
 import { textOf } from './classroom.ts'
 import { FlakyProxy } from './flaky-proxy.ts'
+import { closeLater } from '../../cleanup.ts'
+import { WAIT_MS } from '../../tools/wait-limit.ts'
 
 /**
  * Simulated students who use the browser's connection code. They run in a child process, so that SIGSTOP can suspend
@@ -35,6 +39,10 @@ export interface StudentReport {
   acknowledged: number[]
   notices: string[]
 }
+
+/** Returns whether a student has returned from every deliberate disconnect. */
+export const isBack = ({ reconnectTimesMs, left }: StudentReport): boolean => reconnectTimesMs.length === left
+
 type ChildRequest = { kind: 'tell' } | { kind: 'leave'; index: number; mode: LeaveMode; awayMs: number }
 
 const CHILD_FLAG = '--laptops'
@@ -55,6 +63,7 @@ export class Laptops {
     const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url, code, String(students), String(clickMs)], {
       execArgv: [],
     })
+    closeLater(() => child.kill('SIGKILL') && once(child, 'exit'))
     const laptops = new Laptops(child)
     await laptops.#reply()
     return laptops
@@ -79,11 +88,16 @@ export class Laptops {
 
   /** Waits until every student knows their node, and returns the reports. */
   async waitUntilSeated(): Promise<StudentReport[]> {
-    for (;;) {
+    return this.waitUntil(reports => reports.every(({ node }) => node !== ''))
+  }
+
+  /** Waits until the reports meet a condition, and returns them. Throws if they never do. */
+  async waitUntil(isMet: (reports: StudentReport[]) => boolean): Promise<StudentReport[]> {
+    for (const endMs = performance.now() + WAIT_MS; performance.now() < endMs; await wait(50)) {
       const reports = await this.fetchReports()
-      if (reports.every(({ node }) => node !== '')) return reports
-      await wait(50)
+      if (isMet(reports)) return reports
     }
+    throw new Error(`waited in vain for ${String(isMet)}`)
   }
 
   leave(index: number, mode: LeaveMode, awayMs: number): void {
@@ -94,9 +108,6 @@ export class Laptops {
   }
   wake(): void {
     this.#child.kill('SIGCONT')
-  }
-  end(): void {
-    this.#child.kill('SIGKILL')
   }
 }
 
@@ -164,7 +175,7 @@ class Laptop {
 
   async #click(link: RoomConnection): Promise<void> {
     while (this.#link === link) {
-      await wait(this.#clickMs * (0.5 + Math.random()))
+      await wait(drawBetween(1, 'click', this.#value, 0, this.#clickMs / 2, this.#clickMs * 1.5))
       if (link.lobby.value?.phase !== 'round' || link.lobby.value.paused || this.#link !== link) continue
       const value = ++this.#value
       const answer = await link.request('act', { action: { kind: 'set-timeout', timeoutMs: value } })

@@ -19,10 +19,11 @@ import { systemClock } from '#server/infra/clock.ts'
 export const CODE = 'K7QX2M'
 export const SECRET = 'secret'
 
-/** Creates a class in this process. */
+/** Creates a class in this process. Its rounds get the seeds 1, 2, 3 and so on. */
 export async function createTestSession(
   overrides: Partial<ClassSessionOptions & { store: Store }> = {},
 ): Promise<ClassSession> {
+  let seed = 0
   const store = overrides.store ?? memoryStore()
   const record = createClassRecord(firstMission, 'Thursday group')
   const { ownerEpoch } = await store.createClass({
@@ -40,6 +41,7 @@ export async function createTestSession(
     disk: createDiskLimits(),
     clock: systemClock,
     gracePeriodMs: 10_000,
+    newSeed: () => ++seed,
     ...overrides,
     store,
   })

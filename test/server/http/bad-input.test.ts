@@ -18,7 +18,7 @@ import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer
 beforeAll(async () => {
-  server = await startTestServer()
+  server = await startTestServer({ store: memoryStore() })
 })
 afterAll(() => server.stop())
 
@@ -469,7 +469,7 @@ describe('the limit on failed attempts', () => {
     // Without a trusted proxy the header is ignored, so all guesses count for one network.
     expect((await guesses(n => `198.51.100.${n}`)).at(-1)).toBe(429)
     await server.stop()
-    server = await startTestServer({ trustedProxies: 'loopback' })
+    server = await startTestServer({ store: memoryStore(), trustedProxies: 'loopback' })
     expect((await guesses(() => '198.51.100.7')).at(-1)).toBe(429)
     expect(await guess('198.51.100.8')).toBe(404)
     // Entries before the one that the proxy added may be forged.

@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises'
 import { once } from 'node:events'
 import express from 'express'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -29,13 +28,16 @@ beforeAll(async () => {
 })
 afterAll(() => server.stop())
 
-/** Readiness results and metrics are cached for a second. */
-const waitForCacheExpiry = (): Promise<void> => wait(1_100)
+let lastMetrics = ''
 
-/** Fetches the metrics. `of` looks up a value by name and labels. */
+/** Fetches the metrics, once the server's cached ones have expired. `of` looks up a value by name and labels. */
 async function scrapeMetrics(): Promise<{ text: string; of(name: string): number }> {
-  await waitForCacheExpiry()
-  const text = await (await fetch(`${server.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
+  const fetchText = async () =>
+    (await fetch(`${server.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
+  // The CPU time in the metrics differs each time that they are computed.
+  const cached = lastMetrics
+  await expect.poll(async () => (lastMetrics = await fetchText()), { interval: 200 }).not.toBe(cached)
+  const text = lastMetrics
   return {
     text,
     of: name =>
@@ -96,19 +98,19 @@ describe('/healthz and /readyz', () => {
     storeGate = new Promise(release => {
       unblock = release
     })
-    await waitForCacheExpiry()
-    expect(await get('/readyz')).toEqual({
-      status: 503,
-      body: {
-        code: 503,
-        error: textOf({ code: 'store-not-responding' }),
-        reason: { code: 'store-not-responding' },
-      },
-    })
+    await expect
+      .poll(() => get('/readyz'))
+      .toEqual({
+        status: 503,
+        body: {
+          code: 503,
+          error: textOf({ code: 'store-not-responding' }),
+          reason: { code: 'store-not-responding' },
+        },
+      })
     expect(await get('/healthz')).toEqual({ status: 200, body: { ok: true } })
     unblock()
-    await waitForCacheExpiry()
-    expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
+    await expect.poll(() => get('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
   test('is not ready while it may not claim classes, and serves metrics only with the right token', async () => {

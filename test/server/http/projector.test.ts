@@ -1,38 +1,35 @@
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { SHORTLIST_LENGTH } from '#shared/story/shortlist.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, joinAt, startRound, startTestServer, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
-import { memoryStore } from '../store/memory.ts'
+import { startHeldServer } from '../harness/held-server.ts'
 
 const PARTITION = { type: 'partition', params: { side: ['B'] } }
 
 /** Starts a round, and isolates B in the first cluster. */
 async function startClass(studentCount: number, mission = 'election', clusterSize = 3) {
-  const store = { ...memoryStore(), async close() {} }
-  let server = await startTestServer({ store })
-  onTestFinished(() => server.stop())
+  const server = await startHeldServer()
   const { opened, instructor, students } = await createTestClass(server.url, studentCount)
   await startRound(instructor, clusterSize, false, { mission, level: 'L2' })
-  await expectOk(instructor.command({ kind: 'fault', cluster: 0, ...PARTITION, durationMs: null }))
+  await server.apply(instructor.command({ kind: 'fault', cluster: 0, ...PARTITION, durationMs: null }))
   const view = async () =>
     (await httpRequest<ProjectorView>(server.url, `/api/projector/${opened.code}`, { keys: [opened.secret] })).body
   const faults = async () => (await view()).clusters.map(cluster => cluster.faults)
   async function restart() {
-    await server.stop()
-    server = await startTestServer({ store })
+    await server.restart()
     return joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
   }
-  return { instructor, students, view, faults, restart }
+  return { server, instructor, students, view, faults, restart }
 }
 
 describe('the faults in the projector view', () => {
   const running = [{ ...PARTITION, phase: 0 }]
 
   test('are those of each cluster, without id or end, until the round is over', async () => {
-    const { instructor, faults } = await startClass(6)
+    const { server, instructor, faults } = await startClass(6)
     await expect.poll(faults).toEqual([running, []])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await instructor.first('recordings')
     expect(await faults()).toEqual([undefined, undefined])
   })
@@ -61,10 +58,10 @@ describe('the faults in the projector view', () => {
 })
 
 test('the projector view and the instructor view get the same shortlist, also after a restart', async () => {
-  const { instructor, students, view, restart } = await startClass(30)
-  await expectOk(students[29]!.act({ kind: 'start-election' }))
-  await expectOk(students[29]!.act({ kind: 'become-leader' }))
-  await expectOk(instructor.command({ kind: 'end' }))
+  const { server, instructor, students, view, restart } = await startClass(30)
+  await server.apply(students[29]!.act({ kind: 'start-election' }))
+  await server.apply(students[29]!.act({ kind: 'become-leader' }))
+  await server.apply(instructor.command({ kind: 'end' }))
   const { shortlist } = await instructor.first('recordings')
   expect(shortlist).toHaveLength(SHORTLIST_LENGTH)
   expect(shortlist).toContain(9)

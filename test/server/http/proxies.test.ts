@@ -5,10 +5,11 @@ import { inPageLanguage } from '#client/link/loader/page-files.ts'
 import { logger } from '#server/infra/logger.ts'
 import { createTestClass, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer
 beforeAll(async () => {
-  server = await startTestServer({ basePath: '/cs/netsplit' })
+  server = await startTestServer({ store: memoryStore(), basePath: '/cs/netsplit' })
 })
 afterAll(() => server.stop())
 
@@ -39,7 +40,7 @@ test.each([
 test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-Host', async () => {
   // Restart, because the tests above have already triggered the one-time warning.
   await server.stop()
-  server = await startTestServer({ basePath: '/cs/netsplit' })
+  server = await startTestServer({ store: memoryStore(), basePath: '/cs/netsplit' })
   const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
   const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
@@ -55,7 +56,7 @@ test.each([
   ['addresses of a short IPv6 prefix', (n: number) => `2001:db8::${n + 1}:2:3:4`, '2001:db8::1:1:2:3:4'],
 ])('counts guesses from many %s as one network, separate from a neighbour', async (_, from, neighbour) => {
   await server.stop()
-  server = await startTestServer({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
+  server = await startTestServer({ store: memoryStore(), basePath: '/cs/netsplit', trustedProxies: 'loopback' })
   const guess = async (forwardedFor: string): Promise<number> =>
     (await fetch(`${server.url}/api/classes/ABC234`, { headers: { 'x-forwarded-for': forwardedFor } })).status
   for (let n = 0; n < 60; n++) await guess(from(n))

@@ -190,9 +190,7 @@ test('the sweep marks a class with connections as used, and not an empty one', a
   const usedAtMs = async (code: string): Promise<number> => (await store.readRetention(code))?.usedAtMs ?? 0
   const before = await usedAtMs(left.opened.code)
   const from = Date.now()
-  await new Promise(resolve => {
-    setTimeout(resolve, 20)
-  })
+  await until('a later time', () => Date.now() > from)
   sweep()
   await expect.poll(() => usedAtMs(stays.opened.code)).toBeGreaterThan(from)
   expect([before > 0, await usedAtMs(left.opened.code)]).toEqual([true, before])

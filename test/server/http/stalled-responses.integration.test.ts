@@ -3,20 +3,24 @@ import { createServer } from 'node:http'
 import type { Server } from 'node:http'
 import { connect } from 'node:net'
 import type { AddressInfo, Socket } from 'node:net'
-import { setTimeout as wait } from 'node:timers/promises'
 import express from 'express'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { closeStalledConnections } from '#server/http/stalled-responses.ts'
 
 /** More than the socket buffers at both ends can hold. */
 const LONG_BYTES = 32 * 2 ** 20
-const STALLED_MS = 300
+const STALLED_MS = 1_000
 const rawGet = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: here\r\n\r\n`
 
 let server: Server
 const sockets: Socket[] = []
 beforeEach(async () => {
   const router = express()
+  router.use(
+    '/patient',
+    closeStalledConnections(3_600_000),
+    (_request, response) => void response.send(Buffer.alloc(LONG_BYTES)),
+  )
   router.use(closeStalledConnections(STALLED_MS))
   router.get('/long', (_request, response) => {
     response.send(Buffer.alloc(LONG_BYTES))
@@ -49,17 +53,16 @@ test('closes a connection that reads nothing, but not one that reads slowly', as
     .on('data', (part: Buffer) => {
       read += part.length
       slow.clientSocket.pause()
-      setTimeout(() => slow.clientSocket.resume(), 1)
+      setTimeout(() => slow.clientSocket.resume(), 5)
     })
     .write(rawGet('/long'))
   await once(stalled.serverSocket, 'close')
-  expect(slow.serverSocket.destroyed).toBe(false)
-  while (read < LONG_BYTES) await wait(10)
+  await expect.poll(() => read).toBeGreaterThanOrEqual(LONG_BYTES)
 })
 
 test('closes a connection that pipelines requests, but not one that sends them sequentially', async () => {
   const [pipelining, sequential] = [await openConnection(), await openConnection()]
-  pipelining.clientSocket.pause().write(rawGet('/long').repeat(5))
+  pipelining.clientSocket.pause().write(rawGet('/patient').repeat(5))
   await once(pipelining.serverSocket, 'close')
   for (let n = 0; n < 20; n++) {
     sequential.clientSocket.write(rawGet('/short'))

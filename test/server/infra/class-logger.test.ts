@@ -4,7 +4,7 @@ import { ServerProcesses } from '../harness/server-process.ts'
 
 const programs = new ServerProcesses()
 
-test("logs a class's events with seats, but no key, token, recording id or name", async () => {
+test("logs a class's events with seats, but no key, token, recording id or name", { tags: 'slow' }, async () => {
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
   const { code, secret } = await openClassAt(url, 'Lamport and friends')

@@ -1,12 +1,10 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
-import { memoryStore } from '../store/memory.ts'
+import { createTestClass, expectOk, factsOf, joinAt, startRound, until } from '../harness/classroom.ts'
+import { startHeldServer } from '../harness/held-server.ts'
 
 test("restores a debrief's results after a restart, even if the next mission is already chosen", async () => {
-  const store = { ...memoryStore(), async close() {} }
-  let server = await startTestServer({ store })
-  onTestFinished(() => server.stop())
+  const server = await startHeldServer()
   const {
     opened: { code, secret },
     instructor,
@@ -14,10 +12,10 @@ test("restores a debrief's results after a restart, even if the next mission is 
   } = await createTestClass(server.url, 1)
   const ana = students[0]!
   await startRound(instructor, 5, false, { level: 'L2' })
-  await expectOk(ana.act({ kind: 'start-election' }))
-  await expectOk(ana.act({ kind: 'become-leader' }))
-  await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'violated'))
-  await expectOk(instructor.command({ kind: 'end' }))
+  await server.apply(ana.act({ kind: 'start-election' }))
+  await server.apply(ana.act({ kind: 'become-leader' }))
+  await server.clock.advanceUntil('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'violated'))
+  await server.apply(instructor.command({ kind: 'end' }))
   const result = await ana.first('result')
   const { token } = await ana.first('welcome')
   await expectOk(instructor.command({ kind: 'set-up', missionId: 'heartbeat', level: 'L2', clusterSize: 5 }))
@@ -28,9 +26,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
     ).text()
   }
   const text = await fetchRecording('gzip')
-  await server.stop()
-
-  server = await startTestServer({ store })
+  await server.restart()
   const rejoined = await joinAt(server.url, code, { role: 'student', name: 'Ana', token })
   const instructorView = await joinAt(server.url, code, { role: 'instructor', secret })
   await until(
@@ -50,23 +46,23 @@ test("restores a debrief's results after a restart, even if the next mission is 
 })
 
 test('compares a round with the previous one after a restart', async () => {
-  const store = { ...memoryStore(), async close() {} }
-  let server = await startTestServer({ store })
-  onTestFinished(() => server.stop())
+  const server = await startHeldServer()
   const { opened, instructor, students } = await createTestClass(server.url, 1)
   for (const round of [1, 2]) {
     await startRound(instructor, 5, false, { level: 'L2' })
     if (round === 1) {
-      await expectOk(students[0]!.act({ kind: 'start-election' }))
-      await expectOk(students[0]!.act({ kind: 'become-leader' }))
-      await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'violated'))
+      await server.apply(students[0]!.act({ kind: 'start-election' }))
+      await server.apply(students[0]!.act({ kind: 'become-leader' }))
+      await server.clock.advanceUntil('the violation', () =>
+        factsOf(instructor, 0).some(({ kind }) => kind === 'violated'),
+      )
     }
-    await expectOk(instructor.command({ kind: 'end' }))
-    await until('the recordings', () => instructor.all('recordings').some(message => message.round === round))
+    await server.apply(instructor.command({ kind: 'end' }))
+    await server.clock.advanceUntil('the recordings', () =>
+      instructor.all('recordings').some(message => message.round === round),
+    )
   }
-  await server.stop()
-
-  server = await startTestServer({ store })
+  await server.restart()
   const response = await fetch(`${server.url}/api/projector/${opened.code}`, {
     headers: { authorization: `Bearer ${opened.secret}` },
   })

@@ -13,7 +13,7 @@ import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
-import { fastSample, seedsUpTo } from '../../sample-sizes.ts'
+import { seedsUpTo } from '../../sample-sizes.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
 /**
@@ -246,25 +246,32 @@ function findLostState({ displayed, acknowledged, durable }: KilledRun, seed: nu
 }
 
 describe('durability of a round', () => {
-  test.each(fastSample(SEEDS, 8))('seed %i: a kill loses no displayed fact and no acknowledged input', async seed => {
-    const played = await playUntilKilled(seed, 'honest')
-    expect(findLostState(played, seed)).toEqual([])
-    // The displayed facts are a prefix of the cluster's facts.
-    expect(played.displayed).toEqual(played.round.clusters[0]!.facts.slice(0, played.displayed.length))
-    // Kill again, starting from the log that the first kill left.
-    const again = await playUntilKilled(seed, 'honest', played.durable)
-    expect(again.displayed.length).toBeGreaterThanOrEqual(played.displayed.length)
-    expect(JSON.stringify(again.displayed.slice(0, played.displayed.length))).toBe(JSON.stringify(played.displayed))
-    expect(findLostState(again, seed)).toEqual([])
-    const planned = again.durable.flatMap(({ body }) => /"id":"(plan\d)"/.exec(JSON.stringify(body))?.[1] ?? [])
-    expect(new Set(planned).size).toBe(planned.length)
-  })
+  for (const seed of SEEDS)
+    test(
+      `seed ${seed}: a kill loses no displayed fact and no acknowledged input`,
+      { tags: seed > 4 ? ['slow'] : [] },
+      async () => {
+        const played = await playUntilKilled(seed, 'honest')
+        expect(findLostState(played, seed)).toEqual([])
+        // The displayed facts are a prefix of the cluster's facts.
+        expect(played.displayed).toEqual(played.round.clusters[0]!.facts.slice(0, played.displayed.length))
+        // Kill again, starting from the log that the first kill left.
+        const again = await playUntilKilled(seed, 'honest', played.durable)
+        expect(again.displayed.length).toBeGreaterThanOrEqual(played.displayed.length)
+        expect(JSON.stringify(again.displayed.slice(0, played.displayed.length))).toBe(JSON.stringify(played.displayed))
+        expect(findLostState(again, seed)).toEqual([])
+        const planned = again.durable.flatMap(({ body }) => /"id":"(plan\d)"/.exec(JSON.stringify(body))?.[1] ?? [])
+        expect(new Set(planned).size).toBe(planned.length)
+      },
+    )
 
   test('detects a disk that acknowledges writes before they are durable', { tags: 'slow' }, async () => {
     const problems: string[] = []
-    for (const seed of SEEDS) problems.push(...findLostState(await playUntilKilled(seed, 'says so before it is'), seed))
-    expect(problems.some(item => item.startsWith('fact'))).toBe(true)
-    expect(problems.some(item => item.startsWith('input'))).toBe(true)
+    const hasLost = (what: string): boolean => problems.some(problem => problem.startsWith(what))
+    for (const seed of SEEDS)
+      if (!hasLost('fact') || !hasLost('input'))
+        problems.push(...findLostState(await playUntilKilled(seed, 'says so before it is'), seed))
+    expect([hasLost('fact'), hasLost('input')]).toEqual([true, true])
   })
 
   test('never advances past the durable watermark, and skips the time spent waiting for the disk', async () => {

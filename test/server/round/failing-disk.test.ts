@@ -1,20 +1,12 @@
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import {
-  createTestClass,
-  expectOk,
-  joinAt,
-  openClassAt,
-  startRound,
-  startTestServer,
-  textOf,
-  until,
-} from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, openClassAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 /** The error with which each store call should fail, if any. */
 let failures: { append?: StoreErrorCode; lastSeq?: StoreErrorCode; updateBody?: StoreErrorCode } = {}
@@ -39,9 +31,12 @@ const store: Store = {
 }
 
 const registry = missions as { [id: string]: Mission }
-let server: TestServer
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer({ store })
+})
 const printed: string[] = []
-beforeAll(async () => {
+beforeAll(() => {
   vi.spyOn(process.stderr, 'write').mockImplementation(text => {
     printed.push(String(text))
     return true
@@ -59,14 +54,12 @@ beforeAll(async () => {
       },
     },
   }
-  server = await startTestServer({ store })
 })
 afterEach(() => {
   failures = {}
   printed.length = 0
 })
-afterAll(async () => {
-  await server.stop()
+afterAll(() => {
   vi.restoreAllMocks()
   delete registry['faulty']
 })
@@ -75,7 +68,7 @@ describe('when the disk fails', () => {
   test('pauses the round with a reason, refuses the unstored action, and resumes afterwards', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
-    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
+    await server.apply(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     failures = { append: 'storage-failed', lastSeq: 'storage-failed' }
     const reply = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
     expect(await instructor.first('notice', item => item.kind === 'warning')).toMatchObject({
@@ -93,11 +86,11 @@ describe('when the disk fails', () => {
       reason: textOf({ code: 'write-failed' }),
     })
     await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === undefined)
-    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
+    await server.apply(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     await expectOk(instructor.command({ kind: 'pause' }))
     await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.pauseReason === undefined)
-    await expectOk(instructor.command({ kind: 'end' }))
-    const facts = await until('the end', () => {
+    await server.apply(instructor.command({ kind: 'end' }))
+    const facts = await server.clock.advanceUntil('the end', () => {
       const all = instructor.all('facts').flatMap(item => item.facts)
       return all.some(fact => fact.kind === 'ended') ? all : null
     })
@@ -115,9 +108,9 @@ describe('when the disk fails', () => {
     expect(await instructor.first('notice', item => item.kind === 'info')).toMatchObject({
       reason: { code: 'disk-full' },
     })
-    await until('why it stands still', () => instructor.lobby.pauseReason?.code === 'disk-full')
+    await server.clock.advanceUntil('why it stands still', () => instructor.lobby.pauseReason?.code === 'disk-full')
     failures = {}
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('refuses an action when the store is overloaded, without pausing', async () => {
@@ -131,7 +124,7 @@ describe('when the disk fails', () => {
     failures = {}
     expect(await students[0]!.act({ kind: 'start-election' })).toEqual({ ok: true })
     expect(instructor.lobby.paused).toBe(false)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('does not suggest a retry if the database refuses a write, and keeps serving the class', async () => {
@@ -143,11 +136,11 @@ describe('when the disk fails', () => {
     failures = {}
     await startRound(instructor, 3)
     failures = { append: 'storage-refused' }
-    await until('the pause', () => instructor.lobby.pauseReason?.code === 'storage-refused')
+    await server.clock.advanceUntil('the pause', () => instructor.lobby.pauseReason?.code === 'storage-refused')
     failures = {}
     await expectOk(instructor.command({ kind: 'resume' }))
-    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('refuses a newcomer who cannot be stored and leaves no partial roster entry', async () => {
@@ -174,15 +167,15 @@ describe('when the disk fails', () => {
     const other = await createTestClass(server.url, 1)
     await startRound(item.instructor, 3)
     await memory.acquire(item.opened.code)
-    await until('the line', () => item.students[0]!.closed)
+    await server.clock.advanceUntil('the connection to close', () => item.students[0]!.closed)
     expect(printed.join('')).toMatch(
       new RegExp(`"class":"${item.opened.code}","msg":"This server stopped hosting the class`),
     )
     // A single server has no peers, so the change was an operator's. The class is read again on the next request.
     expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(200)
     await startRound(other.instructor, 3)
-    await expectOk(other.students[0]!.act({ kind: 'start-election' }))
-    await expectOk(other.instructor.command({ kind: 'end' }))
+    await server.apply(other.students[0]!.act({ kind: 'start-election' }))
+    await server.apply(other.instructor.command({ kind: 'end' }))
   })
 })
 
@@ -195,18 +188,18 @@ describe('on an internal error', () => {
     await expectOk(item.instructor.command({ kind: 'brief' }))
     await expectOk(item.instructor.command({ kind: 'start', chaos: false }))
     item.students[0]!.room.send('act', { seq: 1, action: { kind: 'start-election' } })
-    expect(await item.instructor.first('notice')).toMatchObject({
+    expect(await server.clock.advanceUntil('the notice', () => item.instructor.all('notice')[0])).toMatchObject({
       reason: { code: 'paused-by-cluster-bug', cluster: 'Heron' },
     })
     expect(printed.join('')).toContain('a mistake of ours')
     expect(await item.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })
-    await expectOk(item.instructor.command({ kind: 'end' }))
+    await server.apply(item.instructor.command({ kind: 'end' }))
     await until('the debrief', () => item.instructor.lobby.phase === 'debrief')
     await startRound(item.instructor, 3)
-    await expectOk(item.students[0]!.act({ kind: 'start-election' }, 2))
-    await expectOk(item.instructor.command({ kind: 'end' }))
-    await expectOk(other.students[0]!.act({ kind: 'start-election' }))
-    await expectOk(other.instructor.command({ kind: 'end' }))
+    await server.apply(item.students[0]!.act({ kind: 'start-election' }, 2))
+    await server.apply(item.instructor.command({ kind: 'end' }))
+    await server.apply(other.students[0]!.act({ kind: 'start-election' }))
+    await server.apply(other.instructor.command({ kind: 'end' }))
     await openClassAt(server.url)
   })
 })

@@ -1,16 +1,15 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
-import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound } from '../harness/classroom.ts'
+import type { TestPage } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
-let server: TestServer
-beforeAll(async () => {
-  server = await startTestServer({ gracePeriodMs: 100 })
-})
-afterAll(async () => {
-  await server.stop()
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer({ gracePeriodMs: 100 })
 })
 
 const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
@@ -26,11 +25,14 @@ test('recordings replay to the displayed facts after any mix of instructor comma
   await startRound(instructor, 3, true)
   const waitForSimMs = async (ms: number): Promise<void> => {
     const from = instructor.all('times').at(-1)?.nowMs[0] ?? 0
-    await until(`${ms} ms to pass`, () => (instructor.all('times').at(-1)?.nowMs[0] ?? 0) >= from + ms)
+    await server.clock.advanceUntil(
+      `${ms} ms to pass`,
+      () => (instructor.all('times').at(-1)?.nowMs[0] ?? 0) >= from + ms,
+    )
   }
   await waitForSimMs(2_000)
-  for (const page of students) await expectOk(page.act({ kind: 'start-election' }))
-  await expectOk(
+  for (const page of students) await server.apply(page.act({ kind: 'start-election' }))
+  await server.apply(
     instructor.command({
       kind: 'fault',
       cluster: null,
@@ -47,26 +49,26 @@ test('recordings replay to the displayed facts after any mix of instructor comma
     await waitForSimMs(1_000)
   }
   await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
-  await expectOk(
+  await server.apply(
     instructor.command({ kind: 'fault', cluster: 1, type: 'crash', params: { nodes: ['B'] }, durationMs: 1_000 }),
   )
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
   const { token } = await students[3]!.first('welcome')
   await students[3]!.leave()
-  await until('the bot', () =>
+  await server.clock.advanceUntil('the bot', () =>
     [0, 1].some(cluster =>
       factsOf(instructor, cluster).some(fact => fact.kind === 'seat-changed' && fact.playedBy === 'bot'),
     ),
   )
   await joinAt(server.url, opened.code, { role: 'student', name: '', token })
-  await until('the student', () =>
+  await server.clock.advanceUntil('the student', () =>
     [0, 1].some(cluster =>
       factsOf(instructor, cluster).some(fact => fact.kind === 'seat-changed' && fact.playedBy === 'student'),
     ),
   )
-  await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+  await server.apply(instructor.command({ kind: 'halt', cluster: null }))
   await waitForSimMs(2_000)
-  await expectOk(instructor.command({ kind: 'end' }))
+  await server.apply(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
   expect(recordings).toHaveLength(2)
   for (const { id, cluster } of recordings) {

@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, expect, test } from 'vitest'
 import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
 import { ClassLog } from '#server/round/class-log.ts'
@@ -10,7 +9,7 @@ import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
-import { systemClock } from '#server/infra/clock.ts'
+import { TestClock } from '../harness/clock.ts'
 
 /**
  * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
@@ -29,7 +28,7 @@ const initialPlan: InitialFaultPlan = {
  * process.
  */
 const ATTEMPTS_MAX = 500
-const TEST_MS_MAX = 10_000
+const clock = new TestClock()
 
 let round: Round | null = null
 afterEach(() => round?.dispose())
@@ -56,7 +55,7 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const created = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
-    clock: systemClock,
+    clock,
     pageAt: () => null,
     changed() {},
     timeAdvanced() {},
@@ -71,33 +70,25 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
   return { log, round: created, attempts: () => attempts }
 }
 
-test(
-  'retries a refused planned fault periodically, and starts it once when the store accepts it',
-  async () => {
-    let full = true
-    const { round: startedRound, attempts } = await startRound(() => full)
-    await wait(900)
-    expect(attempts()).toBeGreaterThanOrEqual(2)
-    expect(attempts()).toBeLessThanOrEqual(8)
-    full = false
-    await wait(600)
-    const started = startedRound.clusters[0]!.facts.filter(fact => fact.kind === 'fault-started')
-    expect(started.map(fact => fact.fault)).toEqual(['own.cut'])
-  },
-  TEST_MS_MAX,
-)
+test('retries a refused planned fault periodically, and starts it once when the store accepts it', async () => {
+  let full = true
+  const { round: startedRound, attempts } = await startRound(() => full)
+  await clock.advance(900)
+  expect(attempts()).toBeGreaterThanOrEqual(2)
+  expect(attempts()).toBeLessThanOrEqual(8)
+  full = false
+  await clock.advance(600)
+  const started = startedRound.clusters[0]!.facts.filter(fact => fact.kind === 'fault-started')
+  expect(started.map(fact => fact.fault)).toEqual(['own.cut'])
+})
 
-test(
-  'stops retrying once the round is disposed of',
-  async () => {
-    const { log, round: startedRound, attempts } = await startRound(() => true)
-    await wait(200)
-    expect(attempts()).toBeGreaterThanOrEqual(1)
-    startedRound.dispose()
-    const before = attempts()
-    await log.close()
-    await wait(600)
-    expect(attempts()).toBe(before)
-  },
-  TEST_MS_MAX,
-)
+test('stops retrying once the round is disposed of', async () => {
+  const { log, round: startedRound, attempts } = await startRound(() => true)
+  await clock.advance(200)
+  expect(attempts()).toBeGreaterThanOrEqual(1)
+  startedRound.dispose()
+  const before = attempts()
+  await log.close()
+  await clock.advance(600)
+  expect(attempts()).toBe(before)
+})

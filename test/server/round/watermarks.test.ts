@@ -63,15 +63,19 @@ function latencyErrors(displayed: readonly DisplayedFact[], speed: number): numb
 }
 
 for (const speed of [0.5, 1, 2]) {
-  test(`at speed ${speed}, no message appears faster than its latency despite stalls, and few are late`, () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const errors = latencyErrors(runWithStalls(seed, speed, true), speed)
-      expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
-      expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
-      // One run in forty is late. Shifting the clock instead would delay every message in flight.
-      expect(errors.filter(errorMs => errorMs > 5).length / errors.length, `seed ${seed}`).toBeLessThan(0.15)
-    }
-  })
+  test(
+    `at speed ${speed}, no message appears faster than its latency despite stalls, and few are late`,
+    { tags: speed === 1 ? [] : ['slow'] },
+    () => {
+      for (let seed = 1; seed <= 20; seed++) {
+        const errors = latencyErrors(runWithStalls(seed, speed, true), speed)
+        expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
+        expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
+        // One run in forty is late. Shifting the clock instead would delay every message in flight.
+        expect(errors.filter(errorMs => errorMs > 5).length / errors.length, `seed ${seed}`).toBeLessThan(0.15)
+      }
+    },
+  )
 }
 
 test('no message appears faster than its latency after stalls of up to 900 ms', () => {

@@ -2,14 +2,17 @@ import { Protocol } from '@colyseus/core'
 import { Packr } from 'msgpackr'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { CheckedSocket } from '#server/socket/checked-socket.ts'
 import { encodeFrame, encodeMessage, OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
 import { createTestClass, expectOk, openClassAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
+import { closeLater } from '../../cleanup.ts'
 
 let server: TestServer
 const sockets: RawSocket[] = []
 beforeAll(async () => {
-  server = await startTestServer()
+  server = await startTestServer({ store: memoryStore() })
 })
 afterEach(() => {
   vi.restoreAllMocks()
@@ -70,11 +73,16 @@ describe('a reservation', () => {
 
   test("that only looks like an instructor's has a large message refused by its header", async () => {
     const { code } = await openClassAt(server.url)
+    const emit = vi.spyOn(CheckedSocket.prototype, 'emit')
+    closeLater(() => emit.mockRestore())
     const eve = await RawSocket.open(server.url, { processId: 'p', roomId: code, sessionId: 'instructor-123456789' })
     sockets.push(eve)
     eve.write(header)
-    // Otherwise the server would wait five seconds for the reply to its close frame.
-    await until('the end of the connection', () => eve.ended, 3_000)
+    await until('the end of the connection', () => eve.ended)
+    expect(emit.mock.calls).toContainEqual([
+      'error',
+      expect.objectContaining({ code: 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH' }),
+    ])
   })
 
   test('is refused if its token has been revoked since', async () => {

@@ -1,20 +1,19 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { once } from 'node:events'
+import { expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { openClassAt, startTestServer, until } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import { openClassAt } from '../harness/classroom.ts'
+import { closeLater } from '../../cleanup.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 /** The ping interval, and the longest that an unresponsive connection may last. */
 const PING_MS = 3_000
 const DEAD_AFTER_MS = 9_500
 const CONNECTIONS = 12
 
-let server: TestServer
-beforeAll(async () => {
-  server = await startTestServer()
-})
-afterAll(() => server.stop())
+let server: HeldServer
 
-/** Opens a student's raw WebSocket and records when it is pinged and closed. */
+/** Opens a student's raw WebSocket and records when it is pinged. */
 async function connectRaw(code: string, name: string, autoPong: boolean) {
   const response = await fetch(`${server.url}/matchmake/joinById/${code}`, {
     method: 'POST',
@@ -29,30 +28,36 @@ async function connectRaw(code: string, name: string, autoPong: boolean) {
   const socket = new WebSocket(`${server.url.replace('http', 'ws')}/${processId}/${roomId}?sessionId=${sessionId}`, {
     autoPong,
   })
-  const connection = { socket, pingsMs: [] as number[], closedMs: null as number | null }
-  socket.on('ping', () => {
-    connection.pingsMs.push(performance.now())
-  })
-  socket.on('close', () => {
-    connection.closedMs = performance.now()
-  })
-  await new Promise<void>((resolve, reject) => {
-    socket.once('open', () => resolve())
-    socket.once('error', reject)
-  })
-  return connection
+  const pingsMs: number[] = []
+  socket.on('ping', () => pingsMs.push(Date.now()))
+  const closed = once(socket, 'close')
+  closeLater(() => socket.terminate())
+  await once(socket, 'open')
+  /** Resolves once everything that the server has sent has arrived. */
+  async function flush(): Promise<void> {
+    socket.ping()
+    await Promise.race([once(socket, 'pong'), closed])
+  }
+  return { socket, pingsMs, flush }
 }
 
 test('staggers pings, and terminates only a connection that never responds', async () => {
+  server = await startHeldServer()
   const { code } = await openClassAt(server.url)
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 0 })
+  closeLater(() => vi.useRealTimers())
   const unresponsive = await connectRaw(code, 'Deaf', false)
   const connections = await Promise.all(
     Array.from({ length: CONNECTIONS }, (_, n) => connectRaw(code, `Student ${n}`, true)),
   )
-  const beganMs = performance.now()
-  await until('the end of the line that never answers', () => unresponsive.closedMs, DEAD_AFTER_MS + 3_000)
-  expect((unresponsive.closedMs ?? Infinity) - beganMs).toBeLessThan(DEAD_AFTER_MS)
-  expect(connections.filter(({ closedMs }) => closedMs !== null)).toEqual([])
+  while (Date.now() < DEAD_AFTER_MS) {
+    // A connection may miss one ping.
+    if (Date.now() < 2 * PING_MS) expect(unresponsive.socket.readyState).toBe(WebSocket.OPEN)
+    vi.advanceTimersByTime(Math.min(PING_MS / 4, DEAD_AFTER_MS - Date.now()))
+    await Promise.all([unresponsive, ...connections].map(({ flush }) => flush()))
+  }
+  expect(unresponsive.socket.readyState).toBe(WebSocket.CLOSED)
+  expect(connections.filter(({ socket }) => socket.readyState !== WebSocket.OPEN)).toEqual([])
   for (const { pingsMs } of connections) expect(pingsMs.length).toBeGreaterThanOrEqual(2)
   // The connections opened together, but no quarter of the interval has half of their pings.
   const phases = connections.map(({ pingsMs }) => (pingsMs[0] ?? 0) % PING_MS)
@@ -62,5 +67,4 @@ test('staggers pings, and terminates only a connection that never responds', asy
       `quarter ${quarter}`,
     ).toBeLessThan(CONNECTIONS / 2)
   }
-  for (const { socket } of connections) socket.close()
 })

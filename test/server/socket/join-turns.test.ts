@@ -6,6 +6,7 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
 import { joinAt, openClassAt, startTestServer, until } from '../harness/classroom.ts'
 import { createTestSession } from '../harness/session.ts'
+import { memoryStore } from '../store/memory.ts'
 
 const never = (): boolean => false
 
@@ -40,7 +41,7 @@ describe('JoinTurns', () => {
 
 describe('an abandoned join', () => {
   test("is dropped while it waits for its turn, which an instructor's join does not", async () => {
-    const server = await startTestServer()
+    const server = await startTestServer({ store: memoryStore() })
     onTestFinished(() => server.stop())
     const { code, secret } = await openClassAt(server.url)
     const finishers: (() => void)[] = []

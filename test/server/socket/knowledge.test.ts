@@ -1,12 +1,14 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Effects, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
-import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startRound } from '../harness/classroom.ts'
+import type { TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../harness/frames.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 beforeAll(startRecordingFrames)
 afterAll(stopRecordingFrames)
@@ -50,13 +52,14 @@ function withMarkers(mission: Mission): Mission {
 }
 
 const registry = missions as { [id: string]: Mission }
-let server: TestServer
-beforeAll(async () => {
-  registry['planted'] = withMarkers(registry['election']!)
-  server = await startTestServer()
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer()
 })
-afterAll(async () => {
-  await server.stop()
+beforeAll(() => {
+  registry['planted'] = withMarkers(registry['election']!)
+})
+afterAll(() => {
   delete registry['planted']
 })
 
@@ -134,7 +137,7 @@ describe('what a student receives over the wire', () => {
     const { instructor, students } = await createTestClass(server.url, 3)
     await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
-    await expectOk(
+    await server.apply(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -143,7 +146,7 @@ describe('what a student receives over the wire', () => {
         durationMs: null,
       }),
     )
-    await expectOk(
+    await server.apply(
       instructor.command({
         kind: 'fault',
         cluster: null,
@@ -153,22 +156,28 @@ describe('what a student receives over the wire', () => {
       }),
     )
     for (const page of students) expect(await page.act({ kind: 'start-election' })).toEqual({ ok: true })
-    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
-    await until('messages to arrive', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 15)
-    await expectOk(
+    await server.apply(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
+    await server.clock.advanceUntil(
+      'messages to arrive',
+      () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 15,
+    )
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 3_000 }),
     )
-    await expectOk(
+    await server.apply(
       instructor.command({ kind: 'fault', cluster: null, type: 'pause', params: { nodes: ['C'] }, durationMs: 5_000 }),
     )
     students[0]!.room.send('resync', {})
-    await until(
+    await server.clock.advanceUntil(
       'everybody to be back',
       () =>
         factsOf(instructor).some(fact => fact.kind === 'resumed') &&
         factsOf(instructor).some(fact => fact.kind === 'restarted'),
     )
-    await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 40)
+    await server.clock.advanceUntil(
+      'some more',
+      () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 40,
+    )
     await expectOk(instructor.command({ kind: 'pause' }))
     const facts = factsOf(instructor)
     const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(markerOf))
@@ -206,7 +215,7 @@ describe('what a student receives over the wire', () => {
     expect(instructorLeaks.some(leak => / #\d/.test(leak))).toBe(true)
     const leakedFrame = new TextEncoder().encode('zq-memory-C.')
     expect(leaksIn([...framesOf(students[1]!.room.sessionId), leakedFrame], 'B', lost)).toEqual(['zq-memory-C.'])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
@@ -218,9 +227,7 @@ describe('what a student receives over the wire', () => {
       type: string,
       params: { [name: string]: string | number | string[] },
       durationMs: number | null = null,
-    ): Promise<void> => expectOk(instructor.command({ kind: 'fault', cluster: null, type, params, durationMs }))
-    // The faults must still be active when the students act, even on a slow machine.
-    await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
+    ): Promise<void> => server.apply(instructor.command({ kind: 'fault', cluster: null, type, params, durationMs }))
     await fault('hold', links, 9_000)
     await fault('rate', { ...links, perMinute: 60, queue: 2, drop: 'oldest' })
     await fault('flapping', { side: ['A', 'B'], everyMs: 1_500 }, 6_000)
@@ -229,7 +236,7 @@ describe('what a student receives over the wire', () => {
     await fault('pause', { nodes: ['C'] }, 8_000)
     await fault('clock-bump', { nodes: ['C'], byMs: 5_000 })
     await fault('slow-node', { nodes: ['D'], workMs: 400 })
-    await expectOk(
+    await server.apply(
       instructor.command({
         kind: 'run-plan',
         cluster: null,
@@ -254,13 +261,15 @@ describe('what a student receives over the wire', () => {
     )
     for (const page of [students[0]!, students[1]!])
       expect(await page.act({ kind: 'start-election' })).toEqual({ ok: true })
-    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await until('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))
-    await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
+    await server.clock.advanceUntil('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))
+    await server.apply(instructor.command({ kind: 'set-clocks', cluster: null }))
     for (const kind of ['held', 'released', 'fault-toggled', 'clock-changed'] as const)
-      await until(kind, () => factsOf(instructor).some(fact => fact.kind === kind))
-    await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 10)
-    await expectOk(instructor.command({ kind: 'halt', cluster: null }))
+      await server.clock.advanceUntil(kind, () => factsOf(instructor).some(fact => fact.kind === kind))
+    await server.clock.advanceUntil(
+      'some more',
+      () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 10,
+    )
+    await server.apply(instructor.command({ kind: 'halt', cluster: null }))
     await expectOk(instructor.command({ kind: 'pause' }))
     const facts = factsOf(instructor)
     expect(facts.some(fact => fact.kind === 'fault-started' && fact.fault.endsWith('zq-step'))).toBe(true)
@@ -284,7 +293,7 @@ describe('what a student receives over the wire', () => {
     const instructorLeaks = leaksIn(framesOf(instructor.room.sessionId), 'B', lost)
     for (const name of ['held', 'released', 'toggled', 'clock-changed', 'driftPpm', 'byMs', 'inMs'])
       expect(instructorLeaks).toContain(name)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
   })
 
   test('contains no recording id while the round is in progress', async () => {
@@ -292,7 +301,7 @@ describe('what a student receives over the wire', () => {
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(instructor.all('recordings')).toEqual([])
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     expect(recordings[0]!.id.length).toBeGreaterThanOrEqual(22)
     await expectOk(instructor.command({ kind: 'brief' }))

@@ -8,6 +8,7 @@ import { textsIn as errorsIn } from '#text/errors'
 import { textsIn as serverErrorsIn } from '#text/server-errors'
 import { createTestClass, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
 
 /** Node loads shared/ once, for the server too. Only the page's imports are replaced, so the server stays English. */
 const SPANISH_MODULES = {
@@ -21,7 +22,7 @@ const TEXT_MODULE = '#client/link/format-reason.ts'
 let server: TestServer
 
 beforeAll(async () => {
-  server = await startTestServer()
+  server = await startTestServer({ store: memoryStore() })
 })
 afterAll(() => server.stop())
 beforeEach(() => {
@@ -93,8 +94,11 @@ describe('a Spanish page', () => {
     })
     vi.doMock(TEXT_MODULE, importOriginal => download.then(() => importOriginal<object>()))
     const { describeNotice, describeReason } = await import('#client/link/server-errors.ts')
+    vi.useFakeTimers({ toFake: ['setTimeout'] })
     const notice = describeNotice({ code: 'round-over' })
-    expect(await describeReason({ code: 'round-over' })).toBe('El servidor informó de un problema (round-over).')
+    const error = describeReason({ code: 'round-over' })
+    vi.advanceTimersByTime(3_000).useRealTimers()
+    expect(await error).toBe('El servidor informó de un problema (round-over).')
     finishDownload()
     expect(await notice).toBe('La ronda ha terminado.')
   })

@@ -90,7 +90,7 @@ describe('a preflight connection', () => {
     for (const { socket } of [...all, next]) socket.terminate()
   })
 
-  test('is not busy because of connections that another network holds beyond its limit', async () => {
+  test('is not busy because of connections that another network holds beyond its limit', { tags: 'slow' }, async () => {
     const flood = Array.from({ length: 2 * STUDENTS_MAX + 20 }, () => open({ 'x-forwarded-for': '198.51.100.7' }))
     // A paused socket does not complete the closing handshake.
     for (const { socket } of flood) socket.once('upgrade', () => socket.once('open', () => socket.pause()))

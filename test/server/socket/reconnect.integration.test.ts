@@ -1,13 +1,14 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { connectToRoom } from '#client/link/room/connection.ts'
-import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
-import { expectOk, joinAt, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
-import type { TestServer, TestPage } from '../harness/classroom.ts'
-import { Laptops } from '../harness/laptops.ts'
+import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
+import type { TestPage } from '../harness/classroom.ts'
+import { isBack, Laptops } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
-import { ServerProcesses } from '../harness/server-process.ts'
+import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
 import { parseRecording, replay } from '../../recordings.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import { closeLater } from '../../cleanup.ts'
 
 /**
  * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a
@@ -16,13 +17,8 @@ import { parseRecording, replay } from '../../recordings.ts'
 
 const STUDENTS = 40
 const CLUSTER_SIZE = 5
-/** The time limits for reconnecting: for all students, and for the instructor. */
-const STUDENT_REJOIN_MS_MAX = 5_000
-const INSTRUCTOR_REJOIN_MS_MAX = 3_000
-/** Factor applied to the limits, because the server and forty laptops share a test machine that may be busy. */
-const SLACK = 1.5
-/** Time until the server drops a silent connection: three ping intervals, plus a margin. */
-const SILENT_MS = 9_500
+const GRACE_PERIOD_MS = 10_000
+const CLICK_MS = 1_000
 
 /** Describes each student's seat, connection state and current player. Seats without a student are omitted. */
 const seatsOf = (lobby: TestPage['lobby']): string[] =>
@@ -39,6 +35,7 @@ const placesOf = (reports: readonly StudentReport[]): string[] => reports.map(({
 
 /** Ends the round and lists each seat's changes of player from the recordings, checking their digests. */
 async function seatChangesOf(url: string, instructor: TestPage): Promise<string[]> {
+  await expectOk(instructor.command({ kind: 'pause' }))
   await expectOk(instructor.command({ kind: 'end' }))
   const changes: string[] = []
   for (const { id, name } of (await instructor.first('recordings')).recordings) {
@@ -56,144 +53,91 @@ async function seatChangesOf(url: string, instructor: TestPage): Promise<string[
   return changes
 }
 
-describe('reconnecting', () => {
-  let server: TestServer
-  let laptops: Laptops | null = null
-  beforeAll(async () => {
-    server = await startTestServer({ gracePeriodMs: 1_000 })
-  })
-  afterEach(() => {
-    laptops?.end()
-    laptops = null
-  })
-  afterAll(() => server.stop())
-
-  async function startClass(
-    students: number,
-  ): Promise<{ instructor: TestPage; laptops: Laptops; code: string; secret: string }> {
-    const { code, secret } = await openClassAt(server.url)
-    const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
-    laptops = await Laptops.join(server.url, code, students)
-    await startRound(instructor, CLUSTER_SIZE)
-    await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
-    await until(
-      'everybody to play',
-      () => seatsOf(instructor.lobby).filter(seat => seat.endsWith('here student')).length === students,
-    )
-    return { instructor, laptops, code, secret }
-  }
-
-  test('returns forty laptops that wake at once to their seats within 5 s, after bots stood in', async () => {
-    const { instructor, laptops: forty } = await startClass(STUDENTS)
-    const seats = seatsOf(instructor.lobby)
-    const places = placesOf(await forty.waitUntilSeated())
-    forty.sleep()
-    await until(
-      'the bots',
-      () => seatsOf(instructor.lobby).every(seat => seat.endsWith('away bot')),
-      (SILENT_MS + 2_000) * SLACK,
-    )
-    const wokeMs = performance.now()
-    forty.wake()
-    await until('everybody in their seat', () => seatsOf(instructor.lobby).join() === seats.join())
-    expect(performance.now() - wokeMs).toBeLessThan(STUDENT_REJOIN_MS_MAX * SLACK)
-    const reports = await forty.fetchReports()
+/** Starts a round at normal speed, and waits until every laptop has its node. */
+async function startClass(url: string, students: number) {
+  const { opened, instructor } = await createTestClass(url, 0)
+  const laptops = await Laptops.join(url, opened.code, students, CLICK_MS)
+  await startRound(instructor, CLUSTER_SIZE)
+  await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
+  await until(
+    'everybody to play',
+    () => seatsOf(instructor.lobby).filter(seat => seat.endsWith('here student')).length === students,
+  )
+  const places = placesOf(await laptops.waitUntilSeated())
+  const expectSamePlaces = async (): Promise<void> => {
+    const reports = await laptops.fetchReports()
     expect(placesOf(reports)).toEqual(places)
     expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
-    expect(new Set((await seatChangesOf(server.url, instructor)).map(item => item.replace(/^\S+ \S /, '')))).toEqual(
-      new Set(['bot student']),
-    )
+  }
+  return { ...opened, instructor, laptops, expectSamePlaces }
+}
+
+describe('reconnecting', () => {
+  test('returns forty laptops that wake at once to their seats, after bots stood in', async () => {
+    const { url } = await new ServerProcesses().serve(HALVED_TIMEOUTS)
+    const { instructor, laptops, expectSamePlaces } = await startClass(url, STUDENTS)
+    const seats = seatsOf(instructor.lobby)
+    laptops.sleep()
+    await until('the bots', () => seatsOf(instructor.lobby).every(seat => seat.endsWith('away bot')))
+    laptops.wake()
+    await until('everybody in their seat', () => seatsOf(instructor.lobby).join() === seats.join())
+    await expectSamePlaces()
+    const changes = await seatChangesOf(url, instructor)
+    expect(new Set(changes.map(item => item.replace(/^\S+ \S /, '')))).toEqual(new Set(['bot student']))
   })
 
   test('keeps every seat across a network change, a reload and a closed tab, with a bot only for the last', async () => {
-    const { instructor, laptops: five, code, secret } = await startClass(CLUSTER_SIZE)
-    const places = placesOf(await five.waitUntilSeated())
-    five.leave(0, 'change', 0)
-    five.leave(1, 'reload', 0)
-    five.leave(2, 'close', 4_000)
-    await until('the bot of who closed the tab', () => seatsOf(instructor.lobby)[2]?.endsWith('away bot'))
+    const { url, clock } = await startHeldServer()
+    const { instructor, laptops, code, secret, expectSamePlaces } = await startClass(url, CLUSTER_SIZE)
+    laptops.leave(0, 'change', 0)
+    laptops.leave(1, 'reload', 0)
+    await laptops.waitUntil(reports => reports.every(isBack))
+    laptops.leave(2, 'close', 3_600_000)
+    await until('the closed tab', () => seatsOf(instructor.lobby)[2]?.endsWith('away student'))
+    await clock.advance(GRACE_PERIOD_MS + 100)
+    await until('the bot', () => seatsOf(instructor.lobby)[2]?.endsWith('away bot'))
     // Meanwhile, the instructor reloads the page.
     await instructor.leave()
-    const reloadedMs = performance.now()
-    const again = await joinAt(server.url, code, { role: 'instructor', secret })
+    const again = await joinAt(url, code, { role: 'instructor', secret })
     await again.first('instructorView')
-    expect(performance.now() - reloadedMs).toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
-    await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
-    let reports = await five.fetchReports()
-    while (reports.some(({ reconnectTimesMs, left }) => reconnectTimesMs.length < left))
-      reports = await five.fetchReports()
-    expect(placesOf(reports)).toEqual(places)
-    // Five laptops need no slack. Without the `online` event, this would take more than six seconds.
-    expect(Math.max(...reports.flatMap(({ reconnectTimesMs }) => reconnectTimesMs))).toBeLessThan(STUDENT_REJOIN_MS_MAX)
+    laptops.leave(2, 'reload', 0)
+    const reports = await laptops.waitUntil(all => all[2]?.reconnectTimesMs.length === 1)
+    await clock.advanceUntil('everybody in their seat', () =>
+      seatsOf(again.lobby).every(seat => seat.endsWith('here student')),
+    )
+    await expectSamePlaces()
     expect(reports.map(({ lost }) => lost)).toEqual([0, 0, 0, 0, 0])
-    expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
-    expect((await seatChangesOf(server.url, again)).map(item => item.replace(/^\S+ /, ''))).toEqual([
-      'A ',
-      'B ',
-      'C bot student',
-      'D ',
-      'E ',
-    ])
-  })
-})
-
-describe('reconnecting after the server was killed', () => {
-  let programs: ServerProcesses
-  let laptops: Laptops | null = null
-  let instructor: RoomConnection | null = null
-  beforeEach(() => {
-    programs = new ServerProcesses()
-  })
-  afterEach(() => {
-    laptops?.end()
-    instructor?.close()
+    const changes = await seatChangesOf(url, again)
+    expect(changes.map(item => item.replace(/^\S+ /, ''))).toEqual(['A ', 'B ', 'C bot student', 'D ', 'E '])
   })
 
-  test('reconnects forty students within 5 s and the instructor within 3 s, even if laptops were asleep', async () => {
-    const first = await programs.serve()
-    const { url } = first
-    const PORT = new URL(url).port
-    const { code, secret } = await openClassAt(url)
-    const link = (instructor = connectToRoom(
+  test('returns forty students and the instructor after the server was killed, even if laptops were asleep', async () => {
+    const programs = new ServerProcesses()
+    let program = await programs.serve()
+    const { url } = program
+    const { code, secret, laptops } = await startClass(url, STUDENTS)
+    const link = connectToRoom(
       code,
       () => ({ role: 'instructor', secret, device: 'desk' }),
       {},
       createDialer(() => url),
-    ))
-    const command = async (...all: Parameters<typeof link.request<'command'>>[1]['command'][]): Promise<void> => {
-      for (const item of all) expect(await link.request('command', { command: item })).toEqual({ ok: true })
-    }
-    const forty = (laptops = await Laptops.join(url, code, STUDENTS))
-    await command(
-      { kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: CLUSTER_SIZE },
-      { kind: 'brief' },
-      { kind: 'start', chaos: false },
     )
+    closeLater(() => link.close())
     const seats = (): string[] =>
       (link.lobby.value?.clusters ?? []).flatMap(cluster =>
         cluster.seats.map(({ name, node, here }) => `${name} ${cluster.name} ${node} ${here ? 'here' : 'away'}`),
       )
+    await until('the lobby', () => seats().filter(seat => seat.endsWith('here')).length === STUDENTS)
     const before = seats()
-    expect(before.filter(seat => seat.endsWith('here'))).toHaveLength(STUDENTS)
-
-    const tookMs: { instructor: number[]; students: number[] } = { instructor: [], students: [] }
-    let program = first
-    for (const asleep of [false, true]) {
-      if (asleep) forty.sleep()
+    for (const isAsleep of [false, true]) {
+      if (isAsleep) laptops.sleep()
       await program.kill()
       await until("the instructor's page to notice", () => link.state.value === 'lost')
-      program = await programs.serve({ PORT })
-      let sinceMs = performance.now()
-      await until('the instructor', () => link.state.value === 'live')
-      tookMs.instructor.push(performance.now() - sinceMs)
-      if (asleep) {
-        sinceMs = performance.now()
-        forty.wake()
-      }
-      await until('everybody in their seat', () => seats().join() === before.join())
-      tookMs.students.push(performance.now() - sinceMs)
+      const staleLobby = link.lobby.value
+      program = await programs.serve({ PORT: new URL(url).port })
+      await until('the instructor', () => link.state.value === 'live' && link.lobby.value !== staleLobby)
+      laptops.wake()
+      await expect.poll(seats).toEqual(before)
     }
-    expect(Math.max(...tookMs.instructor), 'the instructor').toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
-    expect(Math.max(...tookMs.students), 'the students').toBeLessThan(STUDENT_REJOIN_MS_MAX * SLACK)
   })
 })

@@ -2,7 +2,7 @@
 // Both traitors tell A the truth and lie to the others, so that even their own messages to A are the same.
 
 import { applyPatch } from 'fast-json-patch'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { planOf } from '#shared/missions/byzantine/lies.ts'
 import { opposite, recipientsOf } from '#shared/missions/byzantine/state.ts'
 import type { Self } from '#shared/missions/byzantine/state.ts'
@@ -11,10 +11,11 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, factsOf, startTestServer, until } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import { createTestClass, expectOk, factsOf } from '../harness/classroom.ts'
 import { framesOf, framesToText, startRecordingFrames, stopRecordingFrames } from '../harness/frames.ts'
 import { httpRequest } from '../harness/played-class.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 /** Too large for a small integer, so that its bytes cannot occur by chance. */
 const SEED = 0x12_3456_789a_bcde
@@ -45,14 +46,15 @@ const withChosenTraitor: Mission = {
 }
 
 const registry = missions as { [id: string]: Mission }
-let server: TestServer
-beforeAll(async () => {
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer({ newSeed: () => SEED })
+})
+beforeAll(() => {
   startRecordingFrames()
   registry['planted'] = withChosenTraitor
-  server = await startTestServer({ newSeed: () => SEED })
 })
-afterAll(async () => {
-  await server.stop()
+afterAll(() => {
   delete registry['planted']
   stopRecordingFrames()
 })
@@ -69,7 +71,7 @@ async function playWithTraitor(node: string, level: Level = 'L2') {
   await expectOk(instructor.command({ kind: 'start', chaos: false }))
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
   const visibleFacts = () => [...student.all('self'), ...student.all('step')].flatMap(update => update.visibleFacts)
-  await until('the army to ask', () => visibleFacts().some(({ kind }) => kind === 'requested'))
+  await server.clock.advanceUntil('the army to ask', () => visibleFacts().some(({ kind }) => kind === 'requested'))
   await expectOk(instructor.command({ kind: 'pause' }))
   const untilRequest = visibleFacts().slice(
     0,
@@ -93,7 +95,7 @@ async function playWithTraitor(node: string, level: Level = 'L2') {
     instructorFrames: framesToText(framesOf(instructor.room.sessionId)),
     lies: factsOf(instructor, 0).filter(fact => fact.kind === 'acted' && fact.action.kind === 'betray'),
   }
-  await expectOk(instructor.command({ kind: 'end' }))
+  await server.apply(instructor.command({ kind: 'end' }))
   await instructor.first('recordings')
   return round
 }

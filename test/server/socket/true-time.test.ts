@@ -2,14 +2,15 @@
 // that differ by two seconds. In one the polls are slow on their way to the time masters, and in the other on their way
 // back.
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import { createTestClass, expectOk, startTestServer, until } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import { createTestClass, expectOk } from '../harness/classroom.ts'
 import { framesOf, framesToText, startRecordingFrames, stopRecordingFrames } from '../harness/frames.ts'
+import { startHeldServer } from '../harness/held-server.ts'
+import type { HeldServer } from '../harness/held-server.ts'
 
 const SEED = 0x5eed_5eed
 const EARLY_MS = -1_234
@@ -32,20 +33,20 @@ function withTrueTime(id: string, offsetMs: number, fault: PlannedFault): Missio
   return {
     ...mission,
     id,
-    // So slow that nothing happens before the test has paused the round, to go on in single steps.
-    setup: { ...mission.setup, speed: () => 0.02, drawClockOffsets: () => [0, 0, 0, offsetMs, offsetMs] },
+    setup: { ...mission.setup, drawClockOffsets: () => [0, 0, 0, offsetMs, offsetMs] },
     faults: { ...mission.faults, plan: [fault, ...mission.faults.plan] },
   }
 }
 
 const registry = missions as { [id: string]: Mission }
-let server: TestServer
-beforeAll(async () => {
-  startRecordingFrames()
-  server = await startTestServer({ newSeed: () => SEED })
+let server: HeldServer
+beforeEach(async () => {
+  server = await startHeldServer({ newSeed: () => SEED })
 })
-afterAll(async () => {
-  await server.stop()
+beforeAll(() => {
+  startRecordingFrames()
+})
+afterAll(() => {
   stopRecordingFrames()
   delete registry['planted']
 })
@@ -72,13 +73,13 @@ async function playRound(offsetMs: number, fault: PlannedFault) {
       .filter(fact => fact.kind === 'replied' && fact.reply.kind === 'committed').length
   while (replyCount() < MASTERS.length || commitCount() < 2)
     await expectOk(instructor.command({ kind: 'step', cluster: null }))
-  await until(
+  await server.clock.advanceUntil(
     'the instructor’s facts',
     () => unpackFacts(instructor.all('facts').flatMap(({ facts }) => facts)).length > 0,
   )
   const frames = [...framesOf(student.room.sessionId)]
   const instructorFrames = [...framesOf(instructor.room.sessionId)]
-  await expectOk(instructor.command({ kind: 'end' }))
+  await server.apply(instructor.command({ kind: 'end' }))
   return { frames, instructorFrames }
 }
 

@@ -50,22 +50,18 @@ async function expectIntact(store: Store, atLeast: number): Promise<void> {
   }
 }
 
-describe('a process killed in the middle of appends', () => {
-  test(
-    `loses no acknowledged record in ${KILLS} kills, and does not block the next start`,
-    { tags: 'slow' },
-    async () => {
-      let before = 0
-      for (let kill = 0; kill < KILLS; kill += 1) {
-        const acknowledged = await appendUntilKilled(1 + ((kill * 13) % 60))
-        expect(acknowledged).toBeGreaterThan(before)
-        before = acknowledged
-      }
-      const store = await openSqliteStore({ folder })
-      await expectIntact(store, before)
-      await store.close()
-    },
-  )
+describe('a process killed in the middle of appends', { tags: 'slow' }, () => {
+  test(`loses no acknowledged record in ${KILLS} kills, and does not block the next start`, async () => {
+    let before = 0
+    for (let kill = 0; kill < KILLS; kill += 1) {
+      const acknowledged = await appendUntilKilled(1 + ((kill * 13) % 60))
+      expect(acknowledged).toBeGreaterThan(before)
+      before = acknowledged
+    }
+    const store = await openSqliteStore({ folder })
+    await expectIntact(store, before)
+    await store.close()
+  })
 
   test('loses only the last records if the write-ahead log has a torn tail', async () => {
     const acknowledged = await appendUntilKilled(50)

@@ -27,7 +27,7 @@ async function classesIn(folder: string): Promise<string[]> {
   return classes.map(({ classId }) => classId)
 }
 
-describe('the data directory of a running store', () => {
+describe('the data directory of a running store', { tags: 'slow' }, () => {
   test('can be copied with VACUUM INTO', async () => {
     const db = new DatabaseSync(file)
     db.prepare('VACUUM INTO ?').run(join(home, 'netsplit.sqlite'))
@@ -60,7 +60,7 @@ describe('the data directory of a running store', () => {
   })
 })
 
-describe('opening a data directory', () => {
+describe('opening a data directory', { tags: 'slow' }, () => {
   test('refuses a file with a damaged page that the start would not read', async () => {
     const inputs = Array.from({ length: 2_000 }, (_, index) => anInput(index))
     await store.append('C', 1, 1, inputs)

@@ -61,7 +61,7 @@ describe('the SQLite store', () => {
       await expectRefusal(openSqliteStore({ folder: join('/proc', 'nowhere', 'data') }), 'storage-failed')
   })
 
-  test('refuses to open a directory twice in one process until it is closed', async () => {
+  test('refuses to open a directory twice in one process until it is closed', { tags: 'slow' }, async () => {
     const store = await openSqliteStore({ folder })
     await expectRefusal(openSqliteStore({ folder }), 'in-use')
     await store.close()
@@ -70,7 +70,7 @@ describe('the SQLite store', () => {
     await again.close()
   })
 
-  test('ignores a stale lock file, even if its pid has been reused', async () => {
+  test('ignores a stale lock file, even if its pid has been reused', { tags: 'slow' }, async () => {
     for (const lockContents of [`${process.pid}\nan earlier start\n`, 'torn']) {
       writeFileSync(join(folder, 'netsplit.lock'), lockContents)
       const store = await openSqliteStore({ folder })
@@ -113,7 +113,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('names a corrupt file in the error, and opens it once it is restored', async () => {
+  test('names a corrupt file in the error, and opens it once it is restored', { tags: 'slow' }, async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
     await first.close()
@@ -129,35 +129,39 @@ describe('the SQLite store', () => {
     await second.close()
   })
 
-  test('rejects pending calls if the worker dies, and starts a new worker for the next call', async () => {
-    const workers: Worker[] = []
-    const collectWorker = (worker: Worker) => {
-      workers.push(worker)
-    }
-    process.on('worker', collectWorker)
-    try {
-      const store = await openSqliteStore({ folder })
-      await store.createClass(aClass('C'))
-      await store.append('C', 1, 1, [anInput(1)])
-      // The worker throws on this message. With Node 20's driver, `terminate()` during a query aborts the process.
-      workers[0]?.postMessage(null)
-      const pending = Promise.allSettled(
-        Array.from({ length: 50 }, (_, index) => store.append('C', 1, index + 2, [anInput(index + 2)])),
-      )
-      const results = await pending
-      expect(results.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'storage-failed' } })
-      const acknowledged = results.filter(({ status }) => status === 'fulfilled').length
-      const last = await store.lastSeq('C')
-      expect(last).toBeGreaterThanOrEqual(1 + acknowledged)
-      expect(await store.append('C', 1, last + 1, [anInput(1_000)])).toEqual({ lastSeq: last + 1 })
-      expect(workers).toHaveLength(2)
-      await store.close()
-    } finally {
-      process.off('worker', collectWorker)
-    }
-  })
+  test(
+    'rejects pending calls if the worker dies, and starts a new worker for the next call',
+    { tags: 'slow' },
+    async () => {
+      const workers: Worker[] = []
+      const collectWorker = (worker: Worker) => {
+        workers.push(worker)
+      }
+      process.on('worker', collectWorker)
+      try {
+        const store = await openSqliteStore({ folder })
+        await store.createClass(aClass('C'))
+        await store.append('C', 1, 1, [anInput(1)])
+        // The worker throws on this message. With Node 20's driver, `terminate()` during a query aborts the process.
+        workers[0]?.postMessage(null)
+        const pending = Promise.allSettled(
+          Array.from({ length: 50 }, (_, index) => store.append('C', 1, index + 2, [anInput(index + 2)])),
+        )
+        const results = await pending
+        expect(results.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'storage-failed' } })
+        const acknowledged = results.filter(({ status }) => status === 'fulfilled').length
+        const last = await store.lastSeq('C')
+        expect(last).toBeGreaterThanOrEqual(1 + acknowledged)
+        expect(await store.append('C', 1, last + 1, [anInput(1_000)])).toEqual({ lastSeq: last + 1 })
+        expect(workers).toHaveLength(2)
+        await store.close()
+      } finally {
+        process.off('worker', collectWorker)
+      }
+    },
+  )
 
-  test('rejects calls beyond the pending limits without storing them', async () => {
+  test('rejects calls beyond the pending limits without storing them', { tags: 'slow' }, async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const results = await Promise.allSettled(
@@ -185,7 +189,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('refuses a file of a newer version', async () => {
+  test('refuses a file of a newer version', { tags: 'slow' }, async () => {
     const file = join(folder, 'netsplit.sqlite')
     const db = new DatabaseSync(file)
     db.exec('PRAGMA user_version = 99')

@@ -104,7 +104,7 @@ describe('the class list', () => {
     expect([links.length, (await roster()).length]).toEqual([LISTED_STUDENTS_MAX, LISTED_STUDENTS_MAX + 1])
   })
 
-  test('loses nobody when typed names are evicted', { tags: 'slow', timeout: 120_000 }, async () => {
+  test('loses nobody when typed names are evicted', { tags: 'slow' }, async () => {
     const { instructor, first, roster } = await createListedClass()
     await enrolMany(server.url, instructor, TYPED_NAMES_MAX + 1)
     expect(await roster()).toHaveLength(TYPED_NAMES_MAX + 1)

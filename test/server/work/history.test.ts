@@ -6,10 +6,11 @@ import { expectOk, joinAt, startTestServer, textOf } from '../harness/classroom.
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer
 beforeAll(async () => {
-  server = await startTestServer()
+  server = await startTestServer({ store: memoryStore() })
 })
 afterAll(() => server.stop())
 beforeEach(() => routeFetchTo(() => server.url))

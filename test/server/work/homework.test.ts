@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import * as api from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
@@ -11,10 +12,11 @@ import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import { expectOk, joinAt, startTestServer, textOf } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { createClassWithStudents, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { openHomeworkClass } from '../../attack/cases/loop/homework-codes.ts'
 
 let server: TestServer
 beforeAll(async () => {
@@ -41,30 +43,34 @@ async function withHomework() {
   return { instructor, ada: students[0]!, ben: students[1]!, exercise, task, submit }
 }
 
-test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
-  const { instructor, ada, exercise, task, submit } = await withHomework()
-  const { solution } = solve(task)
-  const easier = taskOf('election', { ...exercise, seed: 8 })
-  for (const [content, why] of [
-    [encodeAttempt(task, { ...solution, fingerprint: 999 }), 'does-not-follow'],
-    [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],
-    ['{"stars":3}', 'cut-off'],
-  ] as const) {
-    const refused = { ok: false, reason: expect.stringContaining(why) }
-    expect(await submit(ada, content)).toMatchObject(refused)
-    expect(await importSubmission(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(
-      refused,
-    )
-  }
-  await unwrap(submit(ada, encodeAttempt(task, solution)))
-  const checked = check(encodeAttempt(task, solution), task)
-  const { pieces } = await unwrap(fetchClassWork(instructor))
-  expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
-    { result: checked.ok && checked.outcome.result, lateness: { is: 'late' } },
-  ])
-})
+test(
+  'replays a submission, refusing a forged result or an easier seed, and timestamps it itself',
+  { tags: 'slow' },
+  async () => {
+    const { instructor, ada, exercise, task, submit } = await withHomework()
+    const { solution } = solve(task)
+    const easier = taskOf('election', { ...exercise, seed: 8 })
+    for (const [content, why] of [
+      [encodeAttempt(task, { ...solution, fingerprint: 999 }), 'does-not-follow'],
+      [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],
+      ['{"stars":3}', 'cut-off'],
+    ] as const) {
+      const refused = { ok: false, reason: expect.stringContaining(why) }
+      expect(await submit(ada, content)).toMatchObject(refused)
+      expect(
+        await importSubmission(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content }),
+      ).toMatchObject(refused)
+    }
+    await unwrap(submit(ada, encodeAttempt(task, solution)))
+    const checked = check(encodeAttempt(task, solution), task)
+    const { pieces } = await unwrap(fetchClassWork(instructor))
+    expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
+      { result: checked.ok && checked.outcome.result, lateness: { is: 'late' } },
+    ])
+  },
+)
 
-test('dates a hand-in from its first attempt if the server was busy', async () => {
+test('dates a hand-in from its first attempt if the server was busy', { tags: 'slow' }, async () => {
   const { instructor, ada, task, submit } = await withHomework()
   let refusedAtMs = 0
   const verify = vi.spyOn(ReplayPool.prototype, 'verify').mockImplementationOnce(() => {
@@ -76,29 +82,48 @@ test('dates a hand-in from its first attempt if the server was busy', async () =
   expect((await unwrap(fetchClassWork(instructor))).pieces[0]?.submission.atMs).toBeLessThanOrEqual(refusedAtMs)
 })
 
-test('only an instructor creates, changes or withdraws homework, and only with valid settings', async () => {
-  const { instructor, ada, exercise, task, submit } = await withHomework()
-  const { id } = exercise
-  const refused = [
-    api.createExercise(ada, exerciseSpec),
-    api.updateExercise(ada, id, { dueAtMs: 2 }),
-    api.withdrawExercise(ada, id),
-    api.fetchPasses(ada, id),
-    api.updateExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
-    ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
-      invalid => api.createExercise(instructor, { ...exerciseSpec, ...invalid }),
-    ),
-  ]
-  expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
-  await unwrap(api.withdrawExercise(instructor, (await unwrap(api.createExercise(instructor, exerciseSpec))).id))
-  await unwrap(api.updateExercise(instructor, id, { dueAtMs: 2 }))
-  await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
-  expect(await api.withdrawExercise(instructor, id)).toMatchObject({
-    ok: false,
-    reason: textOf({ code: 'homework-has-submissions' }),
+test('cancels the replay of a sender who hangs up', async () => {
+  const { eve, forge, handIn } = await openHomeworkClass(server.url, { mission: 'election' })
+  const verify = vi.spyOn(ReplayPool.prototype, 'verify').mockImplementation(async ({ signal }) => {
+    await once(signal, 'abort')
+    throw signal.reason
   })
-  expect((await unwrap(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
+  onTestFinished(() => verify.mockRestore())
+  const hangUp = new AbortController()
+  void handIn(eve, forge([]), hangUp.signal)
+  const [{ signal }] = await until('the replay', () => verify.mock.calls[0])
+  expect(signal.aborted).toBe(false)
+  hangUp.abort()
+  await expect.poll(() => signal.aborted).toBe(true)
 })
+
+test(
+  'only an instructor creates, changes or withdraws homework, and only with valid settings',
+  { tags: 'slow' },
+  async () => {
+    const { instructor, ada, exercise, task, submit } = await withHomework()
+    const { id } = exercise
+    const refused = [
+      api.createExercise(ada, exerciseSpec),
+      api.updateExercise(ada, id, { dueAtMs: 2 }),
+      api.withdrawExercise(ada, id),
+      api.fetchPasses(ada, id),
+      api.updateExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
+      ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
+        invalid => api.createExercise(instructor, { ...exerciseSpec, ...invalid }),
+      ),
+    ]
+    expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
+    await unwrap(api.withdrawExercise(instructor, (await unwrap(api.createExercise(instructor, exerciseSpec))).id))
+    await unwrap(api.updateExercise(instructor, id, { dueAtMs: 2 }))
+    await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
+    expect(await api.withdrawExercise(instructor, id)).toMatchObject({
+      ok: false,
+      reason: textOf({ code: 'homework-has-submissions' }),
+    })
+    expect((await unwrap(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
+  },
+)
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
   const { instructor, ada, ben, exercise } = await withHomework()

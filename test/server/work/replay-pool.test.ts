@@ -48,7 +48,7 @@ describe('ReplayPool', () => {
     return pool
   }
 
-  test('refuses a replay that exceeds its CPU time', async () => {
+  test('refuses a replay that exceeds its CPU time', { tags: 'slow' }, async () => {
     expect(await openPool(20).verify(sender('A'), long, longCode)).toEqual({ ok: false, refusal: 'runaway' })
   })
 

@@ -158,7 +158,7 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.evicted)
 })
 
-test('a full roster evicts a student without work', { tags: 'slow', timeout: 120_000 }, async () => {
+test('a full roster evicts a student without work', { tags: 'slow' }, async () => {
   const { instructor, all, page } = await withAda(2)
   await unwrap(page.save(makeWorksheet('mine')))
   await enrolMany(server.url, instructor, TYPED_NAMES_MAX - 1)

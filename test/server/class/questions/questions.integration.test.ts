@@ -1,18 +1,10 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import {
-  createTestClass,
-  expectOk,
-  joinAt,
-  openClassAt,
-  startRound,
-  startTestServer,
-  textOf,
-  until,
-} from '../../harness/classroom.ts'
-import type { TestServer, TestPage } from '../../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, openClassAt, startRound, textOf, until } from '../../harness/classroom.ts'
+import type { TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../../harness/frames.ts'
-import { ServerProcesses } from '../../harness/server-process.ts'
 import { httpRequest } from '../../harness/played-class.ts'
+import { startHeldServer } from '../../harness/held-server.ts'
+import type { HeldServer } from '../../harness/held-server.ts'
 
 beforeAll(startRecordingFrames)
 afterAll(stopRecordingFrames)
@@ -30,12 +22,9 @@ const answer = async (
 const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 
 describe('class questions', () => {
-  let server: TestServer
-  beforeAll(async () => {
-    server = await startTestServer()
-  })
-  afterAll(async () => {
-    await server.stop()
+  let server: HeldServer
+  beforeEach(async () => {
+    server = await startHeldServer()
   })
 
   test('counts an answer without a confidence, and leaves it out of the mean', async () => {
@@ -90,7 +79,7 @@ describe('class questions', () => {
     await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 2))
     expect(await answer(cyd, 1, 1, 0)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
     await expectOk(instructor.command({ kind: 'resume' }))
-    await until(
+    await server.clock.advanceUntil(
       'the question to be gone',
       () => students.every(page => lastQuestion(page) === null) && lastQuestion(instructor) === null,
     )
@@ -104,7 +93,7 @@ describe('class questions', () => {
     await until('the question', () => lastQuestion(students[0]!)?.open === true)
     const { n } = lastQuestion(students[0]!)!
     await expectOk(answer(students[0]!, 1, n, 1, 95))
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     const { text } = await httpRequest(server.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const inputs = text.split('\n').filter(line => line.includes('"prediction"'))
@@ -120,7 +109,7 @@ describe('class questions', () => {
     const { instructor, students, opened } = await createTestClass(server.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     await expectOk(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
     await until('the question everywhere', () => students.every(page => lastQuestion(page)?.open === true))
@@ -135,7 +124,7 @@ describe('class questions', () => {
       tally: [{ count: 0 }, { count: 1, confidence: 50 }],
     })
     await joinAt(server.url, opened.code, { role: 'student', name: 'Cyd' })
-    await until('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
+    await server.clock.advanceUntil('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
     await expectOk(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 1))
     await expectOk(instructor.command({ kind: 'brief' }))
@@ -150,10 +139,10 @@ describe('class questions', () => {
     expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
     const crash = async (): Promise<void> => {
       const before = ann.all('crashed').length
-      await expectOk(
+      await server.apply(
         instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }),
       )
-      await until('the crash', () => ann.all('crashed').length > before)
+      await server.clock.advanceUntil('the crash', () => ann.all('crashed').length > before)
     }
     await crash()
     const messageCount = bob.received.length
@@ -162,10 +151,10 @@ describe('class questions', () => {
     expect(await answer(ann, 4, null, 4)).toMatchObject({ ok: false })
     expect(await answer(bob, 1, null, 0)).toMatchObject({ ok: false })
     expect(bob.received.slice(messageCount).map(({ type }) => type)).not.toContain('question')
-    await until('the restart', () => ann.all('self').length > snapshotCount)
+    await server.clock.advanceUntil('the restart', () => ann.all('self').length > snapshotCount)
     await crash()
     await expectOk(answer(ann, 5, null, 1))
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     const text = await (await fetch(`${server.url}/api/recordings/${recordings[0]!.id}`)).text()
     const inputs = text
@@ -182,26 +171,21 @@ describe('class questions', () => {
   })
 })
 
-describe('class questions after SIGKILL', () => {
-  let programs: ServerProcesses
-  beforeEach(() => {
-    programs = new ServerProcesses()
-  })
-
+describe('class questions after a crash', () => {
   test('restores the question and its answers, which can still be changed', async () => {
-    const first = await programs.serve()
-    const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
-    const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
+    const server = await startHeldServer()
+    const opened = await openClassAt(server.url)
+    const instructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    const student = await joinAt(server.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await expectOk(answer(student, 1, 1, 0, 50))
-    await first.kill()
-    const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await server.crashAndRestart()
+
+    const host2 = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     const { token } = await student.first('welcome')
-    const rejoined = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
+    const rejoined = await joinAt(server.url, opened.code, { role: 'student', name: '', token })
     expect((await rejoined.first('question')).question).toMatchObject({
       open: true,
       ownAnswer: { option: 0, confidence: 50 },
@@ -216,19 +200,19 @@ describe('class questions after SIGKILL', () => {
   })
 
   test('restores a question and its answers from the debrief', async () => {
-    const first = await programs.serve()
-    const opened = await openClassAt(first.url)
-    const instructor = await joinAt(first.url, opened.code, { role: 'instructor', secret: opened.secret })
-    const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
+    const server = await startHeldServer()
+    const opened = await openClassAt(server.url)
+    const instructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    const student = await joinAt(server.url, opened.code, { role: 'student', name: 'Ann' })
     await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'end' }))
+    await server.apply(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     await expectOk(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await expectOk(answer(student, 1, lastQuestion(student)!.n, 1, 75))
-    await first.kill()
-    const second = await programs.serve()
-    const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await server.crashAndRestart()
+
+    const host2 = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect((await host2.first('question')).question).toMatchObject({
       open: true,
       answerCount: 1,

@@ -17,24 +17,24 @@ import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
 import { parseRecording } from '../../../recordings.ts'
-import { temporaryFolder } from '../../../cleanup.ts'
+import { memoryStore } from '../../store/memory.ts'
 
-const folder = temporaryFolder()
+const store = { ...memoryStore(), async close() {} }
 let server: TestServer
 beforeAll(async () => {
   startRecordingFrames()
-  server = await startTestServer({ folder })
+  server = await startTestServer({ store })
 })
 afterAll(async () => {
   stopRecordingFrames()
   await server.stop()
 })
 
-/** Restarts the server on the same data directory, and rejoins with the instructor and one student. */
+/** Restarts the server on the same store, and rejoins with the instructor and one student. */
 async function restart({ code, secret }: CreatedClass, student: TestPage): Promise<[TestPage, TestPage]> {
   const { token } = await student.first('welcome')
   await server.stop()
-  server = await startTestServer({ folder })
+  server = await startTestServer({ store })
   return [
     await joinAt(server.url, code, { role: 'instructor', secret }),
     await joinAt(server.url, code, { role: 'student', name: '', token }),
