@@ -48,7 +48,7 @@ export class Bystanders {
   }
 
   leave(): void {
-    this.#child.kill()
+    if (this.#child.connected) this.#child.disconnect()
   }
 }
 

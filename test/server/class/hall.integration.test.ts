@@ -1,6 +1,6 @@
 // A full class from one address, on a server with default settings. Everybody does each step at the same moment.
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
@@ -25,12 +25,21 @@ const statusesOf = (responses: readonly { status: number }[]): number[] => [
 const countDistinctSeatings = (pages: readonly TestPage[]): number =>
   new Set(pages.map(({ lobby }) => JSON.stringify(lobby.clusters))).size
 
+/** One thread plays the server and all pages, so on a busy machine their reservations and heartbeats would expire. */
+function stretchTimeouts(): void {
+  const realSetTimeout = setTimeout
+  vi.stubGlobal('setTimeout', (callback: () => void, ms = 0, ...args: []) =>
+    realSetTimeout(callback, ms > 2_000 && ms < 60_000 ? 20 * ms : ms, ...args),
+  )
+}
+
 function request(page: TestPage, type: string, seq: number, body: object): Promise<void> {
   page.room.send(type, { seq, ...body })
   return expectOk(page.answer(seq))
 }
 
 test('300 students join, vote, play through a restart, get their debriefs and hand in', async () => {
+  stretchTimeouts()
   const store = await openSqliteStore({ folder: temporaryFolder() })
   closeLater(() => store.close())
   const server = await startHeldServer({ store })

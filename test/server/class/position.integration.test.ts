@@ -49,7 +49,7 @@ test('starts a round from a start position with students in its key seats, and r
     endedFaultIds(again).includes('a-is-gone'),
   )
   await server.apply(again.command({ kind: 'end' }))
-  const { position, recordings } = await again.first('recordings')
+  const { position, recordings } = await server.clock.advanceUntil('the recordings', () => again.all('recordings')[0])
   const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${recordings[0]?.id}`)).text())
   expect(position).toBe('figure-8')
   if (!read.ok) throw new Error('the recording cannot be read')

@@ -7,7 +7,6 @@ import { join } from 'node:path'
 import './frames.ts'
 import { Client } from '@colyseus/sdk'
 import type { Room } from '@colyseus/sdk'
-import { startServer } from '#server/start.ts'
 import type { RunningServer, StartOptions } from '#server/start.ts'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
@@ -17,7 +16,6 @@ import type { InstructorCommand, JoinOptions, CreatedClass, MessagesToClient } f
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
-import { openSqliteStore } from '#server/store/sqlite.ts'
 import { deleteFolder } from '../../cleanup.ts'
 import { WAIT_MS } from '../../tools/wait-limit.ts'
 import { TestClock } from './clock.ts'
@@ -196,6 +194,9 @@ export interface TestServer {
 
 /** Starts a server. Its rounds get the seeds 1, 2, 3 and so on, so that tests are reproducible. */
 export async function startTestServer(options: Partial<StartOptions> = {}): Promise<TestServer> {
+  // Loading the server takes seconds, and child processes that only play students need none.
+  const { startServer } = await import('#server/start.ts')
+  const { openSqliteStore } = await import('#server/store/sqlite.ts')
   let seed = 0
   const folder = options.folder ?? mkdtempSync(join(tmpdir(), 'netsplit-room-'))
   const { clock, store, databaseUrl } = options

@@ -63,7 +63,12 @@ export class Laptops {
     const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url, code, String(students), String(clickMs)], {
       execArgv: [],
     })
-    closeLater(() => child.kill('SIGKILL') && once(child, 'exit'))
+    closeLater(() => {
+      if (!child.kill('SIGCONT')) return undefined
+      // A process that exits by itself saves its compiled code for the next one.
+      child.disconnect()
+      return once(child, 'exit')
+    })
     const laptops = new Laptops(child)
     await laptops.#reply()
     return laptops
@@ -200,6 +205,7 @@ class Laptop {
 }
 
 async function play(url: string, code: string, students: number, clickMs: number): Promise<void> {
+  process.on('disconnect', () => process.exit())
   const laptops: Laptop[] = []
   for (let index = 0; index < students; index++)
     laptops.push(new Laptop(index, code, await FlakyProxy.to(() => Number(new URL(url).port)), clickMs))
@@ -208,7 +214,6 @@ async function play(url: string, code: string, students: number, clickMs: number
     // Join one at a time, so that the seating is predictable.
     while (laptop.report.state !== 'live') await wait(5)
   }
-  process.on('disconnect', () => process.exit())
   process.on('message', (request: ChildRequest) => {
     if (request.kind === 'tell') process.send?.(laptops.map(({ report }) => report))
     else void laptops[request.index]?.leave(request.mode, request.awayMs)

@@ -1,4 +1,5 @@
-import { queryObjects } from 'node:v8'
+import { Session } from 'node:inspector/promises'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
@@ -7,7 +8,6 @@ import type { MemoryTenant } from '#server/class/resources/memory-budget.ts'
 import { UNLOAD_UNWATCHED_AFTER_MS, FINISHED_ROUND_LINGER_MS } from '#server/class/resources/round-loader.ts'
 import { buildProjectorView } from '#server/http/projector.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
 import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { textOf, until } from '../harness/classroom.ts'
@@ -64,6 +64,16 @@ function tenant(network: string, heapBytes: number, isInUse = true): MemoryTenan
   return created
 }
 
+async function collectGarbage(): Promise<void> {
+  // A weak reference holds its target until the end of the current turn.
+  await nextTurn()
+  const inspector = new Session()
+  inspector.connect()
+  await inspector.post('HeapProfiler.collectGarbage')
+  await nextTurn()
+  inspector.disconnect()
+}
+
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
 test('keeps a round through a one-minute outage, unloads an unwatched one and reloads it paused', async () => {
@@ -91,9 +101,10 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   const { stars, availability, safety } = result
   expect(projector[0]!.result).toMatchObject({ stars, availability, safety })
   const facts = factsIn(session)
-  const clustersInHeap = queryObjects(Cluster, { format: 'count' })
+  const cluster = new WeakRef(session.round!.clusters[0]!)
   advance(FINISHED_ROUND_LINGER_MS)
-  expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
+  await collectGarbage()
+  expect(cluster.deref() === undefined).toBe(true)
   ana.leave()
   await ana.rejoin()
   expect([buildProjectorView(session).clusters, session.round, session.roundLoader.loading]).toEqual([

@@ -56,7 +56,7 @@ async function playRound(offsetMs: number, fault: PlannedFault) {
   registry['planted'] = withTrueTime('planted', offsetMs, fault)
   const { instructor, students } = await createTestClass(server.url, 1)
   const student = students[0]!
-  const setUp = { missionId: 'planted', level: 'L3', clusterSize: OWNERS.length, minutes: 60 } as const
+  const setUp = { missionId: 'planted', level: 'L3', clusterSize: OWNERS.length } as const
   await expectOk(instructor.command({ kind: 'set-up', ...setUp }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))

@@ -25,15 +25,14 @@ function buildNestedLists(depth: number): Buffer {
 
 export const expansionBomb: Attack = {
   description: 'a message of 6 KB that unfolds to a million million values',
-  async run({ startServer }) {
-    const victim = await startServer()
+  async run({ target }) {
     const {
       opened: { code },
       instructor,
       students: [ada],
-    } = await createTestClass(victim.url, 1)
+    } = await createTestClass(target.url, 1)
     await startRound(instructor, 3)
-    const eve = await RawSocket.join(victim.url, code, { role: 'student', name: 'Eve' })
+    const eve = await RawSocket.join(target.url, code, { role: 'student', name: 'Eve' })
     const list = new RawBytes(buildNestedLists(DEPTH))
     for (const body of [
       { seq: 1, action: { kind: 'start-election', list } },
@@ -42,7 +41,7 @@ export const expansionBomb: Attack = {
     ]) {
       eve.write(encodeFrame(OPCODE.bytes, encodeMessage('action' in body ? 'act' : 'command', body)))
     }
-    await victim.health().catch(() => {
+    await target.health().catch(() => {
       throw new Error('the server stands still, for hours')
     })
     await until('an answer', () => eve.isClosed || eve.count('nack') === 3)

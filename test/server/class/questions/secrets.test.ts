@@ -1,6 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
@@ -20,6 +18,7 @@ import { parseRecording } from '../../../recordings.ts'
 import { memoryStore } from '../../store/memory.ts'
 
 const store = { ...memoryStore(), async close() {} }
+const writes = vi.spyOn(store, 'updateBody')
 let server: TestServer
 beforeAll(async () => {
   startRecordingFrames()
@@ -144,11 +143,8 @@ test('counts each survey response once across a restart, discloses nothing early
   await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 
-  // Search every version of the record in the files: receipts are stored, but not the token that derives them.
-  const disk = readdirSync(folder, { withFileTypes: true })
-    .filter(item => item.isFile())
-    .map(({ name }) => readFileSync(join(folder, name), 'latin1'))
-    .join('')
+  // Search every version of the record: receipts are stored, but not the token that derives them.
+  const disk = JSON.stringify(writes.mock.calls)
   const receipts = [...disk.matchAll(/"receipts":\[([^\]]+)\]/g)].map(([, list]) => list).join()
   expect(receipts).not.toBe('')
   expect(receipts).not.toContain((await ann.first('welcome')).student)
