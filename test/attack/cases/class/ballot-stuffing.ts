@@ -19,11 +19,16 @@ export const ballotStuffing: Attack = {
     const { opened, instructor, students } = await createTestClass(url, 1)
     const responseCount = (): number => instructor.all('sittings').at(-1)?.before?.responseCount ?? 0
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
-    for (let n = 0; n < NAMES; n++) {
-      const page = await joinAt(url, opened.code, { role: 'student', name: `Fake ${n}` })
-      await answerSurvey(page)
-      await page.leave()
+    let nextName = 0
+    const stuff = async (): Promise<void> => {
+      while (nextName < NAMES) {
+        const page = await joinAt(url, opened.code, { role: 'student', name: `Fake ${nextName++}` })
+        await answerSurvey(page)
+        await page.leave()
+      }
     }
+    // Concurrent joins share their writes of the roster.
+    await Promise.all(Array.from({ length: 16 }, stuff))
     await Promise.all(students.map(answerSurvey))
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: false }))
     const counted = responseCount()

@@ -1,5 +1,10 @@
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
-import { expectOk, joinAt, openClassAt, until, textOf } from '../../../server/harness/classroom.ts'
+import { hashSecret, newCode, newSecret } from '#server/infra/secrets.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import { nameFields } from '#shared/classroom/distinct-name.ts'
+import { firstMission } from '#shared/missions/index.ts'
+import { expectOk, joinAt, until, textOf } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -25,15 +30,31 @@ async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; 
   return { pages, refused }
 }
 
+/** Stores a class whose roster already has `count` invented names. Joining with each would take a minute. */
+async function storeClass(folder: string, count: number): Promise<{ code: string; secret: string }> {
+  const [code, secret] = [newCode(), newSecret()]
+  const students = Array.from({ length: count }, (_, n) => ({
+    id: `s${n}`,
+    tokenHash: '',
+    ...nameFields(`Earlier ${n}`),
+  }))
+  const body = { ...createClassRecord(firstMission, 'Full'), students }
+  const store = await openSqliteStore({ folder, isShared: true })
+  await store.createClass({ classId: code, createdAtMs: Date.now(), instructorSecretHash: hashSecret(secret), body })
+  await store.close()
+  return { code, secret }
+}
+
 export const fakeNames: Attack = {
   description: 'one student fills a class with invented names, with and without a line behind each',
-  async run({ target: { url } }) {
+  async run({ target: { url, folder }, loadSize }) {
     let rejected = 0
     for (const staysConnected of [false, true]) {
-      const { code, secret } = await openClassAt(url)
+      const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - EXCESS_NAMES, measured: 0 })
+      const { code, secret } = await storeClass(folder, storedCount)
       const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
-      for (let n = 1; n <= (staysConnected ? STUDENTS_MAX : TYPED_NAMES_MAX) + EXCESS_NAMES; n++) {
+      for (let n = storedCount + 1; n <= (staysConnected ? STUDENTS_MAX : TYPED_NAMES_MAX) + EXCESS_NAMES; n++) {
         const socket = await RawSocket.join(
           url,
           code,
