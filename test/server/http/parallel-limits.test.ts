@@ -83,7 +83,7 @@ const recordingPath = (rest: string): string => `/api/recordings/${played.record
 const joinPath = (code = played.opened.code): string => `/matchmake/joinById/${code}`
 const newcomer = { role: 'student', name: 'Eve' }
 
-describe('parallel requests', () => {
+describe('parallel requests', { tags: 'slow' }, () => {
   test.each<[string, number, () => Request]>([
     ['codes', 404, () => ({ path: `/api/classes/${newCode()}` })],
     ['codes in joins', 404, () => ({ path: joinPath(newCode()), body: newcomer })],

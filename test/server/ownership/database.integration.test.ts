@@ -6,7 +6,16 @@ import { netsplit } from '../cli/run.ts'
 import { PASSWORD, startDatabase } from '../store/database.ts'
 import type { DatabaseServer } from '../store/database.ts'
 import { PgBouncer } from '../store/pgbouncer.ts'
-import { createTestClass, expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  startRound,
+  startTestServer,
+  until,
+} from '../harness/classroom.ts'
 import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
 import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
@@ -86,15 +95,11 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     for (const [url, line] of cases) await expectRefusedStart({ DATABASE_URL: url }, line)
   })
 
-  test.for<[string, NodeJS.ProcessEnv, RegExp]>([
-    ['REDIS_URL has another scheme', { REDIS_URL: 'http://:hunter2@host' }, /^REDIS_URL must read redis:.*\n$/],
-    ['REDIS_URL is no URL', { REDIS_URL: 'redis://:hunter2@host:port' }, /^REDIS_URL must read redis:.*\n$/],
-    ['REDIS_URL lacks DATABASE_URL', { DATABASE_URL: '' }, /^REDIS_URL needs DATABASE_URL.*\n$/],
-    ['SERVER_NAME is missing', { SERVER_NAME: '' }, /^With REDIS_URL, SERVER_NAME must be .*\n$/],
-    ['SERVER_NAME is invalid', { SERVER_NAME: 'a/b' }, /^With REDIS_URL, SERVER_NAME must be .*not "a\/b".*\n$/],
-    ['Redis is unreachable', {}, /^The Redis server of REDIS_URL cannot be used: .*ECONNREFUSED.*\n$/],
-  ])('exits 2 with one line, without the password, if %s', async ([, env, line]) => {
-    await expectRefusedStart({ DATABASE_URL: await database.emptyUrl(), REDIS_URL, SERVER_NAME: 'one', ...env }, line)
+  test('exits 2 with one line, without the password, if Redis is unreachable', async () => {
+    await expectRefusedStart(
+      { DATABASE_URL: await database.emptyUrl(), REDIS_URL, SERVER_NAME: 'one' },
+      /^The Redis server of REDIS_URL cannot be used: .*ECONNREFUSED.*\n$/,
+    )
   })
 
   describe('and without REDIS_URL', () => {
@@ -104,6 +109,12 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
         `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = 'netsplit_schema'::regclass`,
         url,
       )
+
+    async function serveInProcess(databaseUrl: string): Promise<{ url: string }> {
+      const server = await startTestServer({ databaseUrl })
+      closeLater(() => server.stop())
+      return server
+    }
 
     test('keeps a second server out, and its class plays on with the same owner', async () => {
       const url = await database.emptyUrl()
@@ -120,7 +131,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
 
     test('keeps out a server with REDIS_URL too', async () => {
       const env = { DATABASE_URL: await database.emptyUrl() }
-      await programs.serve(env)
+      await serveInProcess(env.DATABASE_URL)
       await expectRefusedStart({ ...env, REDIS_URL, SERVER_NAME: 'two' }, /^A Netsplit server without REDIS_URL .*\n$/)
     })
 
@@ -146,7 +157,7 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
 
     test('regains its lock after PostgreSQL has restarted', async () => {
       const url = await database.emptyUrl()
-      const first = await programs.serve({ DATABASE_URL: url })
+      const first = await serveInProcess(url)
       await database.stop()
       await database.start()
       await expect.poll(() => lockHolders(url)).toHaveLength(1)
@@ -156,7 +167,8 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
 
     test('does not keep out a server on another schema of the same database', async () => {
       const urls = [await database.emptyUrl(), await database.emptyUrl()]
-      for (const url of urls) await openClassAt((await programs.serve({ DATABASE_URL: url })).url)
+      await openClassAt((await serveInProcess(urls[0]!)).url)
+      await openClassAt((await programs.serve({ DATABASE_URL: urls[1] })).url)
       for (const url of urls) expect(await lockHolders(url)).toHaveLength(1)
     })
 

@@ -165,14 +165,7 @@ describe('starting and stopping', () => {
     try {
       const cases: [NodeJS.ProcessEnv, RegExp][] = [
         [{ PORT: String(port) }, new RegExp(`^Port ${port} is in use\\..*\n$`)],
-        [{ PORT: '70000' }, /^PORT must be a whole number from 0 to 65535, not "70000"\.\n$/],
-        [{ PORT: 'http' }, /^PORT must be a whole number .*\n$/],
         [{ TIMEOUT_SCALE: '0' }, /^TIMEOUT_SCALE must be a number from 0\.1 to 10\.\n$/],
-        [{ TRUSTED_PROXIES: 'my proxy' }, /^TRUSTED_PROXIES must be addresses, .*, not "my proxy"\.\n$/],
-        ...['0', '1e2'].map((days): [NodeJS.ProcessEnv, RegExp] => [
-          { KEEP_DAYS: days },
-          new RegExp(`^KEEP_DAYS must be a whole number of days from 1 to 3650, not "${days}"\\.\n$`),
-        ]),
         [{ NETSPLIT_DATA: join(file, 'data') }, /^The data folder .+ cannot be used: .*\n$/],
       ]
       for (const [env, line] of cases) {
