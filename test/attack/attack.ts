@@ -25,6 +25,8 @@ export interface Attack {
   run(context: AttackContext): Promise<string>
   /** Too slow for the integration tier. */
   isSlow?: true
+  /** Sends many requests. The integration tier runs such attacks in a file of their own. */
+  isHeavy?: true
   /** The integration tier runs the attack against servers with shorter timeouts. */
   waitsForTimeouts?: true
   needsBrowser?: true

@@ -5,12 +5,12 @@ import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'
 
 /** Each group has a test file, so that the groups can run in parallel. */
-type Group = 'server' | 'browser' | 'timeouts'
+type Group = 'server' | 'load' | 'browser' | 'timeouts'
 
 const FUZZED_FRAMES = 6_000
 
-const groupOf = ({ needsBrowser, waitsForTimeouts }: Attack): Group =>
-  needsBrowser ? 'browser' : waitsForTimeouts ? 'timeouts' : 'server'
+const groupOf = ({ needsBrowser, waitsForTimeouts, isHeavy }: Attack): Group =>
+  needsBrowser ? 'browser' : waitsForTimeouts ? 'timeouts' : isHeavy ? 'load' : 'server'
 
 /** Declares a test for each attack of a group, except the slow ones. No test measures speed. */
 export function testAttacks(group: Group, settings: NodeJS.ProcessEnv = {}): AttackHarness {

@@ -14,6 +14,7 @@ function answerSurvey(page: TestPage): Promise<void> {
 
 export const ballotStuffing: Attack = {
   description: 'one laptop answers the survey under one new name after another',
+  isHeavy: true,
   async run({ startServer }) {
     const { url } = await startServer()
     const { opened, instructor, students } = await createTestClass(url, 1)

@@ -47,6 +47,7 @@ async function storeClass(folder: string, count: number): Promise<{ code: string
 
 export const fakeNames: Attack = {
   description: 'one student fills a class with invented names, with and without a line behind each',
+  isHeavy: true,
   async run({ target: { url, folder }, loadSize }) {
     let rejected = 0
     for (const staysConnected of [false, true]) {

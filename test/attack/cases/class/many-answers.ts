@@ -11,6 +11,7 @@ const WAIT_MS_MAX = 2_500
 
 export const manyAnswers: Attack = {
   description: 'a student answers the question of a debrief thousands of times, on one line after the other',
+  isHeavy: true,
   async run({ startServer, loadSize, assertFast }) {
     // Allow as many answers as a whole class could send.
     const { url } = await startServer({ hasRateLimits: false })

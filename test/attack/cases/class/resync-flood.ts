@@ -16,6 +16,7 @@ const RESYNC_INTERVAL_MS = 55
 export const resyncFlood: Attack = {
   description:
     'somebody opens a large class of their own, and all its instructor views ask for everything again and again',
+  isHeavy: true,
   async run({ target, loadSize }) {
     const {
       instructor,

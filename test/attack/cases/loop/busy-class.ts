@@ -44,6 +44,7 @@ async function endRound(instructor: TestPage): Promise<void> {
 
 export const fastFullClass: Attack = {
   description: 'seven instructor views follow a full class at ten times normal speed, and the round ends',
+  isHeavy: true,
   async run(context) {
     const { target, loadSize } = context
     const { instructor, students, openPages } = await startFullClass(context, 'heartbeat')
@@ -75,6 +76,7 @@ const largePlan: FaultPlan = {
 
 export const planStream: Attack = {
   description: 'an instructor starts the largest fault plan in every cluster, as often as messages are accepted',
+  isHeavy: true,
   async run(context) {
     const { target, loadSize } = context
     const { instructor, students, openPages } = await startFullClass(context, 'election')

@@ -20,6 +20,7 @@ const TIME_MS_MAX = 900_000
 
 export const frames: Attack = {
   description: 'made-up frames, by students and instructors who keep coming back',
+  isHeavy: true,
   async run({ startServer, frames: frameCount }) {
     // Rate-limited frames are never parsed, so they would test nothing.
     const victim = await startServer({ hasRateLimits: false })

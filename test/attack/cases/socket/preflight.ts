@@ -12,6 +12,7 @@ const DISCONNECT_MS_MAX = 10_000
 
 export const preflight: Attack = {
   description: 'lines that need no class: hundreds at once that ask for thousands of answers and read none',
+  isHeavy: true,
   async run({ target, loadSize, assertFast }) {
     const address = target.url.replace('http', 'ws') + PREFLIGHT_PATH
     const before = await target.health()

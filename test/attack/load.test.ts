@@ -1,0 +1,3 @@
+import { testAttacks } from './suite.ts'
+
+testAttacks('load')
