@@ -51,7 +51,8 @@ export const fakeNames: Attack = {
   async run({ target: { url, folder }, loadSize }) {
     let rejected = 0
     for (const staysConnected of [false, true]) {
-      const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - EXCESS_NAMES, measured: 0 })
+      // Stored names cannot be evicted, so they leave room for the real students.
+const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - STUDENTS, measured: 0 })
       const { code, secret } = await storeClass(folder, storedCount)
       const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
