@@ -1,24 +1,16 @@
-// How many cases a test runs in each tier. vitest.config.ts searches the test files for `fastSample(` and `{ fast:`,
-// and runs those files again, whole, in the integration tier. It does not search the helpers that they import.
+// How many cases a test runs in the two tiers, and in the soak.
 
 interface CountByTier {
-  fast?: number
   test: number
   soak: number
 }
 
-/** Returns the first `count` cases in `npm test`, and all of them in the slower tiers. */
-export const fastSample = <T>(cases: readonly T[], count: number): T[] =>
-  cases.slice(0, import.meta.env.MODE === 'test' ? count : cases.length)
-
 /**
  * Returns the number of random samples for a test. The `test` count is enough to catch every bug planted for the test,
- * with a margin. `npm run soak` runs the same tests with the larger count. If there is a `fast` count, `npm test` uses
- * that.
+ * with a margin. `npm run soak` runs the same tests with the larger count.
  */
 export function sampleSize(count: CountByTier): number {
-  if (import.meta.env.MODE === 'soak') return count.soak
-  return import.meta.env.MODE === 'test' ? (count.fast ?? count.test) : count.test
+  return import.meta.env.MODE === 'soak' ? count.soak : count.test
 }
 
 /** Returns the first `count` cases in both tiers, and all of them in the soak. List the hardest cases first. */

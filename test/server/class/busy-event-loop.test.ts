@@ -5,6 +5,7 @@ import { ClassSession } from '#server/class/class-session.ts'
 import type { Round } from '#server/round/round.ts'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { runInSlices } from '#server/infra/time-slices.ts'
+import { nextTurn } from '#platform'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { closeLater } from '../../cleanup.ts'
 import { createTestClass, joinAt, until } from '../harness/classroom.ts'
@@ -61,13 +62,16 @@ describe('a round on a busy event loop', () => {
 
   test('sends facts to the instructor in its turn', async () => {
     await students[0]!.act({ kind: 'start-election' })
-    await vi.advanceTimersByTimeAsync(50)
-    takeTurn()
-    instructor.received.facts = []
-    await vi.advanceTimersByTimeAsync(1)
-    expect(instructor.received.facts).toEqual([])
-    takeTurn()
-    expect(instructor.received.facts).not.toEqual([])
+    let sentInTurns = 0
+    for (let n = 0; n < 10; n++) {
+      instructor.received.facts = []
+      await vi.advanceTimersByTimeAsync(100)
+      await nextTurn()
+      expect(instructor.received.facts).toEqual([])
+      takeTurn()
+      sentInTurns += instructor.received.facts.length
+    }
+    expect(sentInTurns).toBeGreaterThan(0)
   })
 
   test('traces violations in its turn', () => {

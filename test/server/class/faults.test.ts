@@ -5,7 +5,7 @@ import { crash } from '#shared/faults/node/crash.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
-import { createTestClass, expectOk, joinAt, startRound, textOf } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
@@ -51,7 +51,7 @@ describe('starting a fault', () => {
     const { session, students, run, active } = await startPausedRound(2, 'election')
     await run({ kind: 'resume' })
     for (const kind of ['start-election', 'become-leader']) await students.at(-1)!.act({ kind })
-    await server.clock.advanceUntil('a leader', () => session.round!.clusters[1]!.leaders?.[0])
+    await until('a leader', () => session.round!.clusters[1]!.leaders?.[0])
     await run({ kind: 'pause' })
     await run(CRASH)
     expect(active().map(([fault]) => fault?.params)).toEqual([{ nodes: ['A'] }, { nodes: ['C'] }])
