@@ -12,7 +12,6 @@ import { nextMessage } from '../bench/server-process.ts'
 
 /** Statistics since the last collection. The latencies include pings that are still unanswered. */
 export interface BystanderStats {
-  pingCount: number
   latencyMsMax: number
   p99Ms: number
   disconnected: number
@@ -92,7 +91,6 @@ async function play(url: string): Promise<void> {
     const sorted = [...latencies, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
     latencies = []
     process.send?.({
-      pingCount: sorted.length,
       latencyMsMax: sorted.at(-1) ?? 0,
       p99Ms: sorted[Math.ceil(sorted.length * 0.99) - 1] ?? 0,
       disconnected: pages.filter(({ closed }) => closed !== null).length,

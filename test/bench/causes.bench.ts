@@ -1,6 +1,6 @@
 // Checks the root causes in every mission. One student holds a misconception, and the other four refuse or wait in one
 // decision of ten. Each violation that costs a star should be traced to the first. Prints one chain per misconception,
-// to be read by eye, and exits with status 1 if too few violations are traced correctly.
+// to be read by eye. The rounds alternate between the first two stages.
 
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { describeChain } from '#shared/describe/facts.ts'
@@ -8,10 +8,10 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { playPacedClass } from '../shared/analysis/paced-class.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import type { Metric } from './baseline.ts'
+import { lessonStageOf, parsePlayCommand, report } from './command.ts'
 
-const { json, missions, rounds } = parseMissionArgs(20)
+const { command, missions, seeds } = parsePlayCommand('causes', 20)
 const NODES = 5
 const TRACED_PERCENT_MIN = 98
 
@@ -19,10 +19,11 @@ function measure(mission: Mission) {
   const counts = { violations: 0, traced: 0, causes: 0 }
   const chains = new Map<string, string[]>()
   for (const misconception of Object.keys(mission.protocol.misconceptions))
-    for (let seed = 1; seed <= rounds; seed++) {
+    for (const seed of seeds) {
       const planted = seed % NODES
       const strategyOf = (seat: number): string => (seat === planted ? misconception : 'slipping')
-      for (const cause of playPacedClass(mission, { seed, paceMs: 3_000, strategyOf }).watcher.causes()) {
+      const { watcher } = playPacedClass(mission, { seed, stage: lessonStageOf(seed), paceMs: 3_000, strategyOf })
+      for (const cause of watcher.causes()) {
         const violations = cause.violations.filter(isUnsafe).length
         if (violations === 0) continue
         const isTraced = 'node' in cause.decision && cause.decision.node === NODE_IDS[planted]
@@ -43,20 +44,19 @@ function measure(mission: Mission) {
 }
 
 const results = missions.map(measure)
-const sumOf = (field: 'violations' | 'traced'): number => results.reduce((sum, row) => sum + row[field], 0)
-const tracedPercent = (100 * sumOf('traced')) / sumOf('violations')
-const ok = tracedPercent >= TRACED_PERCENT_MIN
-
-printReport(
-  json,
-  { bench: 'causes', rounds, results, tracedPercent, ok },
-  ['mission', 'violations', 'causes', 'traced to the planted seat'],
-  results.map(({ mission, violations, causes, traced }) => [mission, ...[violations, causes, traced].map(String)]),
-  [
-    '',
-    ...results.flatMap(({ chains }) => chains.flat()),
-    '',
-    `${tracedPercent.toFixed(1)}% of the violations were traced to the planted seat. Required: ${TRACED_PERCENT_MIN}%.`,
+report(command, {
+  data: { results },
+  table: [
+    ['mission', 'violations', 'causes', 'traced to the planted seat'],
+    ...results.map(({ mission, violations, causes, traced }) => [mission, ...[violations, causes, traced].map(String)]),
   ],
-)
-process.exitCode = ok ? 0 : 1
+  notes: results.flatMap(({ chains }) => chains.flat()),
+  metrics: results
+    .filter(({ violations }) => violations > 0)
+    .map(({ mission, violations, traced }): Metric => ({
+      name: `${mission}: violations traced, %`,
+      value: (100 * traced) / violations,
+      better: 'higher',
+      goal: TRACED_PERCENT_MIN,
+    })),
+})

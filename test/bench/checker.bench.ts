@@ -8,17 +8,9 @@ import {
   generateKeyValue,
   generateRegisterHistories,
 } from './checker/histories.ts'
-import {
-  checkRatio,
-  hashLoop,
-  runInterleaved,
-  parseJsonFlag,
-  median,
-  printReport,
-  rateOf,
-  formatCompact,
-  timed,
-} from './measure.ts'
+import { NOISE } from './baseline.ts'
+import { benchCommand, report } from './command.ts'
+import { formatCompact, hashLoop, median, medianCpuMs, rateOf, runInterleaved, timed } from './measure.ts'
 
 /**
  * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
@@ -27,13 +19,8 @@ import {
 
 const WARM_UPS = 3
 const RUNS = 9
-const HASH_ITERATIONS = 20_000_000
-/** Limits, as multiples of the reference loop's CPU time. */
-const MILLION_RATIO_MAX = 55
-const FIXTURE_RATIO_MAX = 1.8
-const EVENT_P99_RATIO_MAX = 0.0037
 
-const json = parseJsonFlag(process.argv.slice(2))
+const command = benchCommand('checker').parse()
 const external = externalFixtures()
 const hasExternal = external.length > 0
 const fixtures = hasExternal ? external : loadFixtures()
@@ -46,7 +33,7 @@ const millionOps = generateRegisterHistories(1_000_000)
 
 const runs = runInterleaved(
   {
-    reference: () => hashLoop(HASH_ITERATIONS),
+    reference: hashLoop,
     decided: () => decideAll(etcd),
     etcd: () => checkAll(etcd),
     kv: () => checkAll(kv === undefined ? [] : [kv]),
@@ -76,7 +63,7 @@ const batchResults = (
   ] as const
 ).map(([id, title]) => {
   const ms = runs[id].map(item => item.ms)
-  const cpuMs = median(runs[id].map(item => item.cpuMs))
+  const cpuMs = medianCpuMs(runs[id])
   return {
     id,
     title,
@@ -97,35 +84,19 @@ const msOf = (id: string): number => batchResults.find(item => item.id === id)?.
 const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
 const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
 const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
-const referenceMs = median(runs.reference.map(({ cpuMs }) => cpuMs))
-const limits = [
-  checkRatio('A million operations', Math.max(msOf('million'), msOf('millionWrong')), referenceMs, MILLION_RATIO_MAX),
-  checkRatio('Any one history', slowestSingleMs, referenceMs, FIXTURE_RATIO_MAX),
-  checkRatio('An event at p99', eventP99Us / 1_000, referenceMs, EVENT_P99_RATIO_MAX),
-]
-const ok = limits.every(limit => limit.ok) && online.every(({ verdict }) => verdict === 'fine')
+const referenceMs = medianCpuMs(runs.reference)
 
-printReport(
-  json,
-  {
-    bench: 'checker',
-    runs: RUNS,
-    reference: { what: 'hashed words a second', ...reference },
-    external: external.length,
-    batchResults,
-    singleResults,
-    firstMsMax: Math.max(...firstRunMs),
-    online,
-    limits,
-    ok,
-  },
-  ['whole histories', 'ms', 'min', 'max', 'CPU ms', 'hashed words'],
-  batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
-    title,
-    ...[ms, minMs, maxMs, cpuMs].map(item => item.toFixed(1)),
-    formatCompact(hashEquivalent),
-  ]),
-  [
+report(command, {
+  data: { reference, external: external.length, batchResults, singleResults, online },
+  table: [
+    ['whole histories', 'ms', 'min', 'max', 'CPU ms', 'hashed words'],
+    ...batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
+      title,
+      ...[ms, minMs, maxMs, cpuMs].map(item => item.toFixed(1)),
+      formatCompact(hashEquivalent),
+    ]),
+  ],
+  notes: [
     `Medians of ${RUNS} runs, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
     ...(hasExternal
       ? []
@@ -141,8 +112,30 @@ printReport(
       item =>
         `  ${item.title}: ${[item.medianUs, item.p99Us, item.p999Us, item.maxUs].map(formatUs).join(', ')}; ${formatCompact(item.events)} events, ${item.verdict}; at most ${item.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${item.stateKb60Min.toFixed(0)} in an hour`,
     ),
-    '',
-    ...limits.map(({ text }) => text),
   ],
-)
-process.exitCode = ok ? 0 : 1
+  metrics: [
+    {
+      name: 'a million operations, to the reference',
+      value: Math.max(msOf('million'), msOf('millionWrong')) / referenceMs,
+      tolerance: NOISE.resources,
+      goal: 55,
+    },
+    {
+      name: `the slowest ${hasExternal ? 'external' : 'generated'} history, to the reference`,
+      value: slowestSingleMs / referenceMs,
+      tolerance: NOISE.tail,
+      goal: 1.8,
+    },
+    {
+      name: 'an event at p99, to the reference',
+      value: eventP99Us / 1_000 / referenceMs,
+      tolerance: NOISE.tail,
+      goal: 0.0037,
+    },
+    {
+      name: 'wrong verdicts event by event',
+      value: online.filter(({ verdict }) => verdict !== 'fine').length,
+      goal: 0,
+    },
+  ],
+})

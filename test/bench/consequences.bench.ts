@@ -1,14 +1,14 @@
 // Checks that one unsafe move usually harms a client, and that faultless play does not. Scripted classes of five play
-// the first two stages at 3 s a card. One student among bots is measured too, without a threshold. Exits with status 1
-// if a mission misses a threshold. `test/shared/missions/consequences.ts` describes a trial.
+// the first two stages at 3 s a card. One student among bots is measured too, without a goal.
+// `test/shared/missions/consequences.ts` describes a trial.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { measureConsequences } from '../shared/missions/consequences.ts'
 import type { Trial } from '../shared/missions/consequences.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import type { Metric } from './baseline.ts'
+import { parsePlayCommand, report } from './command.ts'
 
-const { json, missions, seeds } = parseMissionArgs(20)
+const { command, missions, seeds } = parsePlayCommand('consequences', 20)
 
 const CORE_MISSIONS = ['quorum-store', 'heartbeat', 'election', 'logical-clocks']
 const HARMFUL_PERCENT_MIN = { core: 60, other: 40 }
@@ -27,36 +27,29 @@ function measure(mission: Mission) {
     const trials = inClass.filter(({ mistake }) => mistake.code === code)
     return `${code} ${countHarmful(trials)}/${trials.length}`
   })
-  const row = {
+  return {
     mission: mission.id,
     harmful: harmfulPercent(inClass),
-    required: HARMFUL_PERCENT_MIN[CORE_MISSIONS.includes(mission.id) ? 'core' : 'other'],
+    goal: HARMFUL_PERCENT_MIN[CORE_MISSIONS.includes(mission.id) ? 'core' : 'other'],
     guided: harmfulPercent(guided),
     unguided: harmfulPercent(unguided),
     solo: harmfulPercent(solo),
     falseComplaints: cells.flat().flatMap(({ falseComplaints }) => falseComplaints).length,
     byMistake,
   }
-  return { ...row, ok: row.harmful >= row.required && row.falseComplaints === 0 }
 }
 
 const results = missions.map(measure)
-const misses = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
-
-printReport(
-  json,
-  { bench: 'consequences', seeds, results, ok: misses.length === 0 },
-  ['mission', 'harmful', 'required', 'stage 1', 'stage 2', 'alone', 'complaints if faultless', 'by mistake'],
-  results.map(row => [
-    row.mission,
-    ...[row.harmful, row.required, row.guided, row.unguided, row.solo].map(percent => `${percent}%`),
-    String(row.falseComplaints),
-    row.byMistake.join(', '),
-  ]),
-  [
-    '',
-    `${seeds.length} seeds a stage, and ${TRIALS_PER_ROUND} trials a seed.`,
-    misses.length === 0 ? 'Every mission meets the thresholds.' : `Missed: ${misses.join(', ')}.`,
+report(command, {
+  data: { results },
+  table: [
+    ['mission', 'harmful in stage 1', 'in stage 2', 'by mistake'],
+    ...results.map(row => [row.mission, `${row.guided}%`, `${row.unguided}%`, row.byMistake.join(', ')]),
   ],
-)
-process.exitCode = misses.length === 0 ? 0 : 1
+  notes: [`${seeds.length} seeds a stage, and ${TRIALS_PER_ROUND} trials a seed.`],
+  metrics: results.flatMap(({ mission, harmful, goal, solo, falseComplaints }): Metric[] => [
+    { name: `${mission}: harmful in a class, %`, value: harmful, better: 'higher', goal },
+    { name: `${mission}: harmful alone, %`, value: solo, better: 'higher' },
+    { name: `${mission}: complaints if faultless`, value: falseComplaints, goal: 0 },
+  ]),
+})

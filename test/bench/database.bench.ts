@@ -4,7 +4,9 @@
 
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { DatabaseServer } from '../server/store/database.ts'
-import { parseJsonFlag, printReport } from './measure.ts'
+import { NOISE } from './baseline.ts'
+import type { Metric } from './baseline.ts'
+import { benchCommand, report } from './command.ts'
 
 const SERVER_COUNTS = [1, 4, 12]
 const CLASSES_PER_SERVER = 50
@@ -44,7 +46,7 @@ async function measureAppends(url: string, servers: number): Promise<number> {
   return rate
 }
 
-const json = parseJsonFlag(process.argv.slice(2))
+const command = benchCommand('database').parse()
 const database = new DatabaseServer()
 try {
   await database.start(['max_connections=100', 'shared_buffers=128MB'])
@@ -54,16 +56,19 @@ try {
     seq => client.query('INSERT INTO reference VALUES ($1, $2)', [seq, JSON.stringify(BODY)]),
   ])
   await client.end()
-  const results = []
+  const metrics: Metric[] = []
   for (const servers of SERVER_COUNTS)
-    results.push({ servers, perSecond: await measureAppends(await database.emptyUrl(), servers) })
-  printReport(
-    json,
-    { bench: 'database', reference, results },
-    ['servers', 'appends a second', 'times the reference'],
-    results.map(({ servers, perSecond }) => [`${servers}`, perSecond.toFixed(0), (perSecond / reference).toFixed(2)]),
-    ['', `Reference: ${reference.toFixed(0)} plain inserts a second, each in its own transaction.`],
-  )
+    metrics.push({
+      name: `appends a second, ${servers} x ${CLASSES_PER_SERVER} classes`,
+      value: await measureAppends(await database.emptyUrl(), servers),
+      reference,
+      better: 'higher',
+      tolerance: NOISE.wallClock,
+    })
+  report(command, {
+    metrics,
+    notes: [`Reference: ${reference.toFixed(0)} plain inserts a second, each in its own transaction.`],
+  })
 } finally {
   await database.remove()
 }

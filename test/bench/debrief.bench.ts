@@ -1,14 +1,15 @@
 // Checks that the debrief is about the student's mistake. In each round a student plays the cards correctly, except for
-// one wrong option. Prints a few headlines, to be read by eye, and exits with status 1 if a mission's debrief opens on
-// another decision too often. `npm run bench -- page response` measures how soon it appears.
+// one wrong option. The rounds alternate between the first two stages. Prints a few headlines, to be read by eye.
 
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../shared/debrief/planted-mistake.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import type { Metric } from './baseline.ts'
+import { lessonStageOf, parsePlayCommand, report } from './command.ts'
 
-const { json, missions, rounds } = parseMissionArgs(200)
+const { command, missions, seeds } = parsePlayCommand('debrief', 200)
+const rounds = seeds.length
+const { firstSeed } = command.opts()
 const FOUND_PERCENT_MIN = 95
 /** Some seats meet no card with a wrong option, so more seeds than rounds may be needed. */
 const SEEDS_PER_ROUND_MAX = 5
@@ -18,8 +19,8 @@ function measure(mission: Mission) {
   let played = 0
   const misses: string[] = []
   const headlines = new Set<string>()
-  for (let seed = 1; played < rounds && seed <= rounds * SEEDS_PER_ROUND_MAX; seed++) {
-    const round = playWithPlantedMistake(mission, seed)
+  for (let seed = firstSeed; played < rounds && seed < firstSeed + rounds * SEEDS_PER_ROUND_MAX; seed++) {
+    const round = playWithPlantedMistake(mission, seed, lessonStageOf(seed))
     if (round === null) continue
     played++
     const review = firstReviewOf(mission, round)
@@ -38,23 +39,21 @@ function measure(mission: Mission) {
     mission: mission.id,
     played,
     found,
-    ok: played === rounds && 100 * found >= FOUND_PERCENT_MIN * played,
     examples: [...misses.slice(0, EXAMPLES_MAX), ...[...headlines].slice(0, EXAMPLES_MAX)],
   }
 }
 
 const results = missions.map(measure)
-const failed = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
-
-printReport(
-  json,
-  { bench: 'debrief', rounds, results, ok: failed.length === 0 },
-  ['mission', 'rounds', 'about the mistake'],
-  results.map(({ mission, played, found }) => [mission, String(played), String(found)]),
-  [
-    ...results.flatMap(({ mission, examples }) => ['', `${mission}:`, ...examples.map(line => `  ${line}`)]),
-    '',
-    `Required: ${FOUND_PERCENT_MIN}% of ${rounds} rounds in each mission. Failed: ${failed.join(', ') || 'none'}.`,
-  ],
-)
-process.exitCode = failed.length === 0 ? 0 : 1
+report(command, {
+  data: { results },
+  notes: results.flatMap(({ mission, examples }) => [`${mission}:`, ...examples.map(line => `  ${line}`)]),
+  metrics: results.flatMap(({ mission, played, found }): Metric[] => [
+    { name: `${mission}: rounds with a mistake`, value: played, better: 'higher', goal: rounds },
+    {
+      name: `${mission}: debriefs about it, %`,
+      value: (100 * found) / played,
+      better: 'higher',
+      goal: FOUND_PERCENT_MIN,
+    },
+  ]),
+})

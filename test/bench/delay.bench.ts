@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { integerOption } from '#server/cli/options.ts'
 import { isUnreliable } from './delay/stall-detector.ts'
 import { matchDeliveries } from './delay/match.ts'
 import type { Delivery } from './delay/match.ts'
@@ -15,7 +16,8 @@ import {
   requestUsage,
   monitorEventLoop,
 } from './server-process.ts'
-import { parseJsonFlag, printReport } from './measure.ts'
+import { NOISE } from './baseline.ts'
+import { benchCommand, report } from './command.ts'
 
 /**
  * Measures how accurately the server delays messages, with 500 students connected and playing.
@@ -33,9 +35,7 @@ import { parseJsonFlag, printReport } from './measure.ts'
  */
 
 const WARM_UP_MS = 15_000
-const MEASURE_MS = 75_000
-/** Limits, as multiples of the error that a bare `setTimeout` has at the 99th percentile in the same run. */
-const LIMITS = { mean: 1, p99: 5, early: 1 }
+const SECONDS = 75
 const LATE_MS = 10
 
 const latencyFault = (extraMs: number, share: number, shape: string): PlannedFault => ({
@@ -78,7 +78,9 @@ else if (process.argv.includes(REFERENCE)) runReferenceProcess()
 else await measure()
 
 async function measure(): Promise<void> {
-  const json = parseJsonFlag(process.argv.slice(2))
+  const command = benchCommand('delay')
+    .addOption(integerOption('--seconds <n>', 'how long to measure', 5, 120).default(SECONDS))
+    .parse()
   const child = forkBenchProcess(import.meta.url)
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
@@ -91,7 +93,7 @@ async function measure(): Promise<void> {
     loop()
     const before = await requestUsage(child)
     const startMs = performance.now()
-    await sleep(MEASURE_MS)
+    await sleep(command.opts().seconds * 1_000)
     const after = await requestUsage(child)
     const elapsedMs = performance.now() - startMs
     const ownLoop = loop()
@@ -122,13 +124,6 @@ async function measure(): Promise<void> {
     const all = computeErrorStats(allDeliveries)
     const reliable = computeErrorStats(allDeliveries.filter(isReliable))
     const unitMs = referenceErrorMs(referenceDeliveries)
-    const ratios = {
-      mean: Math.abs(all.meanMs) / unitMs,
-      p99: all.p99Ms / unitMs,
-      early: reliable.worstEarlyMs / unitMs,
-    }
-    const isOk =
-      reliable.count > 0 && ratios.mean <= LIMITS.mean && ratios.p99 <= LIMITS.p99 && ratios.early <= LIMITS.early
     const students = PLANS.reduce((sum, item) => sum + item.students, 0)
     const resources = {
       cpuShare: (after.cpuMs - before.cpuMs) / elapsedMs,
@@ -141,40 +136,50 @@ async function measure(): Promise<void> {
       ...computeErrorStats(referenceDeliveries),
       reliable: computeErrorStats(referenceDeliveries.filter(isReliable)),
     }
-    printReport(
-      json,
-      {
-        bench: 'delay',
-        playedMs: elapsedMs,
-        students,
-        ok: isOk,
-        ratios,
-        limits: LIMITS,
-        ...all,
-        reliable,
-        classes,
-        reference,
-        ...resources,
-      },
-      ['measured less requested, in ms', 'messages', 'mean', '50%', '99%', '99.9%', 'latest', 'earliest', 'late > 10'],
-      [
+    report(command, {
+      data: { playedMs: elapsedMs, students, ...all, reliable, classes, reference, ...resources },
+      table: [
+        [
+          'measured less requested, in ms',
+          'messages',
+          'mean',
+          '50%',
+          '99%',
+          '99.9%',
+          'latest',
+          'earliest',
+          'late > 10',
+        ],
         ...classes.map(item => rowOf(`${item.title}, ${item.students}`, item)),
         rowOf(`all ${students}`, all),
         rowOf('  reliable timestamps', reliable),
         rowOf('bare setTimeout', reference),
         rowOf('  reliable timestamps', reference.reliable),
       ],
-      [
-        '',
+      notes: [
         `${(elapsedMs / 1_000).toFixed(0)} s with ${students} students at L2 who acted ${results.reduce((sum, item) => sum + item.acts, 0)} times. Measured: from the frame that told the sender's page that its node sent a`,
         "message to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
         'Reliable timestamps: this process was not stalled when either frame arrived. A stall can make a delay seem too short.',
         `Left out by the facts: ${results.reduce((sum, item) => sum + item.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
         `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB. This process's event loop was late by ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,
-        `As multiples of the 99% error of bare setTimeout (${unitMs.toFixed(2)} ms): mean ${ratios.mean.toFixed(1)} (limit ${LIMITS.mean}), 99% ${ratios.p99.toFixed(1)} (limit ${LIMITS.p99}), earliest with reliable timestamps ${ratios.early.toFixed(1)} (limit ${LIMITS.early}). ${isOk ? 'ok' : 'NOT OK'}`,
+        `The reference is the error of a bare setTimeout at p99: ${unitMs.toFixed(2)} ms.`,
       ],
-    )
-    process.exitCode = isOk ? 0 : 1
+      metrics: [
+        {
+          name: 'mean error, to the reference',
+          value: Math.abs(all.meanMs) / unitMs,
+          tolerance: { absolute: 1 },
+          goal: 1,
+        },
+        { name: 'error at p99, to the reference', value: all.p99Ms / unitMs, tolerance: NOISE.tail, goal: 5 },
+        {
+          name: 'earliest reliable delivery, to the reference',
+          value: reliable.worstEarlyMs / unitMs,
+          tolerance: { absolute: 1 },
+          goal: 1,
+        },
+      ],
+    })
   } finally {
     child.send('stop')
   }

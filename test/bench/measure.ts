@@ -1,4 +1,3 @@
-import { formatTable } from '#server/cli/print.ts'
 import { finalizeHash, mix } from '#shared/sim/engine/hash.ts'
 
 /** Work done by one benchmark run, with its wall-clock time and its CPU time over all threads. */
@@ -21,6 +20,9 @@ export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[(sorted.length - 1) >> 1] ?? NaN
 }
+
+/** Returns the median CPU time of some runs. */
+export const medianCpuMs = (runs: readonly Run[]): number => median(runs.map(({ cpuMs }) => cpuMs))
 
 /** Times `work`, which returns the amount of work that it did. */
 export function timed(work: () => number): Run {
@@ -57,15 +59,16 @@ export function rateOf(runs: readonly Run[], clock: 'ms' | 'cpuMs' = 'ms'): Rate
   return { median: median(rates), min: Math.min(...rates), max: Math.max(...rates), runs: rates.length }
 }
 
+const REFERENCE_ITERATIONS = 20_000_000
 /** Stores the result, so that the JIT cannot eliminate the loop. */
 let hashed = 0
 
 /** The reference workload: a plain loop of hash steps. Returns the number of iterations. */
-export function hashLoop(iterations: number): number {
+export function hashLoop(): number {
   let h = hashed | 1
-  for (let i = 0; i < iterations; i++) h = mix(h, i)
+  for (let i = 0; i < REFERENCE_ITERATIONS; i++) h = mix(h, i)
   hashed = finalizeHash(h)
-  return iterations
+  return REFERENCE_ITERATIONS
 }
 
 /** Formats a number in thousands or millions, such as `412 k`. */
@@ -79,43 +82,8 @@ export function formatCompact(value: number): string {
         : value.toFixed(0)
 }
 
-/** Returns whether `--json` was given. Exits with status 2 on any other argument. */
-export function parseJsonFlag(args: readonly string[]): boolean {
-  if (args.every(arg => arg === '--json')) return args.length > 0
-  process.stderr.write('Usage: npm run bench -- NAME [--json]\n')
-  process.exit(2)
-}
-
-/** Prints a report: one JSON object, or a table with headings and notes. */
-export function printReport(
-  json: boolean,
-  report: object,
-  headings: readonly string[],
-  rows: readonly (readonly string[])[],
-  notes: readonly string[],
-): void {
-  const lines = json
-    ? [JSON.stringify(report)]
-    : [...formatTable([headings, ...rows], headings.map((_, index) => index).slice(1)), ...notes]
-  process.stdout.write(`${lines.join('\n')}\n`)
-}
-
-const REFERENCE_ITERATIONS = 20_000_000
-
 /** Times the reference loop, 20 million hash steps, and returns the median in ms. */
 export function measureReferenceMs(): number {
-  const { loop } = runInterleaved({ loop: () => hashLoop(REFERENCE_ITERATIONS) }, 2, 9)
+  const { loop } = runInterleaved({ loop: hashLoop }, 2, 9)
   return median(loop.map(({ ms }) => ms))
-}
-
-/**
- * Compares a time with its limit. The limit is a multiple of a reference time from the same run, because a limit in ms
- * would miss on a slower machine. `text` is a line for the report.
- */
-export function checkRatio(title: string, ms: number, referenceMs: number, ratioMax: number) {
-  const ratio = ms / referenceMs
-  const ok = ratio <= ratioMax
-  const verdict = `at most ${ratioMax}: ${ok ? 'ok' : 'MISSED'}`
-  const text = `${title}: ${Number(ratio.toPrecision(3))} times the reference of ${referenceMs.toFixed(0)} ms, ${verdict}.`
-  return { title, ratio, ratioMax, ok, text }
 }

@@ -1,15 +1,14 @@
 // Checks that the adversary cannot make correct play unsafe. Bots play five-minute rounds of the first two stages, at
-// every cluster size, under the adversary and random faults together. Exits with status 1 on any violation, or on any
-// complaint about an invariant.
+// every cluster size, under the adversary and random faults together. It counts violations, and complaints about an
+// invariant.
 
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { adversaryPlan } from '../shared/missions/contract/rounds.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import { parsePlayCommand, report } from './command.ts'
 
-const { json, missions, seeds } = parseMissionArgs(2_000)
+const { command, missions, seeds } = parsePlayCommand('safety', 2_000)
 
 const EXAMPLES_MAX = 5
 
@@ -27,17 +26,20 @@ function measure(mission: Mission) {
 }
 
 const results = missions.map(measure)
-const ok = results.every(({ problems }) => problems.length === 0)
-
-printReport(
-  json,
-  { bench: 'safety', rounds: seeds.length, results, ok },
-  ['mission', 'replies', 'held by the adversary', 'violations and complaints', 'examples'],
-  results.map(({ mission, replies, held, problems }) => [
-    mission,
-    ...[replies, held, problems.length].map(String),
-    problems.slice(0, EXAMPLES_MAX).join(', '),
-  ]),
-  ['', `${seeds.length} rounds a mission.`],
-)
-process.exitCode = ok ? 0 : 1
+report(command, {
+  data: { results },
+  table: [
+    ['mission', 'replies', 'held by the adversary', 'examples'],
+    ...results.map(({ mission, replies, held, problems }) => [
+      mission,
+      ...[replies, held].map(String),
+      problems.slice(0, EXAMPLES_MAX).join(', '),
+    ]),
+  ],
+  notes: [`${seeds.length} rounds a mission.`],
+  metrics: results.map(({ mission, problems }) => ({
+    name: `${mission}: violations and complaints`,
+    value: problems.length,
+    goal: 0,
+  })),
+})

@@ -52,7 +52,7 @@ export function monitorEventLoop(): () => LoopDelay {
   }
 }
 
-/** Runs the server, reports its port to the parent, and answers `usage`, `heap`, `profile` and `stop` messages. */
+/** Runs the server, reports its port to the parent, and answers `usage`, `profile` and `stop` messages. */
 export async function serve(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   const running = await startServer({
@@ -71,10 +71,6 @@ export async function serve(): Promise<void> {
       })
       return
     }
-    if (message === 'heap') {
-      globalThis.gc?.()
-      return void process.send?.(process.memoryUsage().heapUsed / 1_048_576)
-    }
     if (message === 'profile') return void profileBySubsystem().then(shares => process.send?.(shares))
     process.send?.(readUsage())
   })
@@ -86,7 +82,7 @@ export async function serve(): Promise<void> {
  */
 export function forkBenchProcess(url: string, flag = SERVE, databaseUrl?: string): ChildProcess {
   return fork(fileURLToPath(url), databaseUrl === undefined ? [flag] : [flag, databaseUrl], {
-    execArgv: flag === SERVE ? [...serverFlags, '--expose-gc'] : [],
+    execArgv: flag === SERVE ? [...serverFlags] : [],
     env: { ...process.env, LOG_LEVEL: 'warn' },
   })
 }

@@ -1,8 +1,10 @@
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
-import { checkRatio, hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
+import { NOISE } from './baseline.ts'
+import { benchCommand, report } from './command.ts'
+import { memoryLines, memoryMetrics, playHour } from './sim/memory.ts'
+import { formatCompact, hashLoop, medianCpuMs, rateOf, runInterleaved } from './measure.ts'
 import { replay } from '../recordings.ts'
 
 /**
@@ -15,12 +17,8 @@ const ROUNDS = 24
 const ROUND_MS = 600_000
 const WARM_UPS = 8
 const RUNS = 9
-const HASH_ITERATIONS = 20_000_000
-/** Limits, as multiples of the reference loop's CPU time. They are a quarter above what was measured. */
-const MILLION_FACTS_RATIO_MAX = 136
-const HOUR_RATIO_MAX = 2.3
 
-const json = parseJsonFlag(process.argv.slice(2))
+const command = benchCommand('sim').parse()
 const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
 const mission = election
@@ -45,7 +43,7 @@ const recordings = Array.from({ length: ROUNDS }, (_, n) => recordHeadlessRound(
 
 const runs = runInterleaved(
   {
-    reference: () => hashLoop(HASH_ITERATIONS),
+    reference: hashLoop,
     quiet: rounds('none'),
     default: rounds('default'),
     random: rounds('random'),
@@ -74,53 +72,50 @@ const results = Object.entries(titles).map(([id, title]) => {
   return { id, title, facts, cpu, timesReal, hashesPerFact: referenceCpu.median / cpu.median }
 })
 const main = results.find(result => result.id === 'default')
-const referenceMs = (1_000 * HASH_ITERATIONS) / referenceCpu.median
-const limits = [
-  checkRatio('A million facts', 1e9 / (main?.cpu.median ?? NaN), referenceMs, MILLION_FACTS_RATIO_MAX),
-  checkRatio('A simulated hour', 3_600_000 / (main?.timesReal.median ?? NaN), referenceMs, HOUR_RATIO_MAX),
-]
+const referenceMs = medianCpuMs(runs.reference)
 const hourSamples = playHour()
-const memory = assessMemory(hourSamples)
-const ok = limits.every(limit => limit.ok) && memory.ok
 
-printReport(
-  json,
-  {
-    bench: 'sim',
-    nodes: NODES,
-    rounds: ROUNDS,
-    roundMs: ROUND_MS,
-    runs: RUNS,
-    reference: { what: 'hashed words a second', ...reference },
-    results: results.map(({ id, facts, cpu, timesReal, hashesPerFact }) => ({
-      id,
-      factsPerSecond: facts,
-      factsPerProcessorSecond: cpu,
-      timesReal,
-      hashesPerFact,
-    })),
-    limits,
-    memory: { ...memory, samples: hourSamples },
-    ok,
-  },
-  ['5 nodes, invariants, causes, digest', 'facts/s', 'min', 'max', 'facts/CPU s', 'x real time', 'hashed words a fact'],
-  results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
-    title,
-    formatCompact(facts.median),
-    formatCompact(facts.min),
-    formatCompact(facts.max),
-    formatCompact(cpu.median),
-    formatCompact(timesReal.median),
-    hashesPerFact.toFixed(0),
-  ]),
-  [
-    '',
+report(command, {
+  data: { reference, results, hourSamples },
+  table: [
+    [
+      '5 nodes, invariants, causes, digest',
+      'facts/s',
+      'min',
+      'max',
+      'facts/CPU s',
+      'x real time',
+      'hashed words a fact',
+    ],
+    ...results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
+      title,
+      formatCompact(facts.median),
+      formatCompact(facts.min),
+      formatCompact(facts.max),
+      formatCompact(cpu.median),
+      formatCompact(timesReal.median),
+      hashesPerFact.toFixed(0),
+    ]),
+  ],
+  notes: [
     `Medians of ${RUNS} runs of ${ROUNDS} rounds of ${ROUND_MS / 60_000} minutes, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
-    ...limits.map(({ text }) => text),
     '',
     'An hour under chaos in a process of its own, facts thrown away:',
     ...memoryLines(hourSamples),
-    `Required: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMax.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'ok' : 'MISSED'}.`,
   ],
-)
-process.exitCode = ok ? 0 : 1
+  metrics: [
+    {
+      name: 'CPU time of a million facts, to the reference',
+      value: 1e9 / (main?.cpu.median ?? NaN) / referenceMs,
+      tolerance: NOISE.resources,
+      goal: 61,
+    },
+    {
+      name: 'CPU time of a simulated hour, to the reference',
+      value: 3_600_000 / (main?.timesReal.median ?? NaN) / referenceMs,
+      tolerance: NOISE.resources,
+      goal: 1.3,
+    },
+    ...memoryMetrics(hourSamples),
+  ],
+})

@@ -1,16 +1,15 @@
 // Checks that a round is not a drill: the first decision comes at once, no answer to one kind of card is nearly always
 // right in stage 2, every seat meets the mission's central decision in a lesson's two rounds, and a challenge is missed
-// untouched and met by its stored solution. Exits with status 1 if a mission misses a threshold.
+// untouched and met by its stored solution.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { playChallenge, surveyCards } from '../shared/missions/stages.ts'
 import type { AnsweredCard } from '../shared/missions/stages.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import type { Metric } from './baseline.ts'
+import { parsePlayCommand, report } from './command.ts'
 
-const { json, missions, seeds } = parseMissionArgs(20)
+const { command, missions, seeds } = parsePlayCommand('stages', 20)
 
-const THRESHOLDS = { firstDecisionMsMax: 5_000, bestKeyPercentMax: 75, centralPercentMin: 90 }
 const SEATS = 5
 const paceMs = 3_000
 
@@ -47,46 +46,43 @@ function measure(mission: Mission) {
       seeds.flatMap(seed => [true, false].map(isSolo => playChallenge(mission, { seed, paceMs, isSolo }, how).isMet)),
     )
   const keys = bestKeys(lessons.flatMap(({ second }) => second.cards))
-  const row = {
-    mission: mission.id,
-    firstDecisionMs: Math.max(...rounds.map(({ firstDecisionMs }) => firstDecisionMs)),
-    keys,
-    bestKey: Math.max(...keys.map(({ percent }) => percent)),
-    central: (100 * centralSeats.length) / (SEATS * seeds.length),
-    centralAlone: percentOf(alone.map(({ centralNodes }) => centralNodes.size > 0)),
-    untouched: goalMet('untouched'),
-    solution: goalMet('solution'),
+  const firstDecisionMs = Math.max(...rounds.map(round => round.firstDecisionMs))
+  const metrics: Metric[] = [
+    { name: 'first decision, s', value: firstDecisionMs / 1_000, goal: 5 },
+    { name: 'cards on which the best key is right, %', value: Math.max(0, ...keys.map(key => key.percent)), goal: 75 },
+    {
+      name: 'seats that meet the central decision, %',
+      value: (100 * centralSeats.length) / (SEATS * seeds.length),
+      better: 'higher',
+      goal: 90,
+    },
+    {
+      name: 'solo rounds with the central decision, %',
+      value: percentOf(alone.map(({ centralNodes }) => centralNodes.size > 0)),
+      better: 'higher',
+    },
+    { name: 'challenges met untouched, %', value: goalMet('untouched'), goal: 0 },
+    { name: 'challenges met by the solution, %', value: goalMet('solution'), better: 'higher', goal: 100 },
+  ]
+  return {
+    keys: keys.map(key => ({ mission: mission.id, ...key })),
+    metrics: metrics.map(metric => ({ ...metric, name: `${mission.id}: ${metric.name}` })),
   }
-  const ok =
-    row.firstDecisionMs <= THRESHOLDS.firstDecisionMsMax &&
-    row.bestKey <= THRESHOLDS.bestKeyPercentMax &&
-    row.central >= THRESHOLDS.centralPercentMin &&
-    row.untouched === 0 &&
-    row.solution === 100
-  return { ...row, ok }
 }
 
 const results = missions.map(measure)
-const misses = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
-const format = (percent: number): string => `${Math.round(percent)}%`
-
-printReport(
-  json,
-  { bench: 'stages', seeds, thresholds: THRESHOLDS, results, ok: misses.length === 0 },
-  ['mission', 'first decision', 'best key', 'central decision', 'alone', 'goal untouched', 'with the solution'],
-  results.map(row => [
-    row.mission,
-    `${row.firstDecisionMs / 1_000} s`,
-    ...[row.bestKey, row.central, row.centralAlone, row.untouched, row.solution].map(format),
-  ]),
-  [
-    '',
-    ...results.flatMap(({ mission, keys }) =>
-      keys.map(({ kind, count, key, percent }) => `${mission}, ${kind}: ${key} on ${format(percent)} of ${count}`),
-    ),
-    '',
-    `${seeds.length} seeds a cell. Each challenge is played by a class and by one student among bots.`,
-    misses.length === 0 ? 'Every mission meets the thresholds.' : `Missed: ${misses.join(', ')}.`,
+const keys = results.flatMap(result => result.keys)
+report(command, {
+  data: { keys },
+  table: [
+    ['card', 'best key', 'right, %', 'cards'],
+    ...keys.map(({ mission, kind, key, percent, count }) => [
+      `${mission}, ${kind}`,
+      key,
+      percent.toFixed(0),
+      String(count),
+    ]),
   ],
-)
-process.exitCode = misses.length === 0 ? 0 : 1
+  notes: [`${seeds.length} seeds a metric. Each challenge is played by a class and by one student among bots.`],
+  metrics: results.flatMap(({ metrics }) => metrics),
+})

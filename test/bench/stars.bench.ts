@@ -1,6 +1,5 @@
 // Checks that the stars are fair in every mission. Scripted students press the real cards: as a class of five, whose
-// rounds alternate between the first two stages, and alone in the second stage, as for homework. Exits with status 1 if
-// a mission misses a threshold.
+// rounds alternate between the first two stages, and alone in the second stage, as for homework.
 
 import { WAIT_KEY } from '#client/model/student/option-keys.ts'
 import { scoreOf } from '#shared/lesson/homework/result.ts'
@@ -10,13 +9,11 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { scoreDecisionCards } from '../shared/missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../shared/missions/card-students.ts'
-import { printReport } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import type { Metric } from './baseline.ts'
+import { lessonStageOf, parsePlayCommand, report } from './command.ts'
 
-const { json, missions, seeds } = parseMissionArgs(20)
+const { command, missions, seeds } = parsePlayCommand('stars', 20)
 
-/** The thresholds, in percent. */
-const THRESHOLDS = { faultlessMin: 95, servedMin: 50, carelessMin: 90 }
 const PACES_S = [3, 6, 10]
 const SERVED_PACE_S = 6
 
@@ -39,12 +36,11 @@ const CARELESS: { readonly [name: string]: Behaviour } = {
 const percentOf = <T>(items: readonly T[], test: (item: T) => boolean): number =>
   (100 * items.filter(test).length) / items.length
 
-/** The stage changes every second seed, because odd and even seeds have different plots. */
 const playClasses = (mission: Mission, behaviour: Behaviour): RoundResult[] =>
   seeds.map(seed =>
     scoreDecisionCards(mission, {
       seed,
-      stage: seed % 4 < 2 ? 'guided' : 'unguided',
+      stage: lessonStageOf(seed),
       paceMs: 3_000,
       ...behaviour,
     }).result(),
@@ -79,35 +75,41 @@ function measure(mission: Mission) {
       result => gradeLevelOf(scoreOf(result), DEFAULT_THRESHOLDS) === 'not-yet',
     ),
   }))
-  const ok =
-    Math.min(...faultless) >= THRESHOLDS.faultlessMin &&
-    served >= THRESHOLDS.servedMin &&
-    careless.every(cell => Math.min(cell.atMostOneStar, cell.failsHomework) >= THRESHOLDS.carelessMin)
   const shortfalls = [...new Set(faultlessRounds.flat().flatMap(({ shortfall }) => shortfall ?? []))]
-  return { mission: mission.id, faultless, served, careless, shortfalls, ok }
+  return { mission: mission.id, faultless, served, careless, shortfalls }
 }
 
 const results = missions.map(measure)
-const misses = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
 const format = (percent: number): string => String(Math.floor(percent))
 
-printReport(
-  json,
-  { bench: 'stars', seeds, thresholds: THRESHOLDS, results, ok: misses.length === 0 },
-  ['mission', ...PACES_S.map(paceS => `${paceS} s`), 'alone', 'served', ...Object.keys(CARELESS), 'faultless lacked'],
-  results.map(({ mission, faultless, served, careless, shortfalls }) => [
-    mission,
-    ...[...faultless, served].map(format),
-    ...careless.map(({ atMostOneStar, failsHomework }) => `${format(atMostOneStar)}/${format(failsHomework)}`),
-    shortfalls.join(', '),
-  ]),
-  [
-    '',
-    `${seeds.length} seeds a cell, in percent.`,
-    `Faultless classes, and one student alone at 10 s: rounds with three stars, at least ${THRESHOLDS.faultlessMin}.`,
-    `Served: requests of the faultless classes at ${SERVED_PACE_S} s, at least ${THRESHOLDS.servedMin}.`,
-    `Other columns: classes with at most one star / homework that fails, each at least ${THRESHOLDS.carelessMin}.`,
-    misses.length === 0 ? 'Every mission meets the thresholds.' : `Missed: ${misses.join(', ')}.`,
+report(command, {
+  data: { results },
+  table: [
+    ['mission', ...PACES_S.map(paceS => `${paceS} s`), 'alone', 'served', ...Object.keys(CARELESS), 'faultless lacked'],
+    ...results.map(({ mission, faultless, served, careless, shortfalls }) => [
+      mission,
+      ...[...faultless, served].map(format),
+      ...careless.map(({ atMostOneStar, failsHomework }) => `${format(atMostOneStar)}/${format(failsHomework)}`),
+      shortfalls.join(', '),
+    ]),
   ],
-)
-process.exitCode = misses.length === 0 ? 0 : 1
+  notes: [
+    `${seeds.length} seeds a cell, in percent.`,
+    'Faultless classes, and one student alone at 10 s: rounds with three stars.',
+    `Served: requests of the faultless classes at ${SERVED_PACE_S} s.`,
+    'Other columns: classes with at most one star / homework that fails. Each metric is the lowest of its cells.',
+  ],
+  metrics: results.flatMap(({ mission, faultless, served, careless }) =>
+    [
+      { name: 'faultless rounds with three stars', cells: faultless, goal: 95 },
+      { name: 'requests served', cells: [served], goal: 50 },
+      { name: 'careless classes with at most one star', cells: careless.map(cell => cell.atMostOneStar), goal: 90 },
+      { name: 'careless homework that fails', cells: careless.map(cell => cell.failsHomework), goal: 90 },
+    ].map(({ name, cells, goal }): Metric => ({
+      name: `${mission}: ${name}, %`,
+      value: Math.min(...cells),
+      better: 'higher',
+      goal,
+    })),
+  ),
+})

@@ -8,38 +8,39 @@ import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
-import { median, printReport, runInterleaved } from './measure.ts'
-import { parseMissionArgs } from './sim/mission-args.ts'
+import { hashLoop, medianCpuMs, runInterleaved } from './measure.ts'
+import type { Metric } from './baseline.ts'
+import { parsePlayCommand, report } from './command.ts'
 import { replay } from '../recordings.ts'
 
-const { json, missions, rounds } = parseMissionArgs(9)
+const { command, missions, seeds } = parsePlayCommand('waits', 9)
 const WARM_UPS = 3
 const FORK_AT_MS = 100_000
 
-function measure(mission: Mission) {
-  const recording = playDecisionCards(mission, { seed: 1, level: 'L2', strategy: answerCarelessly(10) })
+function measure(mission: Mission): Metric[] {
+  const recording = playDecisionCards(mission, { seed: 1, stage: 'guided', strategy: answerCarelessly(10) })
   const text = encodeRecording(recording)
   const origin = forkOriginOf(mission, replay(recording), FORK_AT_MS)
   const runFuture = createFutureRunner(origin, { atMs: FORK_AT_MS, changes: [] })
   const options = { nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules: 'good' }
-  let count = 0
-  const { seed, future, term } = runInterleaved(
+  let count = command.opts().firstSeed - 1
+  const { reference, ...waits } = runInterleaved(
     {
+      reference: hashLoop,
       seed: () => runAndSummarize(mission, { ...options, chaos: 'random', seed: ++count }).facts,
       future: () => runFuture(count).length,
-      term: () => computeRoundMetrics(mission, text)?.seats.length ?? 0,
+      recording: () => computeRoundMetrics(mission, text)?.seats.length ?? 0,
     },
     WARM_UPS,
-    rounds,
+    seeds.length,
   )
-  return { mission: mission.id, cpuMs: [seed, future, term].map(runs => median(runs.map(({ cpuMs }) => cpuMs))) }
+  return Object.entries(waits).map(([name, runs]) => ({
+    name: `${mission.id}: a ${name}, CPU ms`,
+    value: medianCpuMs(runs),
+    reference: medianCpuMs(reference),
+    // The runs are so short that the compiler's threads add to some of them.
+    tolerance: { percent: 100 },
+  }))
 }
 
-const results = missions.map(measure)
-printReport(
-  json,
-  { bench: 'waits', rounds, results },
-  ['median CPU ms', 'a seed', 'a future', 'a recording'],
-  results.map(({ mission, cpuMs }) => [mission, ...cpuMs.map(ms => ms.toFixed(1))]),
-  [],
-)
+report(command, { metrics: missions.flatMap(measure) })

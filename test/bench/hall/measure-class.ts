@@ -102,9 +102,9 @@ async function playClass(
   const { position: _position, ...setup } = setupOfStage(mission, 'guided', CLUSTER_SIZE)
   await control.command({ kind: 'set-up', ...setup, sameSeed: true })
 
-  const { page: instructor, cdp } = await openPage(browser, null)
-  const { page: projector } = await openPage(browser, null)
-  const { page: student } = await openPage(browser, null)
+  const { page: instructor, cdp } = await openPage(browser)
+  const { page: projector } = await openPage(browser)
+  const { page: student } = await openPage(browser)
   const pages = Object.entries({ instructor, projector, student })
   const pageErrors: string[] = []
   for (const [name, page] of pages)

@@ -2,7 +2,7 @@ import { chromium } from 'playwright-core'
 import type { Browser, BrowserContext, CDPSession, Page } from 'playwright-core'
 import { browserPath } from '../../needs.ts'
 
-/** Launches Chromium configured like a school laptop: software rendering, with optional network and CPU throttling. */
+/** Launches Chromium configured like a school laptop: with software rendering. */
 
 const VIEWPORT = { width: 1366, height: 768 }
 const FLAGS = [
@@ -20,46 +20,24 @@ export function launchBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: browserPath('chromium'), args: FLAGS })
 }
 
-export interface Throttling {
-  cpu: number
-  bitsPerSecond: number
-  latencyMs: number
-}
-
 export interface PageSession {
   context: BrowserContext
   page: Page
   cdp: CDPSession
-  /** Returns the bytes received so far, including headers. */
-  bytes(): number
 }
 
 /** Opens a page in a new context with an empty cache. `prepare` runs before the page's own scripts. */
-export async function openPage(
-  browser: Browser,
-  throttling: Throttling | null,
-  prepare?: () => void,
-): Promise<PageSession> {
+export async function openPage(browser: Browser, prepare?: () => void): Promise<PageSession> {
   const context = await browser.newContext({ viewport: VIEWPORT })
   const page = await context.newPage()
   const cdp = await context.newCDPSession(page)
-  let received = 0
-  cdp.on('Network.loadingFinished', ({ encodedDataLength }) => {
-    received += encodedDataLength
-  })
-  await cdp.send('Network.enable')
-  if (throttling !== null) {
-    await cdp.send('Network.emulateNetworkConditions', {
-      offline: false,
-      latency: throttling.latencyMs,
-      downloadThroughput: throttling.bitsPerSecond / 8,
-      uploadThroughput: throttling.bitsPerSecond / 8,
-    })
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: throttling.cpu })
-  }
   if (prepare !== undefined) await page.addInitScript(prepare)
-  return { context, page, cdp, bytes: () => received }
+  return { context, page, cdp }
 }
+
+/** Makes a page's CPU four times slower, like that of an old laptop. */
+export const slowDown = ({ cdp }: PageSession): Promise<unknown> =>
+  cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
 
 /** Returns the size of the JavaScript heap after garbage collection. */
 export async function heapMb(cdp: CDPSession): Promise<number> {

@@ -5,8 +5,7 @@ import { formatAddress } from '#client/model/puzzle/address.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import { makeMoveByMouse, winHeading } from '../../e2e/puzzles/steps.ts'
 import { median } from '../measure.ts'
-import { openPage } from './browser.ts'
-import { slowDown } from './responding.ts'
+import { openPage, slowDown } from './browser.ts'
 
 declare const editTimesMs: number[]
 
@@ -33,7 +32,7 @@ const waitForPaint = (page: Page): Promise<unknown> =>
 /** Plays each puzzle's stored attack in a newly loaded page, whose code is therefore cold. */
 export async function* measurePuzzleEdits(browser: Browser, url: string) {
   for (const puzzle of puzzles) {
-    const session = await openPage(browser, null, timeEdits)
+    const session = await openPage(browser, timeEdits)
     const { page, context } = session
     await page.goto(`${url}/puzzles${formatAddress(puzzle)}`, { waitUntil: 'networkidle' })
     await page.locator('.seq-drawing').waitFor()

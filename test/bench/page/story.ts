@@ -3,8 +3,7 @@
 import type { Browser, Page } from 'playwright-core'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { openProjector, playRound, recordingIdOf, showing } from '../../e2e/instructor/scripted-projector.ts'
-import { openPage } from './browser.ts'
-import { slowDown } from './responding.ts'
+import { openPage, slowDown } from './browser.ts'
 
 const CLUSTERS = 8
 /** How long the projector shows the chart before the story is due. In a class, the chart and the vote take minutes. */
@@ -33,7 +32,7 @@ export async function measureStory(browser: Browser, url: string, mission: Missi
   const mistaken = ['agreeing', ...Object.keys(mission.protocol.misconceptions)]
   const strategies = Array.from({ length: CLUSTERS - 1 }, (_, index) => mistaken[index % mistaken.length]!)
   const clusters = playRound(mission, [...strategies, 'good'])
-  const session = await openPage(browser, null)
+  const session = await openPage(browser)
   const { page, context } = session
   const { show, initial } = await openProjector(page, url, mission, clusters)
   async function reloadDuringRound(): Promise<void> {

@@ -1,130 +1,137 @@
-// Measures what pages download, in English, with an empty cache.
+// Measures what the pages download, in English, with an empty cache. A browser shows which files a page requests, and
+// their gzipped sizes come from the build. The server's clock is held, so every run shows the same screens.
 
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser } from 'playwright-core'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ProjectorView } from '#shared/wire/messages.ts'
-import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { createClassWithHomework, press } from '../../e2e/homework/steps.ts'
-import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
-import { openPage } from './browser.ts'
-import { leaveBriefing, openCoach } from '../../e2e/student/steps.ts'
+import { newContext } from '../../e2e/page-pool.ts'
+import { leaveBriefing, openCoach, waitForCanvas, waitForRound } from '../../e2e/student/steps.ts'
+import { createTestClass, expectOk, startTestServer, until } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
+import type { Metric } from '../baseline.ts'
 
-const BYTES_PER_KB = 1_024
-/** A page that requests no script for this long has finished loading. */
+const DIST = join(REPO_ROOT, 'dist')
+/** The pages are measured with the largest mission. */
+const MISSION_ID = 'replicated-log'
+const KB_MAX = { join: 100, round: 420, script: 350 }
+/** Versions of zlib compress slightly differently. */
+const TOLERANCE = { percent: 2 }
+/** A page that requests no file for this long has finished loading. A slow machine can only count too little. */
 const QUIET_MS = 1_000
+/** Occurs only in the chunk that holds Phaser. */
+const PHASER_MARKER = 'phaser.io'
+
+const read = (file: string): Buffer => readFileSync(join(DIST, file))
+const kbOf = (file: string): number => gzipSync(read(file), { level: 9 }).length / 1_024
+
+function weigh(name: string, files: readonly string[], goal?: number): Metric {
+  if (files.length === 0) throw new Error(`Found no files for ${name}.`)
+  return { name: `${name}, KB`, value: files.reduce((sum, file) => sum + kbOf(file), 0), tolerance: TOLERANCE, goal }
+}
 
 /** Keeps the start page from loading its picture, which waits for the browser to be idle. Runs in the page. */
 function holdBackPicture(): void {
   if (location.pathname === '/') window.requestIdleCallback = () => 0
 }
 
-/**
- * Joins a class and stays until the debrief. Returns the KB of the join page before its picture loads, and of
- * everything after it, including headers.
- */
-export async function measureWeight(browser: Browser, url: string, missionId: string) {
-  const { code, secret } = await openClassAt(url, 'Bench')
-  const instructor = await joinAt(url, code, { role: 'instructor', secret })
-  // Set the mission first, or the page would also load the class's default mission.
-  await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L2', clusterSize: 5 }))
-  const { context, page, bytes } = await openPage(browser, null, holdBackPicture)
-  await page.goto(`${url}/?code=${code}`, { waitUntil: 'networkidle' })
-  await page.getByRole('button', { name: 'Join the class' }).waitFor()
-  await page.evaluate(() => document.fonts.ready)
-  const joinBytes = bytes()
-  await page.getByRole('button', { name: 'Join the class' }).click()
-  await page.getByText(', meet your node').waitFor()
-  await expectOk(instructor.command({ kind: 'brief' }))
-  await openCoach(page)
-  await expectOk(instructor.command({ kind: 'start', chaos: true }))
-  await page.locator('.round-timer').waitFor()
-  await page.locator('.live-board-canvas canvas').waitFor()
-  await expectOk(instructor.command({ kind: 'end' }))
-  // Without a skip, so that the recap's code counts. So short a round has few moments, or none.
-  await page.locator('.recap canvas, .debrief-headline').waitFor()
-  await page.evaluate(() => document.fonts.ready)
-  await context.close()
-  return { mission: missionId, joinKb: joinBytes / BYTES_PER_KB, roundKb: (bytes() - joinBytes) / BYTES_PER_KB }
-}
-
-/** Occurs only in the chunk that holds Phaser, which a page loads once it shows a board or the stage. */
-const PHASER_MARKER = 'phaser.io'
-
-/** KB of gzipped script, without Phaser and of Phaser. */
-interface ScriptWeight {
-  ownKb: number
-  phaserKb: number
-}
-
-/** Measures the script that a page and its workers load until `show` is done and no more is requested. */
-async function measureScripts(
-  browser: Browser,
-  url: string,
-  show: (page: Page) => Promise<void>,
-): Promise<ScriptWeight> {
-  const { context, page } = await openPage(browser, null)
-  const scripts = new Set<string>()
-  context.on('request', request => {
-    if (request.url().endsWith('.js')) scripts.add(request.url())
-  })
+/** Opens a page in a new context. `listFiles` returns the assets that it and its workers have requested. */
+async function open(browser: Browser, url: string) {
+  const context = await newContext(browser)
+  const files = new Set<string>()
+  context.on('request', request =>
+    request
+      .url()
+      .match(/assets\/[^?]+/)
+      ?.forEach(file => files.add(file)),
+  )
+  await context.addInitScript(holdBackPicture)
+  const page = await context.newPage()
   await page.goto(url)
-  await show(page)
-  // The projector polls, so its network is never idle.
-  for (let count = 0; count < scripts.size;) {
-    count = scripts.size
-    await page.waitForTimeout(QUIET_MS)
+  async function listFiles(): Promise<string[]> {
+    // Some pages poll, so their network is never idle.
+    for (let count = 0; count < files.size;) {
+      count = files.size
+      await page.waitForTimeout(QUIET_MS)
+    }
+    return [...files]
   }
-  await context.close()
-  const weight = { ownKb: 0, phaserKb: 0 }
-  for (const script of scripts) {
-    const source = await (await fetch(script)).text()
-    const { length } = gzipSync(source, { level: 9 })
-    weight[source.includes(PHASER_MARKER) ? 'phaserKb' : 'ownKb'] += length / BYTES_PER_KB
-  }
-  return weight
+  return { page, listFiles, close: () => listFiles().finally(() => context.close()) }
 }
 
-async function measureHomework(browser: Browser, url: string, mission: Mission): Promise<ScriptWeight> {
-  const [role] = Object.keys(mission.lesson.roles ?? {})
-  const { path } = await createClassWithHomework(url, {
-    mission: mission.id,
-    nodes: mission.setup.nodes.defaultCount,
-    role,
-  })
-  return measureScripts(browser, url + path, async page => {
-    await page.getByLabel('Your name').fill('Ana')
-    await press(page, 'Start the round')
-    await leaveBriefing(page)
-    await page.locator('.live-board-canvas canvas').waitFor()
-  })
-}
-
-/** Returns the KB of gzipped script that each of the other pages loads to show a round of a mission. */
-export async function measureScriptWeights(browser: Browser, url: string, mission: Mission) {
-  const { code, secret } = await openClassAt(url, 'Bench')
-  const instructor = await joinAt(url, code, { role: 'instructor', secret })
-  await joinAt(url, code, { role: 'student', name: 'Ana' })
-  await expectOk(instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L2', clusterSize: 5 }))
+async function weighPages(browser: Browser, url: string, clock: TestClock): Promise<Metric[]> {
+  const { opened, instructor } = await createTestClass(url, 0)
+  // Set the mission first, or the page would also load the class's default mission.
+  await expectOk(instructor.command({ kind: 'set-up', missionId: MISSION_ID, level: 'L2', clusterSize: 5 }))
+  const student = await open(browser, `${url}/?code=${opened.code}`)
+  await student.page.locator('.join-found b').waitFor()
+  const joinFiles = await student.listFiles()
+  await student.page.locator('[type="submit"]').click()
+  await student.page.locator('.lobby').waitFor()
   await expectOk(instructor.command({ kind: 'brief' }))
+  await openCoach(student.page)
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
-  const projector = await measureScripts(browser, `${url}/projector#${code}.${secret}`, async page => {
-    await page.locator('.projector-play').waitFor()
-    await expectOk(instructor.command({ kind: 'end' }))
-    await page.locator('.projector-chart').waitFor()
-    await page.keyboard.press('ArrowRight')
-    await page.locator('.projector-cause, .projector-no-cause').waitFor()
+  await clock.advance(5_000)
+  await waitForRound(student.page)
+  await waitForCanvas(student.page)
+  const projector = await open(browser, `${url}/projector#${opened.code}.${opened.secret}`)
+  await projector.page.locator('.projector-play').waitFor()
+  await expectOk(instructor.command({ kind: 'end' }))
+  await clock.advance(1_000)
+  // So short a round may have no moment to show, but the recap's code loads all the same.
+  await student.page.locator('.recap canvas, .debrief-headline').waitFor()
+  const studentFiles = await student.close()
+  await projector.page.locator('.projector-chart').waitFor()
+  await projector.page.keyboard.press('ArrowRight')
+  await projector.page.locator('.projector-cause, .projector-no-cause').waitFor()
+
+  const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
+  const replay = await open(browser, `${url}/replay/${id}`)
+  await replay.page.locator('.replay-story[aria-busy="false"]').waitFor()
+  const report = await open(browser, `${url}/report/${id}`)
+  await report.page.locator('.report-head').first().waitFor()
+  const homework = await open(browser, url + (await createClassWithHomework(url, { mission: MISSION_ID })).path)
+  await homework.page.getByLabel('Your name').fill('Ana')
+  await press(homework.page, 'Start the round')
+  await leaveBriefing(homework.page)
+  await waitForCanvas(homework.page)
+  const others = Object.entries({ projector, replay, report, homework }).map(async ([name, visit]) => {
+    const files = await visit.close()
+    const scripts = files.filter(file => file.endsWith('.js') && !read(file).includes(PHASER_MARKER))
+    return [weigh(`/${name}, script without Phaser`, scripts, KB_MAX.script), weigh(`/${name}, all assets`, files)]
   })
-  const response = await fetch(`${url}/api/projector/${code}`, { headers: { [KEYS_HEADER]: `Bearer ${secret}` } })
-  const { clusters } = (await response.json()) as ProjectorView
-  const measureRecording = (name: string, selector: string): Promise<ScriptWeight> =>
-    measureScripts(browser, `${url}/${name}/${clusters[0]?.recording}`, page =>
-      page.locator(selector).first().waitFor(),
-    )
-  return {
-    homework: await measureHomework(browser, url, mission),
-    replay: await measureRecording('replay', '.replay-story[aria-busy="false"]'),
-    report: await measureRecording('report', '.report-head'),
-    projector,
+  // The start page's files count here too, so that it does not matter on which page a late one was requested.
+  return [
+    weigh('start page', ['index.html', ...joinFiles], KB_MAX.join),
+    weigh(
+      'start page, coach, round and debrief',
+      ['index.html', 'play.html', ...studentFiles],
+      KB_MAX.join + KB_MAX.round,
+    ),
+    ...(await Promise.all(others)).flat(),
+  ]
+}
+
+/** Weighs a mission's code and English text. The build has one version for pages and one for workers. */
+function weighMission({ id }: Mission): Metric {
+  const pattern = new RegExp(`^(text\\.en\\.)?${id}-[\\w-]{8}\\.js$`)
+  const files = readdirSync(join(DIST, 'assets')).filter(file => pattern.test(file))
+  return weigh(
+    `${id}, for pages and workers`,
+    files.map(file => `assets/${file}`),
+  )
+}
+
+/** Returns the weights of the pages, and of each mission's own files. */
+export async function measureWeights(browser: Browser, missions: readonly Mission[]): Promise<Metric[]> {
+  const clock = new TestClock()
+  const server = await startTestServer({ clock })
+  try {
+    return [...(await weighPages(browser, server.url, clock)), ...missions.map(weighMission)]
+  } finally {
+    await server.stop()
   }
 }

@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
+import { NOISE } from '../baseline.ts'
+import type { Metric } from '../baseline.ts'
 
 const samplesSchema = z
   .array(z.object({ atMs: z.number(), facts: z.number(), rss: z.number(), heapUsed: z.number() }))
@@ -11,8 +13,7 @@ export type Sample = z.infer<typeof samplesSchema>[number]
 const MEGABYTE = 1_000_000
 /** Retaining the facts would exceed this in fifty minutes. */
 const GROWTH_MB_MAX = 2
-/** Memory target. */
-export const RSS_MB_MAX = 200
+const RSS_MB_MAX = 200
 
 /** Plays an hour in a child process. Throws if the process fails. */
 export function playHour(): Sample[] {
@@ -23,14 +24,14 @@ export function playHour(): Sample[] {
   return samplesSchema.parse(JSON.parse(child.stdout))
 }
 
-/**
- * Returns the peak resident memory, the heap growth from the first sample to the last, and whether both are within
- * limits.
- */
-export function assessMemory(samples: readonly Sample[]): { rssMbMax: number; growthMb: number; ok: boolean } {
+/** Returns the peak resident memory, and the heap growth from the first sample to the last. */
+export function memoryMetrics(samples: readonly Sample[]): Metric[] {
   const rssMbMax = Math.max(...samples.map(sample => sample.rss)) / MEGABYTE
   const growthMb = ((samples.at(-1)?.heapUsed ?? NaN) - (samples[0]?.heapUsed ?? NaN)) / MEGABYTE
-  return { rssMbMax, growthMb, ok: rssMbMax < RSS_MB_MAX && growthMb < GROWTH_MB_MAX }
+  return [
+    { name: 'resident memory in an hour, MB', value: rssMbMax, tolerance: NOISE.resources, goal: RSS_MB_MAX },
+    { name: 'heap growth in an hour, MB', value: growthMb, tolerance: { absolute: 1 }, goal: GROWTH_MB_MAX },
+  ]
 }
 
 /** Formats one line per sample. */

@@ -10,16 +10,17 @@ import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level, MissionTypes, Self } from '#shared/sim/model/types.ts'
+import type { Level, MissionTypes, Self, Stage } from '#shared/sim/model/types.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { settingsOf } from '../missions/card-students.ts'
 import { ruleOverridesOf } from './strategies.ts'
 import { nodeCountOf, seatCountOf } from '#shared/sim/create-world.ts'
 
@@ -39,6 +40,8 @@ export interface PacedClassOptions {
   strategyOf?: (seat: number) => string | null
   /** The time between choosing an action and pressing its button. Default: 0. */
   lagMs?: number
+  /** Default: none. A stage brings its own level, length, clients and fault plan. */
+  stage?: Stage
   level?: Level
   nodes?: number
   minutes?: number
@@ -63,21 +66,23 @@ export function playPacedClass(
     paceMs,
     strategyOf = () => 'good',
     lagMs = 0,
-    level = 'L2',
+    stage,
+    level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
     nodes = nodeCountOf(mission, 5),
     minutes = 4,
     faultSteps,
   }: PacedClassOptions,
 ): { watcher: ResultWatcher; recording: Recording; facts: readonly Fact[] } {
   const speed = mission.setup.speed(level)
-  const durationMs = Math.round(minutes * 60_000 * speed)
   const strategies = Array.from({ length: seatCountOf(mission, nodes) }, (_, seat) => strategyOf(seat))
-  const playedBy = strategies.map(strategy => (strategy === null ? ('bot' as const) : ('student' as const)))
-  const settings = createSettings(mission, seed, nodes, durationMs, level, playedBy)
+  const seats = strategies.flatMap((strategy, seat) => (strategy === null ? [] : seat))
+  const preset = stage === undefined ? { durationMs: Math.round(minutes * 60_000 * speed) } : { stage }
+  const settings = settingsOf(mission, { seed, level, nodes, seats, ...preset })
+  const { durationMs } = settings
   const random = createRandom(seed)
   const watcher = watchResult(mission, { seed, settings }, () => sim)
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(faultSteps ?? missionSteps(mission, seed, durationMs), { seed: null })
+  const plan = new RunningPlan(faultSteps ?? missionSteps(mission, seed, durationMs, settings), { seed: null })
   const inputs: Input[] = []
   const facts: Fact[] = []
   const students = strategies.flatMap((strategy, seat) => {

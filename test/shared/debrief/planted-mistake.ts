@@ -8,7 +8,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Self, SimMs } from '#shared/sim/model/types.ts'
+import type { Self, SimMs, Stage } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
@@ -70,8 +70,13 @@ function listWrongOptions(mission: Mission, round: DecisionCardRoundOptions): Pl
 }
 
 /** Returns a round with one mistake, or null if no card of the seat had a wrong option. The seed selects the seat. */
-export function playWithPlantedMistake(mission: Mission, seed: number, seat = seed % NODE_COUNT): PlantedRound | null {
-  const round = { seed, nodes: NODE_COUNT, seats: [seat], durationMs: ROUND_MS }
+export function playWithPlantedMistake(mission: Mission, seed: number, stage?: Stage): PlantedRound | null {
+  const seat = seed % NODE_COUNT
+  const round = {
+    seed,
+    seats: [seat],
+    ...(stage === undefined ? { nodes: NODE_COUNT, durationMs: ROUND_MS } : { stage }),
+  }
   const rng = createRng(seed, 'planted mistake')
   const pick = <T>(name: string, items: readonly T[]): T | undefined =>
     items[rng.between('pick', name, 0, Math.max(0, items.length - 1))]

@@ -346,7 +346,8 @@ class Student {
 /** The length of a class's round, in wall-clock minutes. */
 const CLASS_MINUTES = 5
 
-function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settings {
+/** Returns the settings of a round as a class or solo practice sets it up. */
+export function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settings {
   const { seed, stage, turn } = options
   if (options.isSolo) {
     const solo = soloOptionsOfStage(mission, stage ?? 'guided')

@@ -2,16 +2,20 @@
 // `test/bench/pace.bench.ts` gives the definitions.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { LOOK_INTERVAL_MS, runDecisionCards } from './card-students.ts'
 import type { Look } from './card-students.ts'
 
-export const PACE_ROUND_MS = 300_000
+/** The length of a round without a stage. */
+const PACE_ROUND_MS = 300_000
+const SEATS = 5
 
 /** One seat's pace in one round. Times are simulated. */
 export interface SeatPace {
   /** The role in a mission with roles, and otherwise the node. */
   seat: string
+  durationMs: number
   decisions: number
   longestGapMs: number
   /** When the longest gap ended. */
@@ -30,8 +34,8 @@ class PaceMeter {
   #gapMs = 0
   #gapWithDowntimeMs = 0
 
-  constructor(seat: string) {
-    this.pace = { seat, decisions: 0, longestGapMs: 0, longestGapEndMs: 0, longestGapWithDowntimeMs: 0 }
+  constructor(seat: string, durationMs: number) {
+    this.pace = { seat, durationMs, decisions: 0, longestGapMs: 0, longestGapEndMs: 0, longestGapWithDowntimeMs: 0 }
   }
 
   onLook(look: Look): void {
@@ -60,15 +64,15 @@ class PaceMeter {
   }
 }
 
-/** Plays a round at the mission's default level with five students who answer correctly. Returns each one's pace. */
-export function measurePace(mission: Mission, seed: number): SeatPace[] {
+/** Plays a round with five students who answer correctly. Returns each one's pace. */
+export function measurePace(mission: Mission, seed: number, stage?: Stage): SeatPace[] {
   const meters: PaceMeter[] = []
   runDecisionCards(mission, {
     seed,
-    durationMs: PACE_ROUND_MS,
+    ...(stage === undefined ? { durationMs: PACE_ROUND_MS } : { stage, turn: seed % SEATS }),
     onLook(look) {
       const { id, role } = look.sim.self(look.seat)
-      const meter = (meters[look.seat] ??= new PaceMeter(role ?? id))
+      const meter = (meters[look.seat] ??= new PaceMeter(role ?? id, look.sim.world.settings.durationMs))
       meter.onLook(look)
     },
   })

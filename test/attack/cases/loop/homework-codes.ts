@@ -1,4 +1,4 @@
-// Attacks with homework codes that are costly to replay. The benchmark `homework` sends the same codes.
+// Attacks with homework codes that are costly to replay.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Exercise } from '#shared/classroom/exercises.ts'
