@@ -9,7 +9,7 @@ export interface Bundle {
   page: string
 }
 
-export const sources = {
+const sources = {
   page: fileURLToPath(new URL('./page.ts', import.meta.url)),
   shell: fileURLToPath(new URL('./shell.ts', import.meta.url)),
 }

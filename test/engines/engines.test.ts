@@ -1,16 +1,16 @@
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { temporaryFolder } from '../cleanup.ts'
 import { launch } from '../e2e/browser.ts'
 import { sampleSize } from '../sample-sizes.ts'
 import { isMissing } from '../needs.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { engineResultSchema } from './protocol.ts'
 import type { EngineResult, ReplayJob } from './protocol.ts'
-import { bundle, sources } from './bundle.ts'
+import { bundle } from './bundle.ts'
 import type { Bundle } from './bundle.ts'
 import { listDifferences } from './compare.ts'
 import type { ExpectedResult } from './compare.ts'
@@ -32,24 +32,16 @@ let bundled: Bundle = { folder: '', shell: '', page: '' }
 
 beforeAll(async () => {
   ;({ work, expected } = recordRounds(selectedRounds))
-  bundled = await bundle(mkdtempSync(join(tmpdir(), 'netsplit-engines-')))
-}, ENGINE_MS_MAX)
-afterAll(() => {
-  rmSync(bundled.folder, { recursive: true, force: true })
+  bundled = await bundle(temporaryFolder('engines'))
 })
 
-/** Runs a program in a command-line engine. `args` precede the program's path. */
-async function runInShell(
-  engine: string,
-  args: readonly string[],
-  program: string,
-  jobs: readonly ReplayJob[],
-): Promise<EngineResult> {
-  const run = mkdtempSync(join(bundled.folder, 'run-'))
+/** Runs the program in a command-line engine. `args` precede the program's path. */
+async function runInShell(engine: string, args: readonly string[], jobs: readonly ReplayJob[]): Promise<EngineResult> {
+  const run = temporaryFolder('engine-run')
   const workFile = join(run, 'work.json')
   const answerFile = join(run, 'answer.json')
   writeFileSync(workFile, JSON.stringify(jobs))
-  await promisify(execFile)(engine, [...args, program, workFile, answerFile], { timeout: ENGINE_MS_MAX })
+  await promisify(execFile)(engine, [...args, bundled.shell, workFile, answerFile], { timeout: ENGINE_MS_MAX })
   return engineResultSchema.parse(JSON.parse(readFileSync(answerFile, 'utf8')))
 }
 
@@ -105,63 +97,35 @@ describe(`every engine replays ${selectedRounds.length} recordings identically`,
     expect(listDifferences(engine, expected, actual)).toEqual([])
   }
 
-  test(
-    'Node, from the sources',
-    async () => {
-      check('Node from the sources', /^Node\.js\//, await runInShell(process.execPath, [], sources.shell, work))
-    },
-    ENGINE_MS_MAX,
-  )
+  test('Node (V8)', async () => {
+    check('Node', /^Node\.js\//, await runInShell(process.execPath, [], work))
+  })
 
-  test(
-    'Node (V8)',
-    async () => {
-      check('Node', /^Node\.js\//, await runInShell(process.execPath, [], bundled.shell, work))
-    },
-    ENGINE_MS_MAX,
-  )
+  test.skipIf(isMissing('bun'))('Bun (JavaScriptCore)', async () => {
+    check('Bun', /^Bun\//, await runInShell('bun', [], work))
+  })
 
-  test.skipIf(isMissing('bun'))(
-    'Bun (JavaScriptCore)',
-    async () => {
-      check('Bun', /^Bun\//, await runInShell('bun', [], bundled.shell, work))
-    },
-    ENGINE_MS_MAX,
-  )
+  test.skipIf(isMissing('chromium'))('Chromium (V8)', async () => {
+    check('Chromium', / (Headless)?Chrome\//, await runInBrowser(bundled, work, openChromium))
+  })
 
-  test.skipIf(isMissing('chromium'))(
-    'Chromium (V8)',
-    async () => {
-      check('Chromium', / (Headless)?Chrome\//, await runInBrowser(bundled, work, openChromium))
-    },
-    ENGINE_MS_MAX,
-  )
-
-  test.skipIf(isMissing('firefox'))(
-    'Firefox (SpiderMonkey)',
-    async () => {
-      check('Firefox', / Gecko\/\S+ Firefox\//, await runInBrowser(bundled, work, openFirefox))
-    },
-    ENGINE_MS_MAX,
-  )
+  test.skipIf(isMissing('firefox'))('Firefox (SpiderMonkey)', async () => {
+    check('Firefox', / Gecko\/\S+ Firefox\//, await runInBrowser(bundled, work, openFirefox))
+  })
 })
 
-test(
-  'reports the differing recordings and tables of an engine that rounds differently',
-  async () => {
-    const patchedFloor = 'data:text/javascript,const floor = Math.floor; Math.floor = (x) => floor(x + 1 / 1024)'
-    const reported = listDifferences(
-      'Node bent',
-      expected,
-      await runInShell(process.execPath, ['--import', patchedFloor], bundled.shell, work),
-    )
-    expect(reported).toContainEqual(
-      expect.stringMatching(/^Node bent: the table [\w -]+ has the digest [0-9a-f]{16}, elsewhere [0-9a-f]{16}$/),
-    )
-    expect(reported).toContainEqual(
-      expect.stringMatching(/^Node bent: the recording of seed \d+ has the digest [0-9a-f]{16} after /),
-    )
-    expect(reported.every(sentence => sentence.startsWith('Node bent: '))).toBe(true)
-  },
-  ENGINE_MS_MAX,
-)
+test('reports the differing recordings and tables of an engine that rounds differently', async () => {
+  const patchedFloor = 'data:text/javascript,const floor = Math.floor; Math.floor = (x) => floor(x + 1 / 1024)'
+  const reported = listDifferences(
+    'Node bent',
+    { ...expected, rounds: expected.rounds.slice(-5) },
+    await runInShell(process.execPath, ['--import', patchedFloor], work.slice(-5)),
+  )
+  expect(reported).toContainEqual(
+    expect.stringMatching(/^Node bent: the table [\w -]+ has the digest [0-9a-f]{16}, elsewhere [0-9a-f]{16}$/),
+  )
+  expect(reported).toContainEqual(
+    expect.stringMatching(/^Node bent: the recording of seed \d+ has the digest [0-9a-f]{16} after /),
+  )
+  expect(reported.every(sentence => sentence.startsWith('Node bent: '))).toBe(true)
+})

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { temporaryFolder } from '../cleanup.ts'
 import { browserPath } from '../needs.ts'
 import type { BrowserHandle } from './loopback.ts'
 
@@ -63,7 +63,7 @@ const STDERR_LENGTH_MAX = 2_000
  * given, starts that binary with Marionette enabled; it writes its port into `profile`.
  */
 export async function openFirefox(url: string, marionettePath?: string): Promise<BrowserHandle & { profile: string }> {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-firefox-'))
+  const folder = temporaryFolder('firefox')
   writeFileSync(
     join(folder, 'user.js'),
     Object.entries(PREFERENCES)
@@ -109,7 +109,6 @@ export async function openFirefox(url: string, marionettePath?: string): Promise
       process.off('exit', kill)
       kill()
       await ended
-      rmSync(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 })
     },
   }
 }

@@ -1,17 +1,14 @@
-import { afterAll, expect, test } from 'vitest'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { expect, test } from 'vitest'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { temporaryFolder } from '../cleanup.ts'
 import type { EngineResult } from './protocol.ts'
 import { runInBrowser } from './loopback.ts'
 import type { OpenBrowser } from './loopback.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-loopback-'))
+const folder = temporaryFolder('loopback')
 const bundle = { folder, page: 'page.mjs', shell: join(folder, 'shell.mjs') }
 writeFileSync(join(folder, 'page.mjs'), 'export {}')
-afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
-})
 
 /** Creates a fake browser that runs `browse`. `closed` returns how often it was closed. */
 const fakeBrowser = (
