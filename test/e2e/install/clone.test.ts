@@ -1,9 +1,9 @@
 // Runs `npm start` in a copy of the sources. The first start needs the npm registry.
 
-import { appendFileSync, cpSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { temporaryFolder } from '../../server/store/folder.ts'
+import { temporaryFolder } from '../../cleanup.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { run, serve } from './shell.ts'
 
@@ -32,7 +32,6 @@ describe('`npm start` in a fresh clone', () => {
     for (const name of readdirSync(REPO_ROOT).filter(name => SOURCES.test(name)))
       cpSync(join(REPO_ROOT, name), join(clone, name), { recursive: true })
     firstOutput = await start(RESTRICTIVE)
-    return () => rmSync(root, { recursive: true, force: true })
   }, 600_000)
 
   test('builds the same pages as any other clone', () =>
@@ -46,13 +45,21 @@ describe('`npm start` in a fresh clone', () => {
     expect(await start({ npm_config_registry: 'http://127.0.0.1:9' })).not.toMatch(/Installing|Building/)
   })
 
-  test('builds without installing after a source has changed', async () => {
-    appendFileSync(join(clone, 'server/main.ts'), '\n')
-    expect((await start()).match(/Installing|Building/g)).toEqual(['Building'])
-  })
+  test.for(['client/index.html', 'server/main.ts', 'shared/version.ts', 'vite.config.ts'])(
+    'builds once, without installing, after %s has changed',
+    async file => {
+      // The first start has shown that the build works, so this npm does nothing.
+      const PATH = temporaryFolder()
+      writeFileSync(join(PATH, 'npm'), '#!/bin/sh\n', { mode: 0o755 })
+      const setUp = async (): Promise<string> =>
+        (await run(clone, [process.execPath, 'server/tools/setup.js'], { PATH })).stderr
+      appendFileSync(join(clone, file), '\n')
+      expect([await setUp(), await setUp()]).toEqual(['Building ...\n', ''])
+    },
+  )
 
   test('does not serve the previous build after a failed one', async () => {
-    writeFileSync(join(clone, 'shared/version.ts'), 'export const')
+    writeFileSync(join(clone, 'server/tools/text/build.ts'), 'export const')
     expect(await run(clone, ['npm', 'run', 'setup'])).toMatchObject({ status: 1 })
     await expect(start()).rejects.toThrow('Building failed')
   })

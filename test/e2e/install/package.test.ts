@@ -1,14 +1,14 @@
 // Packs the project, and uses the file in an empty directory with an empty npm cache. It needs the npm registry.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { VERSION } from '#shared/version.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
-import { temporaryFolder } from '../../server/store/folder.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
 import { aClass } from '../../server/store/samples.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { launch, visit } from '../browser.ts'
@@ -31,8 +31,9 @@ describe('the npm package', () => {
     // Keeps the package away from the real user's classes.
     ...Object.fromEntries(['HOME', 'XDG_DATA_HOME', 'LOCALAPPDATA'].map(name => [name, join(root, 'home')])),
   })
-  const npx = (): string[] => ['npx', '--yes', `file:${archive}`]
-  const netsplit = (...args: string[]): Promise<Output> => run(folder, [...npx(), ...args], settings())
+  /** The program that npx installed. Another call of npx would install the archive again. */
+  const program = (): string => join(installed(), '.bin', 'netsplit')
+  const netsplit = (...args: string[]): Promise<Output> => run(folder, [program(), ...args], settings())
   /** The node_modules into which npx installed the package. */
   const installed = (): string => {
     const [id = ''] = readdirSync(join(root, 'cache', '_npx'))
@@ -46,16 +47,8 @@ describe('the npm package', () => {
     mkdirSync(folder)
     const packed = await run(REPO_ROOT, ['npm', 'pack', '--pack-destination', root])
     if (packed.status !== 0) throw new Error(packed.stderr)
-    const startedAtMs = performance.now()
-    server = await serve(folder, npx(), settings())
-    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-    const installedMb = parseInt((await run(root, ['du', '-sm', installed()])).stdout)
-    const packedMb = (statSync(archive).size / 1e6).toFixed(2)
-    process.stdout.write(`npx: serving after ${seconds} s; ${packedMb} MB packed, ${installedMb} MiB installed\n`)
-    return async () => {
-      await server.stop()
-      rmSync(root, { recursive: true, force: true })
-    }
+    server = await serve(folder, ['npx', '--yes', `file:${archive}`], settings())
+    closeLater(() => server.stop())
   }, 300_000)
 
   test('is at most 21 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
@@ -84,29 +77,28 @@ describe('the npm package', () => {
     const store = await openSqliteStore({ folder: data })
     await store.createClass(aClass('C'))
     await store.close()
-    const { stdout } = await run(join(root, 'old'), [...npx(), 'backup', 'old.backup'], settings())
+    const { stdout } = await run(join(root, 'old'), [program(), 'backup', 'old.backup'], settings())
     expect(stdout).toContain(data)
     expect(stdout).toContain('The backup holds 1 class,')
   })
 
-  test.each([
-    ['pnpm', [...PNPM, 'add']],
-    ['npm without scripts', ['npm', 'install', '--ignore-scripts']],
-  ])('installs with %s, adds no runtime, and serves', async (name, install) => {
-    const project = join(root, name)
+  test('adds no runtime', () => expect(readdirSync(join(installed(), '.bin'))).not.toContain('node'))
+
+  test('installs with pnpm, which runs no install scripts, and serves', async () => {
+    const project = join(root, 'pnpm')
     mkdirSync(project)
     writeFileSync(join(project, 'package.json'), '{}')
-    const { status, stdout, stderr } = await run(project, [...install, archive])
+    const { status, stdout, stderr } = await run(project, [...PNPM, 'add', archive])
     expect(status, stdout + stderr).toBe(0)
     expect(readdirSync(join(project, 'node_modules/.bin'))).not.toContain('node')
     const started = await serve(project, [join(project, 'node_modules/.bin/netsplit'), '--data', 'classes'])
-    onTestFinished(() => started.stop())
+    closeLater(() => started.stop())
     expect((await fetch(started.url)).status).toBe(200)
   })
 
   test('serves a class in which a student plays in a browser, and opens the replay', async () => {
     const browser = await launch()
-    onTestFinished(() => browser.close())
+    closeLater(() => browser.close())
     const { code, secret } = await openClassAt(server.url, 'Packed')
     const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
     const page = await visit(browser, `${server.url}/play?code=${code}#name=Ana`)
