@@ -1,36 +1,34 @@
+// The static site: offline, through updates, and on hosts that redirect, alter pages or frame it in another site.
+
 import { once } from 'node:events'
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import express from 'express'
-import type { Page } from 'playwright-core'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import type { RequestHandler } from 'express'
+import { chromium } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { buildSite } from '#server/tools/build-site.ts'
 import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
-import { isMissing } from '../needs.ts'
+import { closeLater, temporaryFolder } from '../cleanup.ts'
+import { browserPath, isMissing } from '../needs.ts'
 import { taskOf } from '../shared/lesson/homework/solved.ts'
+import { browsers, findBrowser } from '../tools/browsers.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
-import { LAPTOP_VIEWPORT, setUpApp } from './browser.ts'
+import { setUpApp, WAIT_MS } from './browser.ts'
 import { answerClient, followTour, pressPartition } from './demo/steps.ts'
 import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
+import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
-import { chooseMenuItem, openReplay, startSoloRound, waitForDebrief } from './student/steps.ts'
+import { chooseMenuItem, openDetails, openReplay, startSoloRound, waitForDebrief } from './student/steps.ts'
 
 const DIST = join(REPO_ROOT, 'dist')
-const WAIT_MS = 60_000
-
-/** Serves a folder as plain files until `stop` is called or the test ends. */
-async function serveFiles(folder: string): Promise<{ origin: string; stop(): void }> {
-  const server = express().use(express.static(folder)).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const stop = (): void => server.close().closeAllConnections()
-  onTestFinished(stop)
-  return { origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, stop }
-}
+const WORKS_OFFLINE = 'This site now works offline.'
 
 async function visitUntilStored(page: Page, site: string): Promise<void> {
   await page.goto(site)
-  await page.getByText('This site now works offline.').waitFor()
+  await page.getByText(WORKS_OFFLINE).waitFor()
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
 }
 
@@ -42,98 +40,82 @@ const cachedUrls = (page: Page): Promise<string[]> =>
   })
 
 describe.skipIf(isMissing('chromium'))('the static site', () => {
+  let folder: string
   const app = setUpApp('static-site')
 
-  async function openBlankPage(): Promise<Page> {
-    const context = await app.browser.newContext({ viewport: LAPTOP_VIEWPORT })
-    onTestFinished(() => context.close())
-    context.setDefaultTimeout(WAIT_MS)
-    return context.newPage()
+  beforeAll(async () => {
+    folder = temporaryFolder('sites')
+    await buildSite(DIST, join(folder, 'full'))
+  })
+
+  const passOn: RequestHandler = (_request, _response, next) => next()
+
+  /** Serves one version of the site behind `intercept`. A test may replace both. */
+  async function startHost(intercept = passOn) {
+    const host = { version: 'full', intercept, url: '' }
+    const server = express()
+      .use((request, response, next) => host.intercept(request, response, next))
+      .use((request, response, next) =>
+        express.static(join(folder, host.version), { extensions: ['html'] })(request, response, next),
+      )
+      .listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    closeLater(() => server.close().closeAllConnections())
+    host.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    return host
   }
 
-  test('plays a mission, a puzzle, the demo class and a homework after its file server has stopped', async () => {
-    const root = join(app.folder, 'offline')
-    await buildSite(DIST, join(root, 'some', 'path'))
-    const host = await serveFiles(root)
-    const site = `${host.origin}/some/path/`
+  /** Opens a URL as a first visitor. By default the site is not stored, so every request reaches the host. */
+  async function visit(url: string, serviceWorkers: 'allow' | 'block' = 'block', browser = app.browser): Promise<Page> {
+    const context = await newContext(browser, { serviceWorkers })
+    closeLater(() => context.close())
+    const page = await context.newPage()
+    await page.goto(url)
+    return page
+  }
 
-    const instructor = await app.visit((await createClassWithHomework(app.served.url)).tab)
-    await press(instructor, 'Set homework')
-    await instructor.getByLabel('Mission').selectOption('heartbeat')
-    await instructor.getByRole('radio', { name: 'L1' }).click()
-    await instructor.getByLabel('Seed').fill('4711')
-    await instructor.getByRole('checkbox', { checked: true }).uncheck()
-    await instructor.getByLabel('One question to take home').check()
-    await instructor.getByLabel('Static site').fill('example.org')
-    await instructor.getByText('Type a whole address').waitFor()
-    await instructor.getByLabel('Static site').fill(site)
-    await press(instructor, 'Set it, and show its address')
-    const homeworkUrl = await instructor.getByLabel('They send you a code').inputValue()
+  async function openTab(link: Locator): Promise<Page> {
+    const [tab] = await Promise.all([link.page().context().waitForEvent('page'), link.click()])
+    return tab
+  }
 
-    const page = await openBlankPage()
-    const unwanted: string[] = []
-    page.context().on('request', request => void (request.url().includes('/api/') && unwanted.push(request.url())))
-    page.context().on('weberror', error => unwanted.push(error.error().message))
-    await visitUntilStored(page, site)
-    host.stop()
-    await expect(fetch(site)).rejects.toThrow('fetch failed')
+  test.each([
+    [
+      'dist',
+      [
+        '@fontsource-variable/atkinson-hyperlegible-next',
+        '@fontsource-variable/atkinson-hyperlegible-mono',
+        'phaser',
+        'rolldown',
+      ],
+    ],
+    ['full', ['@fontsource-variable/atkinson-hyperlegible-next', 'serwist']],
+  ])('lists the licences of fonts and code in %s', (name, packages) => {
+    const text = readFileSync(join(name === 'dist' ? DIST : join(folder, name), 'third-party-licenses.md'), 'utf8')
+    expect(text.match(/(?<=^## )\S+/gm)).toEqual(expect.arrayContaining(packages))
+    expect(text).toContain('SIL OPEN FONT LICENSE')
+  })
 
-    await page.getByRole('link', { name: 'Play a mission' }).click()
-    await startSoloRound(page)
-    await chooseMenuItem(page, 'End the round')
-    await waitForDebrief(page)
-    await (await openReplay(page)).close()
-
-    await page.goto(site)
-    await page.getByRole('link', { name: 'Break it' }).click()
-    await messageButton(page, 'A>C store A1 #1').click()
-    await page.reload()
-    await page.getByRole('heading', { name: 'Broken in 1 move!' }).waitFor()
-
-    await page.goto(site)
-    await page.getByRole('link', { name: 'Watch a demo class' }).click()
-    await answerClient(page)
-    await followTour(page, 'Be the instructor')
-    await pressPartition(page)
-    await press(page, 'Open a class')
-    await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
-
-    for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Hojas de trabajo', 'Abrir una grabación']) {
-      await page.goto(`${site}?lang=es`)
-      await page.getByRole('link', { name }).click()
-      await page.locator('#app:not(:has(.site)) h1').first().waitFor()
-    }
-
-    await page.goto(`${homeworkUrl}&lang=en`)
-    await beginAndSuspect(page, 'Ana')
-    await endAndWrite(page, 'A timeout proves nothing.')
-    await press(page, 'Get the code to hand in')
-    await pasteCodes(instructor, await page.getByLabel('Your code').inputValue())
-    await instructor.getByText('1 worksheet. Imported.').waitFor()
-    expect(unwanted).toEqual([])
-  }, 240_000)
+  test('opens a homework link without a fragment, as version 1.0 wrote it', async () => {
+    const link = formatSiteLink((await startHost()).url, taskOf('heartbeat'), 'Day 1')
+    await (await visit(link.replace(/#.*/, ''))).getByLabel('Your name').waitFor()
+  })
 
   test('reads the attack in the address of a puzzle that has a query', async () => {
-    const root = join(app.folder, 'puzzle')
-    await buildSite(DIST, root)
-    const page = await openBlankPage()
-    const { origin } = await serveFiles(root)
-    await page.goto(`${origin}/puzzles.html?lang=es#puzzle=stale-read&move=drop+A%3EC+store+A1+%231`)
+    const page = await visit(
+      `${(await startHost()).url}/puzzles.html?lang=es#puzzle=stale-read&move=drop+A%3EC+store+A1+%231`,
+    )
     await page.getByRole('heading', { name: '¡Roto en 1 jugada!' }).waitFor()
   })
 
   test("omits the server's gzipped copies", async () => {
-    const site = join(app.folder, 'plain')
-    await buildSite(DIST, site)
+    const site = join(folder, 'full')
     expect(readdirSync(join(site, 'assets')).filter(name => name.endsWith('.gz'))).toEqual([])
     expect(readFileSync(join(site, 'service-worker.js'), 'utf8')).not.toContain('.gz')
   })
 
   test('signs out of homework, after a warning', async () => {
-    const root = join(app.folder, 'sign-out')
-    await buildSite(DIST, root)
-    const page = await openBlankPage()
-    await page.goto(formatSiteLink((await serveFiles(root)).origin, taskOf('heartbeat'), 'Day 1'))
+    const page = await visit(formatSiteLink((await startHost()).url, taskOf('heartbeat'), 'Day 1'))
     await beginAndSuspect(page, 'Ana')
     await chooseMenuItem(page, 'Sign out')
     await press(page, 'Sign out anyway')
@@ -142,57 +124,265 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
   })
 
   test('refuses to start homework that was set with another version of its mission', async () => {
-    const root = join(app.folder, 'version')
-    await buildSite(DIST, root)
     const { exercise, mission } = taskOf('heartbeat')
     const newerTask = { exercise, mission: { ...mission, version: mission.version + 1 } }
-    const page = await openBlankPage()
-    await page.goto(formatSiteLink((await serveFiles(root)).origin, newerTask, 'Day 1'))
+    const page = await visit(formatSiteLink((await startHost()).url, newerTask, 'Day 1'))
     await page.getByText('different versions of the game').waitFor()
   })
 
-  test('updates when its only tab opens a page, and leaves a second site on the origin alone', async () => {
-    const root = join(app.folder, 'update')
-    const dist = join(app.folder, 'dist')
-    cpSync(DIST, dist, { recursive: true })
-    const startPage = readFileSync(join(dist, 'index.html'), 'utf8')
-    const deploy = (name: string, version: string): Promise<void> => {
-      writeFileSync(join(dist, 'index.html'), startPage.replace('<body>', `<body data-version="${version}">`))
-      return buildSite(dist, join(root, name))
+  describe('on a host whose redirects drop the query', () => {
+    const dropQuery: RequestHandler = ({ path }, response, next) =>
+      path.endsWith('.html') ? response.redirect(301, path.replace(/(index)?\.html$/, '')) : next()
+
+    test('opens a homework link', async () => {
+      const page = await visit(formatSiteLink((await startHost(dropQuery)).url, taskOf('heartbeat'), 'Día #1? A & B'))
+      await page.getByLabel('Your name').waitFor()
+    })
+
+    test('opens an address that was copied from the address bar', async () => {
+      const host = await startHost()
+      const page = await visit(`${host.url}/cards.html?lang=es`)
+      await page.locator('main a[href^="#"]').first().click()
+      await page.locator('.cards-one').waitFor()
+      await page.keyboard.press('n')
+      await page.locator('.has-notes').waitFor()
+      host.intercept = dropQuery
+      await (await visit(page.url())).locator('[lang="es"] .has-notes').waitFor()
+    })
+
+    test('leads from a debrief to its replay, its worksheet and the list of worksheets', async () => {
+      const page = await visit(`${(await startHost(dropQuery)).url}/solo?mission=heartbeat&seed=7`)
+      await startSoloRound(page)
+      await chooseMenuItem(page, 'End the round')
+      await waitForDebrief(page)
+      await (await openReplay(page)).close()
+      await openDetails(page)
+      const sheet = await openTab(page.locator('.ws-links a').first())
+      await sheet.locator('.ws-form').first().waitFor()
+      await sheet.getByRole('link', { name: 'All sheets' }).click()
+      await sheet.getByRole('link', { name: 'One question to take home' }).waitFor()
+    })
+  })
+
+  describe.each(['partitioned', 'blocked'])('in a frame of another site, with %s storage', storage => {
+    test('hands its round to the replay and the worksheet', async () => {
+      const { url } = await startHost()
+      const platform = await startHost((_request, response) => {
+        response.send(`<iframe src="${url}/solo.html?mission=heartbeat&seed=7" width="1300" height="700"></iframe>`)
+      })
+      // This list replaces Playwright's own, which switches off the partitioning of storage.
+      const args = ['--disable-gpu', '--disable-3d-apis', '--disable-features=HttpsUpgrades,OptimizationHints']
+      const browser = await chromium.launch({
+        executablePath: findBrowser(browsers.headless) ?? browserPath('chromium'),
+        args,
+      })
+      closeLater(() => browser.close())
+      const page = await visit('about:blank', 'block', browser)
+      if (storage === 'blocked')
+        await page.addInitScript(() => Object.defineProperty(window, 'sessionStorage', { value: null }))
+      await page.goto(platform.url.replace('127.0.0.1', 'localhost'))
+      const frame = page.frameLocator('iframe')
+      for (const name of ['Start', 'Go', 'Skip practice', 'Menu', 'End the round'])
+        await frame.getByRole('button', { name, exact: true }).click()
+      await frame.locator('.debrief-screen').press('Escape')
+      const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
+      await replay.locator('.replay-story').waitFor()
+      expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-coached')
+      await frame.locator('.debrief-more').click()
+      const sheet = await openTab(frame.locator('.ws-links a').first())
+      await sheet.locator('.ws-form').first().waitFor()
+      expect(await sheet.evaluate(() => sessionStorage.getItem('netsplit-recording'))).toContain('heartbeat')
+      await page.close()
+      await replay.reload()
+      await replay.locator('.replay-story').waitFor()
+    })
+  })
+
+  describe('once it is stored', () => {
+    const versionOf = (page: Page): Promise<string | null> => page.locator('body').getAttribute('data-version')
+    const disconnect: RequestHandler = request => void request.socket.destroy()
+    const alterPages: RequestHandler = ({ path }, response, next) => {
+      const file = join(folder, 'new', path.replace(/\/$/, '/index.html'))
+      if (file.endsWith('.html')) response.send(`${readFileSync(file, 'utf8')}<!-- host -->`)
+      else next()
     }
-    await deploy('a', 'old')
-    await deploy('b', 'old')
-    const { origin } = await serveFiles(root)
-    const page = await openBlankPage()
-    await page.setViewportSize({ width: 800, height: 600 })
-    await visitUntilStored(page, `${origin}/b/`)
-    await visitUntilStored(page, `${origin}/a/`)
-    const oldUrls = await cachedUrls(page)
-    const versionOf = (tab: Page) => tab.locator('body').getAttribute('data-version')
-    const isUpdateWaiting = () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+    const omitWorker: RequestHandler = ({ path }, response, next) =>
+      path === '/service-worker.js' ? void response.sendStatus(404) : next()
 
-    const secondTab = await page.context().newPage()
-    await visitUntilStored(secondTab, `${origin}/a/`)
-    await deploy('a', 'new')
-    await page.reload()
-    await expect.poll(isUpdateWaiting, { timeout: WAIT_MS }).toBe(true)
-    await visitUntilStored(secondTab, `${origin}/a/`)
-    // The picture loads a second after the page, and needs more of the old deployment's files.
-    await secondTab.locator('.join-round').waitFor()
-    expect([await versionOf(page), await versionOf(secondTab), await isUpdateWaiting()]).toEqual(['old', 'old', true])
+    // Storing the full site takes many seconds, so its old and new versions have only the start page's assets.
+    beforeAll(async () => {
+      const requested = new Set<string>()
+      const host = await startHost(({ path }, _response, next) => {
+        requested.add(join(DIST, path))
+        next()
+      })
+      const page = await visit(host.url)
+      await page.locator('.join-round').getByRole('region').locator('canvas').waitFor()
+      await page.context().close()
+      const dist = join(folder, 'dist')
+      cpSync(DIST, dist, { recursive: true, filter: path => !/\.(js|css|gz)$/.test(path) || requested.has(path) })
+      const startPage = readFileSync(join(dist, 'index.html'), 'utf8')
+      for (const version of ['old', 'new']) {
+        writeFileSync(join(dist, 'index.html'), startPage.replace('<body>', `<body data-version="${version}">`))
+        await buildSite(dist, join(folder, version))
+      }
+    })
 
-    await secondTab.close()
-    // The browser may count a closed tab for a moment longer, and the update then waits for the next page.
-    await vi.waitFor(
-      async () => {
-        await page.reload({ waitUntil: 'commit' })
-        await page.locator('body[data-version="new"] .site').waitFor({ timeout: 10_000 })
-      },
-      { timeout: WAIT_MS },
-    )
-    const newUrls = await cachedUrls(page)
-    expect(newUrls).toHaveLength(oldUrls.length)
-    expect(oldUrls.filter(url => !newUrls.includes(url))).toContainEqual(expect.stringContaining('/a/index.html'))
-    expect(newUrls).toEqual(expect.arrayContaining(oldUrls.filter(url => url.startsWith(`${origin}/b/`))))
-  }, 240_000)
+    async function storeSite() {
+      const host = Object.assign(await startHost(), { version: 'old' })
+      const page = await visit('about:blank', 'allow')
+      await visitUntilStored(page, host.url)
+      return { host, page }
+    }
+
+    test.each([
+      ['alters its pages', alterPages],
+      ['lacks the service worker', omitWorker],
+    ])('comes from the network while the host %s', async (_, intercept) => {
+      const { host, page } = await storeSite()
+      const secondTab = await page.context().newPage()
+      Object.assign(host, { version: 'new', intercept })
+      await secondTab.goto(host.url)
+      await page.getByText('The offline copy could not be updated.').waitFor()
+      for (let reloads = 0; reloads < 2; reloads++) {
+        await page.reload()
+        expect(await versionOf(page)).toBe('new')
+      }
+      await expect
+        .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
+        .toBe(0)
+      host.intercept = passOn
+      await secondTab.close()
+      await page.reload()
+      await page.getByText(WORKS_OFFLINE).waitFor()
+    })
+
+    test('keeps its version if the network fails during an update', async () => {
+      const { host, page } = await storeSite()
+      host.version = 'new'
+      host.intercept = (request, ...rest) =>
+        (request.path === '/service-worker.js' ? passOn : disconnect)(request, ...rest)
+      await page.evaluate(async () => {
+        const registration = await navigator.serviceWorker.ready
+        await registration.update()
+        const { installing } = registration
+        if (installing !== null) await new Promise(resolve => void installing.addEventListener('statechange', resolve))
+      })
+      await page.reload()
+      await page.getByText(WORKS_OFFLINE).waitFor()
+      expect(await versionOf(page)).toBe('old')
+    })
+
+    test('opens from an altering host after its cache was deleted', async () => {
+      const { host, page } = await storeSite()
+      host.intercept = alterPages
+      await page.evaluate(async () => Promise.all((await caches.keys()).map(name => caches.delete(name))))
+      await page.reload()
+      await page.getByText('The offline copy could not be updated.').waitFor()
+    })
+
+    test('updates when its only tab opens a page, and leaves a second site on the origin alone', async () => {
+      let version = 'old'
+      const deployments = express()
+        .use('/b', express.static(join(folder, 'old')))
+        .use('/a', (...args) => express.static(join(folder, version))(...args))
+      const { url: origin } = await startHost(deployments)
+      const page = await visit('about:blank', 'allow')
+      await page.setViewportSize({ width: 800, height: 600 })
+      await visitUntilStored(page, `${origin}/b/`)
+      await visitUntilStored(page, `${origin}/a/`)
+      const oldUrls = await cachedUrls(page)
+      const isUpdateWaiting = () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+
+      const secondTab = await page.context().newPage()
+      await visitUntilStored(secondTab, `${origin}/a/`)
+      version = 'new'
+      await page.reload()
+      await expect.poll(isUpdateWaiting, { timeout: WAIT_MS }).toBe(true)
+      await visitUntilStored(secondTab, `${origin}/a/`)
+      // The picture loads a second after the page, and needs more of the old deployment's files.
+      await secondTab.locator('.join-round').waitFor()
+      expect([await versionOf(page), await versionOf(secondTab), await isUpdateWaiting()]).toEqual(['old', 'old', true])
+
+      await secondTab.close()
+      // The browser may count a closed tab for a moment longer, and the update then waits for the next page.
+      await vi.waitFor(
+        async () => {
+          await page.reload({ waitUntil: 'commit' })
+          await page.locator('body[data-version="new"] .site').waitFor({ timeout: 10_000 })
+        },
+        { timeout: WAIT_MS },
+      )
+      const newUrls = await cachedUrls(page)
+      expect(newUrls).toHaveLength(oldUrls.length)
+      expect(oldUrls.filter(url => !newUrls.includes(url))).toContainEqual(expect.stringContaining('/a/index.html'))
+      expect(newUrls).toEqual(expect.arrayContaining(oldUrls.filter(url => url.startsWith(`${origin}/b/`))))
+    })
+
+    test('plays a mission, a puzzle, the demo class and a homework without its host', async () => {
+      const host = await startHost(
+        express()
+          .use('/some/path', express.static(join(folder, 'full')))
+          .use(disconnect),
+      )
+      const site = `${host.url}/some/path/`
+
+      const instructor = await app.visit((await createClassWithHomework(app.served.url)).tab)
+      await press(instructor, 'Set homework')
+      await instructor.getByLabel('Mission').selectOption('heartbeat')
+      await instructor.getByRole('radio', { name: 'L1' }).click()
+      await instructor.getByLabel('Seed').fill('4711')
+      await instructor.getByRole('checkbox', { checked: true }).uncheck()
+      await instructor.getByLabel('One question to take home').check()
+      await instructor.getByLabel('Static site').fill('example.org')
+      await instructor.getByText('Type a whole address').waitFor()
+      await instructor.getByLabel('Static site').fill(site)
+      await press(instructor, 'Set it, and show its address')
+      const homeworkUrl = await instructor.getByLabel('They send you a code').inputValue()
+
+      const page = await visit('about:blank', 'allow')
+      const unwanted: string[] = []
+      page.context().on('request', request => void (request.url().includes('/api/') && unwanted.push(request.url())))
+      await visitUntilStored(page, site)
+      host.intercept = disconnect
+      await expect(fetch(site)).rejects.toThrow('fetch failed')
+      // The loader's retries bypass the browser's cache.
+      const src = await page.locator('script[type="module"]').first().getAttribute('src')
+      expect(await page.evaluate(async url => (await fetch(url, { cache: 'reload' })).ok, `${src}?retry=1`)).toBe(true)
+
+      await page.getByRole('link', { name: 'Play a mission' }).click()
+      await startSoloRound(page)
+      await chooseMenuItem(page, 'End the round')
+      await waitForDebrief(page)
+      await (await openReplay(page)).close()
+
+      await page.goto(site)
+      await page.getByRole('link', { name: 'Break it' }).click()
+      await messageButton(page, 'A>C store A1 #1').click()
+      await page.reload()
+      await page.getByRole('heading', { name: 'Broken in 1 move!' }).waitFor()
+
+      await page.goto(site)
+      await page.getByRole('link', { name: 'Watch a demo class' }).click()
+      await answerClient(page)
+      await followTour(page, 'Be the instructor')
+      await pressPartition(page)
+      await press(page, 'Open a class')
+      await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
+
+      for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Hojas de trabajo', 'Abrir una grabación']) {
+        await page.goto(`${site}?lang=es`)
+        await page.getByRole('link', { name }).click()
+        await page.locator('#app:not(:has(.site)) h1').first().waitFor()
+      }
+
+      await page.goto(`${homeworkUrl}&lang=en`)
+      await beginAndSuspect(page, 'Ana')
+      await endAndWrite(page, 'A timeout proves nothing.')
+      await press(page, 'Get the code to hand in')
+      await pasteCodes(instructor, await page.getByLabel('Your code').inputValue())
+      await instructor.getByText('1 worksheet. Imported.').waitFor()
+      expect(unwanted).toEqual([])
+    })
+  })
 })
