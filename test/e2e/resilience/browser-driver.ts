@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { openFirefox } from '../../engines/firefox.ts'
 import { retryUntilAdmitted } from '../../server/harness/classroom.ts'
 import { LAPTOP_VIEWPORT } from '../page-pool.ts'
+import { reportCollectedProblems } from './watched-dist.ts'
 
 /** Minimal browser interface, so that tests can also use browsers that Playwright cannot drive. */
 export interface BrowserDriver {
@@ -99,9 +100,10 @@ export async function marionetteDriver(executablePath: string): Promise<BrowserD
     },
     press: key => sendCommand('PerformActions', keyActions(key)),
     screenshot: async () => Buffer.from(await sendCommand<string>('TakeScreenshot', { full: false }), 'base64'),
-    close() {
-      socket.destroy()
-      return firefox.close()
-    },
+    close: () =>
+      reportCollectedProblems(script => sendCommand('ExecuteScript', script)).finally(() => {
+        socket.destroy()
+        return firefox.close()
+      }),
   }
 }

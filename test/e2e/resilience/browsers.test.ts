@@ -1,14 +1,15 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import { expectOk, factsOf, openClassAt } from '../../server/harness/classroom.ts'
+import { allowProblems } from '../../screen-problems.ts'
+import { createTestClass, expectOk, factsOf, openClassAt, startRound } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { blockStorage, newIsolatedPage } from './isolated-page.ts'
-import { setUpFlakyStudent } from '../student/flaky-student.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { emulateOldestBrowser } from './old-browser.ts'
 import { playwrightDriver } from './browser-driver.ts'
 import { playFullRound } from './whole-round.ts'
-import { startElection, waitForBoard } from '../student/steps.ts'
+import { waitForBoard, waitForCanvas } from '../student/steps.ts'
 
 /** Runs in the page. Like a browser's translator, it keeps replacing translatable text nodes with its own elements. */
 function simulateTranslator(): void {
@@ -23,8 +24,8 @@ function simulateTranslator(): void {
 }
 
 describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browsers', () => {
-  const app = setUpApp('browsers')
-  const joinAnn = setUpFlakyStudent(app)
+  const clock = new TestClock()
+  const app = setUpApp('browsers', () => ({ clock }))
 
   test("plays a full round with only the oldest browsers' APIs, no storage and a proxy path prefix", async () => {
     const page = await newIsolatedPage(app.browser, blockStorage)
@@ -38,7 +39,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     page.on('request', request => {
       if ('authorization' in request.headers()) withAuthorization.push(request.url())
     })
-    await playFullRound(playwrightDriver(page), proxy.url + proxy.path, { endsEarly: true })
+    await playFullRound(playwrightDriver(page), proxy.url + proxy.path, clock)
     expect(await page.evaluate(() => ['Segmenter' in Intl, 'any' in AbortSignal])).toEqual([false, false])
     await page.goto(`${proxy.url}/course/`)
     expect(await page.getByLabel('Type the code').inputValue()).toBe('')
@@ -46,6 +47,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
   })
 
   test('names a missing feature on the join page and fails /preflight', async () => {
+    allowProblems(/Worker/)
     const page = await newIsolatedPage(app.browser, () => void Reflect.deleteProperty(window, 'Worker'))
     await page.goto(`${app.served.url}/?lang=es`)
     expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 121/)
@@ -57,12 +59,14 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     ['Array.toSorted', () => void Reflect.deleteProperty(Array.prototype, 'toSorted')],
     ['CSS :has()', () => void (CSS.supports = (condition: string) => !condition.includes(':has('))],
   ])('names %s if the browser lacks it', async (feature, removeFeature) => {
+    allowProblems(/toSorted|:has/)
     const page = await newIsolatedPage(app.browser, removeFeature)
     await page.goto(app.served.url)
     expect(await page.locator('.trouble').allInnerTexts()).toEqual([expect.stringContaining(`: ${feature}.`)])
   })
 
   test('reports an unexpected browser failure on the page and in /preflight', async () => {
+    allowProblems(/normalize/)
     const { code } = await openClassAt(app.served.url)
     const page = await newIsolatedPage(app.browser)
     const breakNormalize = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
@@ -80,16 +84,22 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
   })
 
   test('keeps an auto-translated round up to date and lets its rules be translated', async () => {
-    // Run slowly, so that Ann becomes a candidate before any bot does.
-    const { page, instructor } = await joinAnn('election', 0.25)
+    const { opened, instructor, students } = await createTestClass(app.served.url, 1)
+    await startRound(instructor, 5, false, { level: 'L2' })
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
+    await clock.advance(100)
+    const { token } = await students[0]!.first('welcome')
+    const page = await app.visit(`/play?code=${opened.code}#name=Ann&seat=${token}`)
+    await page.getByRole('button', { name: /^Yes, I am/ }).click()
+    await waitForBoard(page, '1 of 5 votes')
+    await waitForCanvas(page)
     const visibleTexts = (): Promise<string[]> =>
       page
         .locator('.live-board .sr-only, .decision-head, .decision-options, .situation-queue, .rules-list')
         .allTextContents()
     await page.evaluate(simulateTranslator)
-    await startElection(page)
-    // Step one message at a time, because her votes would be gone within seconds in a running simulation.
     await expectOk(instructor.command({ kind: 'pause' }))
+    await clock.advance(100)
     while (factsOf(instructor, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
       await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
     await waitForBoard(page, /[2-5] of 5 votes/)
@@ -97,13 +107,10 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await page.getByText('has paused the round').first().waitFor()
     await page.getByRole('button', { name: 'Rules' }).click()
     await expect.poll(() => page.locator('.rules-list font').count()).toBeGreaterThan(3)
-    // The option that she pressed shows a check mark for a moment, which a reloaded page would not.
-    await page.locator('.decision-option.is-spent').waitFor({ state: 'detached' })
     const translated = await visibleTexts()
     await page.reload()
     await page.getByRole('button', { name: 'Rules' }).click()
     await expect.poll(visibleTexts).toEqual(translated)
-    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('translates a paragraph and each text that replaces it', async () => {

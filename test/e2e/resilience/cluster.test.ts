@@ -1,19 +1,19 @@
-import { describe, onTestFinished, test } from 'vitest'
+import { describe, test } from 'vitest'
+import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, retryUntilAdmitted, startRound, until } from '../../server/harness/classroom.ts'
 import { Deployment, isDeploymentMissing } from '../../server/harness/deployment.ts'
 import { launch } from '../browser.ts'
 import { createClassWithHomework, endAndWrite, press } from '../homework/steps.ts'
+import { newContext } from '../page-pool.ts'
 import { leaveBriefing, startElection, suspectSilentPeer, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind Caddy, under a base path', () => {
   test('play through the kill of their server without Resume, and then hand in work', async () => {
     const deployment = new Deployment()
     const browser = await launch()
-    onTestFinished(async () => {
-      await browser.close()
-      await deployment.remove()
-    })
+    closeLater(() => deployment.remove())
+    closeLater(() => browser.close())
     await deployment.start({ basePath: '/netsplit' })
     const { url } = deployment
     const { code, path, tab } = await createClassWithHomework(url)
@@ -21,7 +21,7 @@ describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind
     const joinAsInstructor = () => joinAt(url, code, { role: 'instructor', secret, device: 'script' })
     const script = await joinAsInstructor()
     const openPage = async (address: string) => {
-      const page = await browser.newPage({ locale: 'en' })
+      const page = await (await newContext(browser, { locale: 'en' })).newPage()
       await page.goto(url + address)
       return page
     }

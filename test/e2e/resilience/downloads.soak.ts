@@ -1,14 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { RESPONSE_FAULTS } from '../student/blocking-proxy.ts'
 import { visitThroughProxy } from './spoiled-visit.ts'
+import { buildWatchedDist } from './watched-dist.ts'
 
 const ROUND_MS_MAX = 20_000
 
 describe.each(['chromium', 'webkit'] as const)("each script request of a student's visit in %s", engine => {
-  const app = setUpApp('downloads')
+  let dist: string
+  const clock = new TestClock()
+  const app = setUpApp('downloads', () => ({ clock, dist: (dist = buildWatchedDist()) }))
 
   test.skipIf(isMissing(engine)).each(RESPONSE_FAULTS)('can be %s, and the round appears within 20 s', async fault => {
     const times = new Map<string, number>()
@@ -16,10 +20,11 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
     for (;;) {
       // A server limits how many classes one address opens.
       await app.served.stop()
-      app.served = await startTestServer()
+      app.served = await startTestServer({ clock, dist })
       const paths: string[] = []
       let spoiled: string | undefined
       const roundMs = await visitThroughProxy(app, {
+        clock,
         engine,
         language: 'en',
         spoil(path) {

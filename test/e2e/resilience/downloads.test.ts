@@ -1,8 +1,10 @@
 // One case for each way in which a file loads. `downloads.soak.ts` spoils every script request in turn.
 
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { closeLater } from '../../cleanup.ts'
 import { browserPath, isMissing } from '../../needs.ts'
 import { createTestClass, startRound } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import type { ResponseFault } from '../student/blocking-proxy.ts'
@@ -10,16 +12,29 @@ import { waitForRound } from '../student/steps.ts'
 import { marionetteDriver } from './browser-driver.ts'
 import { newIsolatedPage } from './isolated-page.ts'
 import { leaveDuringLoad, visitThroughProxy } from './spoiled-visit.ts'
+import { buildWatchedDist } from './watched-dist.ts'
 
-/** Spoils the `nth` request that matches. The test fails unless a later one follows. */
-function spoilOnce(pattern: RegExp, fault: ResponseFault, nth = 1): BlockingProxy['spoil'] {
-  let count = 0
-  onTestFinished(() => expect(count, `requests for ${pattern}`).toBeGreaterThan(nth))
-  return path => (pattern.test(path) && ++count === nth ? fault : null)
+type Fault = readonly [file: RegExp, fault: ResponseFault, nth?: number]
+
+/** Spoils the first, or the `nth`, request for each file. The test fails unless a later request for it follows. */
+function spoilOnce(...faults: Fault[]): BlockingProxy['spoil'] {
+  const paths: string[] = []
+  const count = (file: RegExp): number => paths.filter(path => file.test(path)).length
+  onTestFinished(() =>
+    expect(
+      faults.filter(([file, , nth = 1]) => count(file) <= nth),
+      'not repeated',
+    ).toEqual([]),
+  )
+  return path => {
+    paths.push(path)
+    return faults.find(([file, , nth = 1]) => file.test(path) && count(file) === nth)?.[1] ?? null
+  }
 }
 
 describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
-  const app = setUpApp('downloads')
+  const clock = new TestClock()
+  const app = setUpApp('downloads', () => ({ clock, dist: buildWatchedDist() }))
 
   async function open(path: string, spoil: BlockingProxy['spoil']) {
     const proxy = Object.assign(await BlockingProxy.start(app.served.url, 'open'), { spoil })
@@ -29,30 +44,36 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
     return { page, proxy }
   }
 
-  test.each([
-    ['the first script', 'stalled', /\/boot-/],
-    ['an import of the page', 'cut', /\/student-.{8}\.js/],
-    ['a style sheet of the page', '503', /\/student-.{8}\.css/],
-    ['a Spanish text', '503', /\/text\.es\.first-/],
-    ['the text of a mission', 'cut', /\/text\.es\.paxos-/],
-    ['a lazy style sheet', 'cut', /\/debrief-.{8}\.css/],
-    ['the recording', 'stalled', /\/api\/recordings\/[^/]+$/],
-  ] as const)('a student reaches the debrief although %s is %s', async (_name, fault, pattern) => {
-    await visitThroughProxy(app, { engine: 'chromium', language: 'es', spoil: spoilOnce(pattern, fault) })
+  // The faults of a visit hit different steps of it, so that the recovery from one cannot hide another.
+  test("a student reaches the debrief although scripts, a mission's text and the recording fail", async () => {
+    const spoil = spoilOnce(
+      [/\/boot-/, 'stalled'],
+      [/\/student-.{8}\.js/, 'cut'],
+      [/\/text\.es\.paxos-/, 'cut'],
+      [/\/api\/recordings\/[^/]+$/, 'stalled'],
+    )
+    await visitThroughProxy(app, { clock, engine: 'chromium', language: 'es', spoil })
   })
 
-  test.skipIf(isMissing('webkit')).each([
-    ['an import of the page', 'cut', /\/student-.{8}\.js/, 1],
-    ['the script of the page', 'stalled', /\/play-.{8}\.js/, 1],
-    ["the browser's own request for a downloaded mission", 'stalled', /\/paxos-/, 2],
-  ] as const)('a student in WebKit reaches the debrief although %s is %s', async (_name, fault, pattern, nth) => {
-    await visitThroughProxy(app, { engine: 'webkit', language: 'en', spoil: spoilOnce(pattern, fault, nth) })
+  test("a student reaches the debrief although a page's text and style sheets fail", async () => {
+    const spoil = spoilOnce(
+      [/\/text\.es\.first-/, '503'],
+      [/\/student-.{8}\.css/, '503'],
+      [/\/debrief-.{8}\.css/, 'cut'],
+    )
+    await visitThroughProxy(app, { clock, engine: 'chromium', language: 'es', spoil })
+  })
+
+  test.skipIf(isMissing('webkit'))('a student in WebKit reaches the debrief although scripts fail', async () => {
+    // The second request for the mission is the browser's own, after the loader has downloaded it.
+    const spoil = spoilOnce([/\/index-.{8}\.js/, 'stalled'], [/\/student-.{8}\.js/, 'cut'], [/\/paxos-/, 'stalled', 2])
+    await visitThroughProxy(app, { clock, engine: 'webkit', language: 'en', spoil })
   })
 
   test.skipIf(isMissing('firefox'))('Firefox leaves a page while it loads a lazy file', async () => {
     const browser = await marionetteDriver(browserPath('firefox'))
-    onTestFinished(() => browser.close())
-    await leaveDuringLoad(app, browser, /\/class-debrief-.{8}\.js/, 2)
+    closeLater(() => browser.close())
+    await leaveDuringLoad(app, clock, browser, /\/class-debrief-.{8}\.js/, 2)
   })
 
   test('the page names a stalled mission, and continues without a reload when it arrives', async () => {
@@ -79,10 +100,8 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
   })
 
   test('the demo class starts although files of its worker and its frames fail', async () => {
-    const faults = [/\/worker-/, /\/run-tour-/, /instructor\.html/, /\/instructor-.{8}\.js/].map(pattern =>
-      spoilOnce(pattern, '503'),
-    )
-    const { page } = await open('/demo', path => faults.map(spoil => spoil(path)).find(fault => fault !== null) ?? null)
+    const files = [/\/worker-/, /\/run-tour-/, /instructor\.html/, /\/instructor-.{8}\.js/]
+    const { page } = await open('/demo', spoilOnce(...files.map((file): Fault => [file, '503'])))
     await page.frameLocator('iframe[src*="instructor"]').locator('.frame').waitFor()
   })
 

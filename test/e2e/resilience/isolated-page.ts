@@ -1,14 +1,11 @@
 import type { Browser, Page } from 'playwright-core'
-import { onTestFinished } from 'vitest'
+import { closeLater } from '../../cleanup.ts'
 import { newContext } from '../page-pool.ts'
 
-/**
- * Opens a page in a new context that closes with the test and tolerates page errors. `initScript` runs before the app's
- * scripts.
- */
+/** Opens a page in a new context that closes with the test. `initScript` runs before the app's scripts. */
 export async function newIsolatedPage(browser: Browser, initScript?: () => void): Promise<Page> {
   const context = await newContext(browser)
-  onTestFinished(() => context.close())
+  closeLater(() => context.close())
   if (initScript !== undefined) await context.addInitScript(initScript)
   return context.newPage()
 }

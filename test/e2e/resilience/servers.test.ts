@@ -1,26 +1,21 @@
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import {
-  createTestClass,
-  expectOk,
-  openClassAt,
-  startTestServer,
-  startRound,
-  until,
-} from '../../server/harness/classroom.ts'
+import { allowProblems } from '../../screen-problems.ts'
+import { createTestClass, openClassAt, startTestServer, startRound, until } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { setUpApp } from '../browser.ts'
 import { newIsolatedPage } from './isolated-page.ts'
-import { copyEditableDist } from './editable-dist.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
-import { showSection } from '../instructor/round-steps.ts'
-import { skipCoach } from '../student/steps.ts'
+import { skipCoach, waitForRound } from '../student/steps.ts'
 
 /** Copies the build to `dist` with every script renamed, as after an update. */
 function copyDistWithRenamedScripts(dist: string): string {
   const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
-  copyEditableDist(dist)
+  // The server would send the gzipped files in place of the edited ones.
+  cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
   for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name =>
     /\.(js|html)$/.test(name),
   )) {
@@ -32,7 +27,8 @@ function copyDistWithRenamedScripts(dist: string): string {
 }
 
 describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies', () => {
-  const app = setUpApp('servers')
+  const clock = new TestClock()
+  const app = setUpApp('servers', () => ({ clock }))
 
   test('reloads open tabs after an update, keeping their seats and keys', async () => {
     const {
@@ -49,6 +45,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     await projector.locator('.projector-join').waitFor()
     await app.served.stop()
     app.served = await startTestServer({
+      clock,
       folder: app.folder,
       port: app.served.running.port,
       dist: copyDistWithRenamedScripts(join(app.folder, 'dist')),
@@ -64,6 +61,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
 
   test('reloads once when an asset is missing', async () => {
     const page = await newIsolatedPage(app.browser)
+    allowProblems(/does not have .*round-module/)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
     await page.route('**/assets/round-module-*', route => route.fulfill({ status: 404 }))
@@ -75,40 +73,29 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
 
   test('continues the round when preloading the debrief fails', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
-    const page = await newIsolatedPage(app.browser, () => {
-      Math.random = () => 0.001234
-    })
+    const page = await newIsolatedPage(app.browser)
+    await page.clock.install()
     const requestedUrls: string[] = []
     await page.goto(`${app.served.url}/play?code=${opened.code}#name=Ana`)
     await page.getByText('meet your node').waitFor()
     await page.route('**/assets/in-class-*', route => route.fulfill({ status: 404 }))
     page.on('request', request => requestedUrls.push(request.url()))
     await startRound(instructor)
-    await until(
-      'a second request for the debrief',
-      () => requestedUrls.filter(url => url.includes('/in-class-')).length > 1,
-    )
-    await page.waitForTimeout(1_000)
+    await waitForRound(page)
+    // The page preloads within 15 s, and gives up after the second miss.
+    await expect
+      .poll(async () => {
+        await page.clock.runFor(1_000)
+        return requestedUrls.filter(url => /in-class-.*js/.test(url)).length
+      })
+      .toBeGreaterThan(1)
+    for (let second = 0; second < 3; second++) {
+      await page.evaluate(() => fetch('/healthz').then(({ ok }) => ok))
+      await page.clock.runFor(1_000)
+    }
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
     expect(requestedUrls.filter(url => new URL(url).pathname === '/play')).toEqual([])
     expect(await page.locator('.trouble, .load-notice').count()).toBe(0)
-    await expectOk(instructor.command({ kind: 'end' }))
-  })
-
-  test("updates the join link when the instructor's laptop changes network, even after a mid-round reload", async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 1)
-    const page = await app.laptop()
-    const addresses = ['10.20.3.4']
-    await startRound(instructor)
-    await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
-    await page.goto(`${app.served.url}/instructor#${opened.code}.${opened.secret}`)
-    await showSection(page, 'class')
-    await page.getByRole('button', { name: /^Share/ }).click()
-    const link = (): Promise<string> => page.getByRole('dialog').locator('input').first().inputValue()
-    await expect.poll(link).toContain('//10.20.3.4:')
-    addresses[0] = '192.168.43.17'
-    await expect.poll(link).toContain('//192.168.43.17:')
-    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('reports a proxy error as such and keeps the seat', async () => {

@@ -1,7 +1,14 @@
 import { deriveKeys } from '#server/infra/secrets.ts'
 import type { PersonalLinks } from '#shared/wire/work.ts'
+import { texts as homeworkText } from '#text/homework'
+import { texts as identityText } from '#text/identity'
+import { texts as playText } from '#text/play'
+import { texts as sessionText } from '#text/session'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { createClassWithHomework } from '../homework/steps.ts'
+
+/** The pages that take a credential from their address. */
+export const SIGN_IN_PAGES = ['instructor', 'grades', 'projector', 'play', 'sheet', 'homework'] as const
 
 /** Creates a class with Ana on its list. Returns a link to each page that takes a credential, and a text on it. */
 export async function createSignInLinks(url: string) {
@@ -19,11 +26,11 @@ export async function createSignInLinks(url: string) {
     return { path, hash, url: url + path + hash, credential, text }
   }
   return {
-    instructor: link('/instructor', `${code}.`, secret, 'Start the puzzle'),
+    instructor: link('/instructor', `${code}.`, secret, sessionText.next.puzzle),
     grades: link(`/grades?class=${code}`, '', secret, 'day 1'),
     projector: link('/projector', `${code}.`, deriveKeys(secret).projector, 'day 1'),
-    play: link(`/play?code=${code}`, 'name=Ana&seat=', token, 'Ana, meet your node'),
-    sheet: link(`/sheet?class=${code}`, 'name=Ana&seat=', token, 'You are signed in as Ana'),
-    homework: link(homework, 'name=Ana&seat=', token, 'You hand in as Ana'),
+    play: link(`/play?code=${code}`, 'name=Ana&seat=', token, playText.meet({ name: 'Ana' })),
+    sheet: link(`/sheet?class=${code}`, 'name=Ana&seat=', token, `${identityText.home.signedInAs} Ana`),
+    homework: link(homework, 'name=Ana&seat=', token, `${homeworkText.youAre} Ana`),
   }
 }

@@ -1,6 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { STALL_S } from '#client/link/loader/download.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
+import type { TestClock } from '../../server/harness/clock.ts'
 import type { TestApp } from '../browser.ts'
 import { newContext, WAIT_MS } from '../page-pool.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
@@ -10,6 +11,7 @@ import { openWebKit } from './webkit.ts'
 import { createExpectText, expectDebrief } from './whole-round.ts'
 
 interface Visit {
+  clock: TestClock
   engine: 'chromium' | 'webkit'
   language: string
   spoil: BlockingProxy['spoil']
@@ -29,7 +31,7 @@ async function openChromium({ browser }: TestApp): Promise<BrowserDriver & { clo
  * Takes a student with an empty cache from the start page to the debrief, behind a proxy that spoils requests. The
  * student presses only Join. Returns the ms from opening the start page to seeing the round.
  */
-export async function visitThroughProxy(app: TestApp, { engine, language, spoil }: Visit): Promise<number> {
+export async function visitThroughProxy(app: TestApp, { clock, engine, language, spoil }: Visit): Promise<number> {
   const { opened, instructor } = await createTestClass(app.served.url, 0)
   const proxy = Object.assign(await BlockingProxy.start(app.served.url, 'open'), { spoil })
   const browser = await (engine === 'webkit' ? openWebKit() : openChromium(app))
@@ -45,7 +47,9 @@ export async function visitThroughProxy(app: TestApp, { engine, language, spoil 
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectText('body:has(.round-timer) .live-board-picture')
     const roundMs = performance.now() - startMs
+    await clock.advance(1_000)
     await expectOk(instructor.command({ kind: 'end' }))
+    await clock.advance(100)
     await expectDebrief(browser)
     return roundMs
   } finally {
@@ -58,10 +62,17 @@ export async function visitThroughProxy(app: TestApp, { engine, language, spoil 
  * Opens the projector's debrief in a browser without a cache, and stalls the `nth` request that matches `file`. Then it
  * leaves for a page that takes longer than the loader's timeout, and fails unless that page appears.
  */
-export async function leaveDuringLoad(app: TestApp, browser: BrowserDriver, file: RegExp, nth: number): Promise<void> {
+export async function leaveDuringLoad(
+  app: TestApp,
+  clock: TestClock,
+  browser: BrowserDriver,
+  file: RegExp,
+  nth: number,
+): Promise<void> {
   const { opened, instructor } = await createTestClass(app.served.url, 0)
   await startRound(instructor)
   await expectOk(instructor.command({ kind: 'end' }))
+  await clock.advance(100)
   const proxy = await BlockingProxy.start(app.served.url, 'open')
   let count = 0
   proxy.spoil = path => (file.test(path) && ++count === nth ? 'stalled' : null)

@@ -3,25 +3,25 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { temporaryFolder } from '../../cleanup.ts'
 import { browserPath } from '../../needs.ts'
 import { retryUntilAdmitted } from '../../server/harness/classroom.ts'
 import { freePort } from '../../server/store/database.ts'
 import { LAPTOP_VIEWPORT, WAIT_MS } from '../page-pool.ts'
 import { keyActions, readScript } from './browser-driver.ts'
 import type { BrowserDriver } from './browser-driver.ts'
+import { reportCollectedProblems } from './watched-dist.ts'
 
 export interface WebKit extends BrowserDriver {
   /** Runs the body of a function in the page, and returns its result. */
   evaluate(script: string): Promise<unknown>
+  /** Reports the problems that the pages of `buildWatchedDist` have collected, and ends the browser. */
   close(): Promise<void>
 }
 
 /** Starts WebKit on a virtual display. Like a private window of Safari, it has no disk cache. */
 export async function openWebKit(): Promise<WebKit> {
-  const home = mkdtempSync(join(tmpdir(), 'netsplit-webkit-'))
+  const home = temporaryFolder('webkit')
   const display = spawn('Xvfb', ['-displayfd', '1', '-screen', '0', '1400x900x24'], {
     stdio: ['ignore', 'pipe', 'ignore'],
   })
@@ -73,11 +73,11 @@ export async function openWebKit(): Promise<WebKit> {
     press: key => send('/actions', keyActions(key)),
     screenshot: async () => Buffer.from(await send<string>('/screenshot'), 'base64'),
     evaluate: script => send('/execute/sync', { script, args: [] }),
-    async close() {
-      process.off('exit', kill)
-      kill()
-      await exited
-      rmSync(home, { recursive: true, force: true, maxRetries: 20 })
-    },
+    close: () =>
+      reportCollectedProblems(script => send('/execute/sync', script)).finally(() => {
+        process.off('exit', kill)
+        kill()
+        return exited
+      }),
   }
 }

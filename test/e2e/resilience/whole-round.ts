@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
+import type { TestClock } from '../../server/harness/clock.ts'
 import { WAIT_MS } from '../page-pool.ts'
 import type { BrowserDriver } from './browser-driver.ts'
 
@@ -18,7 +19,7 @@ export function createExpectText(browser: BrowserDriver, screenshotDir?: string)
       return text
     }
     try {
-      await expect.poll(readText, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
+      await expect.poll(readText, { message: selector, timeout: WAIT_MS, interval: 150 }).toMatch(pattern)
       expect(await browser.read('.trouble')).toBe('')
     } finally {
       if (screenshotDir !== undefined) writeFileSync(join(screenshotDir, `${++step}.png`), await browser.screenshot())
@@ -38,7 +39,8 @@ export const expectDebrief = (browser: BrowserDriver): Promise<void> =>
 export async function playFullRound(
   browser: BrowserDriver,
   url: string,
-  { screenshotDir, endsEarly = false }: { screenshotDir?: string; endsEarly?: boolean },
+  clock: TestClock,
+  screenshotDir?: string,
 ): Promise<void> {
   const {
     opened: { code, secret },
@@ -57,22 +59,23 @@ export async function playFullRound(
   await expectText('.play-bar', /Skip practice/)
   await expectText('.decision-option')
   await expectOk(instructor.command({ kind: 'start', chaos: false }))
-  // Isolate the student, so that even a slow browser learns of no leader before the key is pressed.
+  // Isolate the student, so that their election timeout expires.
   await expectOk(
     instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
   )
-  await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
+  await clock.advance(40_000)
   await expectText('.round-timer')
   await expectText('.live-board-canvas canvas')
   await expectText('.live-board .sr-only', /You are a candidate/, async () => {
     if ((await browser.read('[data-option="start-election"]')) !== '') await browser.press('1')
     else if ((await browser.read('.queue-stack:enabled')) !== '') await browser.click('.queue-stack')
+    await clock.advance(100)
   })
   await expectOk(instructor.command({ kind: 'halt', cluster: null }))
   await browser.click('[aria-label="Messages"]')
-  await expectText('.drawer .inbox-card')
-  if (endsEarly) await expectOk(instructor.command({ kind: 'end' }))
-  await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
+  await expectText('.drawer .inbox-card', /./, () => clock.advance(1_000))
+  await expectOk(instructor.command({ kind: 'end' }))
+  await clock.advance(100)
   await expectText('.recap canvas')
   await expectDebrief(browser)
   await expectText('.debrief-cluster', /Safety/)

@@ -146,11 +146,3 @@ export async function openReplay(page: Page): Promise<Page> {
   await replay.locator('.replay-story[aria-busy="false"]').waitFor()
   return replay
 }
-
-/** In the lobby or a briefing, returns the link that takes the student's seat to another device. */
-export async function readSeatLink(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Change laptops' }).click()
-  const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
-  return link
-}

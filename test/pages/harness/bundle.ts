@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { rolldown } from 'rolldown'
 import type { Plugin } from 'rolldown'
+import { withoutSdkStorage } from '#server/tools/vite/dependency-plugins.ts'
 
 const client = join(import.meta.dirname, '../../../client')
 const ENTRY = join(client, 'test-entry.js')
@@ -43,7 +44,7 @@ async function compile(globalNames: readonly string[]) {
   const bundle = await rolldown({
     input: ENTRY,
     platform: 'browser',
-    plugins: [replaceModules],
+    plugins: [replaceModules, withoutSdkStorage()],
     transform: { define: { 'import.meta.env.DEV': 'false' } },
     logLevel: 'silent',
   })

@@ -42,6 +42,8 @@ export class Profile {
   device = { prefersReducedMotion: 'no-preference' }
   /** Sees each `fetch` of a page, and may delay it, fail it or answer it instead of the server. */
   intercept?: ((request: Request) => Response | undefined | Promise<Response | undefined>) | undefined
+  /** Changes the window of each page before its script runs. */
+  prepare?: (window: PageWindow) => void
   #isOffline = false
 
   constructor(origin: string) {
@@ -136,6 +138,7 @@ export class Tab extends WithQueries {
     this.#unload()
     const page = loadPage(this, html)
     this.#current = { ...page, user: userEvent.setup({ document: page.window.document, pointerEventsCheck: 0 }) }
+    this.profile.prepare?.(page.window)
     // A script may wait for the answer to a dialog before it renders its page.
     let timer: NodeJS.Timeout | undefined
     const dialogOpened = new Promise<void>(resolve => {

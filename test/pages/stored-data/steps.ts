@@ -1,0 +1,65 @@
+// Steps that the tests of keys, seats and drafts share.
+
+import { texts as coachText } from '#text/coach'
+import { texts as homeworkText } from '#text/homework'
+import { texts as playText } from '#text/play'
+import { texts as soloText } from '#text/solo'
+import { playedClass } from '../../server/harness/played-class.ts'
+import type { Site } from '../harness/site.ts'
+import type { Profile, Tab } from '../harness/tab.ts'
+
+export const STORAGE_MODES = ['working', 'blocked'] as const
+
+/** Returns a new profile. If its storage is blocked, every use of it throws. */
+export function profileWith(site: Site, storage: (typeof STORAGE_MODES)[number]): Profile {
+  const profile = site.newProfile()
+  const deny = (): never => {
+    throw new DOMException('Access is denied for this document.', 'SecurityError')
+  }
+  const blocked = new Proxy({}, { get: deny, ownKeys: deny })
+  if (storage === 'blocked')
+    profile.prepare = window => Object.assign(window, { localStorage: blocked, sessionStorage: blocked })
+  return profile
+}
+
+/** Returns a class whose one student has played a short round. A paused round ends while the clock is held. */
+export const playShortRound = (site: Site) =>
+  playedClass(site.url, 1, async instructor => {
+    await instructor.command({ kind: 'pause' })
+    await site.clock.advance(100)
+  })
+
+/** Returns everything that the browser has stored for a tab, as text. */
+export const readStorage = ({ profile, sessionStorage, history }: Tab): string =>
+  JSON.stringify([Object.entries(profile.localStorage), Object.entries(sessionStorage), history.state])
+
+/** Makes every upload of a draft fail. */
+export function failUploads(profile: Profile): void {
+  profile.intercept = ({ method }) => (method === 'PUT' ? Promise.reject(new TypeError('Failed to fetch')) : undefined)
+}
+
+/** Waits for the first field of a worksheet. */
+export const findField = (tab: Tab): Promise<HTMLTextAreaElement> => tab.find('.ws-form textarea')
+
+export const write = async (tab: Tab, text: string): Promise<void> => tab.fill(await findField(tab), text)
+
+export const waitForGreeting = (tab: Tab, name: string): Promise<void> => tab.waitForText(playText.meet({ name }))
+
+/** Opens the menu of the instructor view. */
+export async function openClassMenu(view: Tab): Promise<void> {
+  const button = await view.find('.topbar .menu > button')
+  await view.user.click(button)
+}
+
+export async function startHomework(tab: Tab): Promise<void> {
+  await tab.click('button', homeworkText.start)
+  await tab.click('button', soloText.briefing.go)
+  await tab.click('button', coachText.skip)
+  await tab.find('.round-timer')
+}
+
+export async function skipToWorksheets(tab: Tab): Promise<void> {
+  await tab.click('button', playText.menu)
+  await tab.click('button', soloText.skip)
+  await tab.click('button', homeworkText.goOn.sheets)
+}
