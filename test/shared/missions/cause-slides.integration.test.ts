@@ -58,14 +58,7 @@ describe('quorum-store', () => {
   })
 
   test('shows no second node that answered without a quorum', () => {
-    // Each slide replays its round several times, so only the first causes that involve a second node are explained.
-    const causes = seedsUpTo(7).flatMap(seed =>
-      sampleDecisionCardCauses(missions['quorum-store']!, seed, NODES, alwaysChoose('reply-value'))
-        .filter(({ node, witness }) => witness.some(fact => fact.kind === 'replied' && fact.node !== node))
-        .slice(0, 4),
-    )
-    const slides = explain('quorum-store', causes)
-
+    const slides = explain('quorum-store', causesOf('quorum-store', 7, alwaysChoose('reply-value')))
     const others = slides.filter(
       ({ decision, effect }) => effect.outcome && effect.outcome.node !== decision.outcome?.node,
     )
