@@ -51,6 +51,8 @@ function createNetwork(tab: Tab, unloaded: AbortSignal) {
       constructor(url: string) {
         super(url, { origin: tab.url.origin })
         sockets.push(this)
+        // In Node, unlike in a browser, an error without a listener is thrown.
+        this.on('error', () => {})
         const leave = (): void => {
           this.removeAllListeners().on('error', () => {})
           this.close(1001)
