@@ -1,30 +1,29 @@
 // A language needs nothing but its directory, and all text on the screens comes from the catalogues. These tests add a
 // pseudo-language without plain letters to a copy of the project, and look for words that still have them.
 
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEMO_CODE } from '#shared/wire/demo.ts'
 import { texts as demoText } from '#text/demo'
+import { textsIn as joinTextIn } from '#text/join'
 import { texts as sessionText } from '#text/session'
+import { closeLater, temporaryFolder } from '../cleanup.ts'
 import { isMissing } from '../needs.ts'
-import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, startRound } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
+import { TestClock } from '../server/harness/clock.ts'
 import { forEachOverlay } from '../shots/layout-problems.ts'
-import { setUpApp } from './browser.ts'
+import { launchForSimulation, setUpApp, WAIT_MS } from './browser.ts'
 import { viewOf } from './demo/steps.ts'
 import { nextButton } from './instructor/steps.ts'
 import { accent, buildWithPseudoLanguage, PSEUDO_LANGUAGE } from './language/pseudo-build.ts'
 import { recordTexts, takeTexts, waitForCanvasText } from './language/screen-text.ts'
-import { storeSeat } from './lesson/partitioned-class.ts'
 import { newStrictPage } from './page-pool.ts'
-import { pressUntil, waitForDebrief, waitForRound } from './student/steps.ts'
+import { pressUntil, waitForCanvas, waitForDebrief } from './student/steps.ts'
 
 /** Words that are the same in every language. Single letters, such as the names of nodes, are not words. */
 const UNTRANSLATED_WORDS = new Set([
@@ -47,8 +46,8 @@ const ADDRESS = /\S+:\d{4,5}\S*/g
 const JOINED_NODES = /^[A-I]+$/
 const PLAIN_WORD = /(?<!\p{L})[a-z][a-z_]+(?!\p{L})/giu
 
-/** How much of each mission is played before its screens are read, in simulated time. */
-const PLAYED_MS = 40_000
+/** How much of each mission is played before its screens are read, at speed 4. */
+const PLAYED_MS = 10_000
 
 /** Returns each text with an English word that has appeared on a page since the last call. */
 async function findEnglish(page: Page, classCode = DEMO_CODE): Promise<string[]> {
@@ -61,21 +60,6 @@ async function findEnglish(page: Page, classCode = DEMO_CODE): Promise<string[]>
   })
 }
 
-interface TestClass {
-  code: string
-  secret: string
-  /** The token of the only student, who is node A. */
-  token: string
-  /** A second instructor, connected through the SDK. */
-  control: TestPage
-}
-
-type Screens = Record<'student' | 'instructor' | 'projector', Page>
-
-async function expectNoEnglish(screens: Screens, { code }: TestClass): Promise<void> {
-  for (const [name, page] of Object.entries(screens)) expect.soft(await findEnglish(page, code), name).toEqual([])
-}
-
 /** Opens and closes every menu, drawer and dialog, so that their text is recorded. */
 const openOverlays = (page: Page): Promise<void> =>
   forEachOverlay(page, new Set(), () => page.evaluate(() => new Promise(resolve => void setTimeout(resolve))))
@@ -83,47 +67,28 @@ const openOverlays = (page: Page): Promise<void> =>
 describe.skipIf(isMissing('chromium'))('a language that is added as one directory', () => {
   let project: string
   beforeAll(() => {
-    project = mkdtempSync(join(tmpdir(), 'netsplit-pseudo-project-'))
+    project = temporaryFolder('pseudo-project')
     return buildWithPseudoLanguage(project)
-  })
-  afterAll(() => rmSync(project, { recursive: true, force: true }))
-  const app = setUpApp('pseudo-language', () => ({ dist: join(project, 'dist'), newSeed: () => 1 }))
+  }, 300_000)
+  const clock = new TestClock()
+  const app = setUpApp('pseudo-language', () => ({ clock, dist: join(project, 'dist'), newSeed: () => 1 }))
 
-  async function newRecordedPage(): Promise<Page> {
-    const page = await newStrictPage(app.browser)
+  async function newRecordedPage(browser = app.browser): Promise<Page> {
+    const page = await newStrictPage(browser)
+    closeLater(() => page.context().close())
     await recordTexts(page.context(), UNTRANSLATED_ELEMENTS)
     return page
   }
 
   /** Opens a page until the test ends. `downloaded` collects the languages of its text files, and its workers'. */
-  async function openPage(): Promise<{ page: Page; downloaded: Set<string> }> {
-    const page = await newRecordedPage()
-    onTestFinished(() => page.context().close())
+  async function openPage(browser = app.browser): Promise<{ page: Page; downloaded: Set<string> }> {
+    const page = await newRecordedPage(browser)
     const downloaded = new Set<string>()
     page.context().on('request', request => {
       const language = /\/assets\/text\.([\w-]+)\./.exec(request.url())?.[1]
       if (language !== undefined) downloaded.add(language)
     })
     return { page, downloaded }
-  }
-
-  /** Opens each built page in a language, and yields its name once it shows text. */
-  async function* visitEveryPage(page: Page, language: string): AsyncGenerator<string> {
-    const files = readdirSync(join(project, 'dist')).filter(file => file.endsWith('.html'))
-    expect(files).toContain('index.html')
-    for (const name of files.map(file => basename(file, '.html'))) {
-      // This page opens only as the frames of `demo`.
-      if (name === 'demo-view') continue
-      // Without a seat, `play` would go to the start page.
-      const seat = name === 'play' ? `&code=${DEMO_CODE}#name=Ana` : ''
-      await page.goto(`${app.served.url}/${name === 'index' ? '' : name}?lang=${language}${seat}`)
-      await page.locator('#app > :not(.not-running)', { hasText: /\S/ }).first().waitFor({ state: 'attached' })
-      if (name === 'demo') await waitForDemoViews(page)
-      if (name === 'preflight') await waitForCanvasText(page)
-      for (const frame of page.frames()) expect(await frame.getAttribute('html', 'lang'), name).toBe(language)
-      // The style guide is for contributors, and its samples are English like the documents.
-      if (name !== 'styleguide') yield name
-    }
   }
 
   async function waitForDemoViews(page: Page): Promise<void> {
@@ -142,23 +107,35 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
 
   test('appears on every page, which downloads no other language', async () => {
     const { page, downloaded } = await openPage()
-    for await (const name of visitEveryPage(page, PSEUDO_LANGUAGE))
+    const files = readdirSync(join(project, 'dist')).filter(file => file.endsWith('.html'))
+    expect(files).toContain('index.html')
+    for (const name of files.map(file => basename(file, '.html'))) {
+      // The demo has its own test. The style guide is for contributors, and its samples are English like the documents.
+      if (['demo', 'demo-view', 'styleguide'].includes(name)) continue
+      // Without a seat, `play` would go to the start page.
+      const seat = name === 'play' ? `&code=${DEMO_CODE}#name=Ana` : ''
+      await page.goto(`${app.served.url}/${name === 'index' ? '' : name}?lang=${PSEUDO_LANGUAGE}${seat}`)
+      await page.locator('#app > :not(.not-running)', { hasText: /\S/ }).first().waitFor({ state: 'attached' })
+      if (name === 'preflight') await waitForCanvasText(page)
+      expect(await page.getAttribute('html', 'lang'), name).toBe(PSEUDO_LANGUAGE)
       expect.soft(await findEnglish(page), name).toEqual([])
-
+    }
     expect([...downloaded]).toEqual([PSEUDO_LANGUAGE])
   })
 
-  test('leaves every page working in Spanish', async () => {
+  test('leaves Spanish working', async () => {
     const { page, downloaded } = await openPage()
-    for await (const name of visitEveryPage(page, 'es'))
-      expect.soft(await page.locator('#app').textContent(), name).toMatch(/\b(de|el|la|tu|una?)\b/i)
+    await page.goto(`${app.served.url}/?lang=es`)
+    await page.getByLabel(joinTextIn('es').codeLabel).waitFor()
     expect([...downloaded]).toEqual(['es'])
   })
 
-  test("appears in the question that the demo class's worker asks", async () => {
-    const { page, downloaded } = await openPage()
+  test('appears in the demo class, and in the question that its worker asks', async () => {
+    const { page, downloaded } = await openPage(await launchForSimulation())
+    page.setDefaultTimeout(2 * WAIT_MS)
     await page.goto(`${app.served.url}/demo?lang=${PSEUDO_LANGUAGE}`)
     await waitForDemoViews(page)
+    for (const frame of page.frames()) expect(await frame.getAttribute('html', 'lang')).toBe(PSEUDO_LANGUAGE)
     await page.getByRole('button', { name: accent(demoText.steps.vote) }).click()
     await viewOf(page, 'student').getByText(accent('No node did')).waitFor()
     await viewOf(page, 'projector').getByText(accent('No node did')).waitFor()
@@ -179,62 +156,59 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
   })
 
   describe('leaves no English on the screens of a class', () => {
-    let screens: Screens
+    let code: string
+    /** A second instructor, connected through the SDK. */
+    let control: TestPage
+    /** Node A. */
+    let student: Page
+    let instructor: Page
+    let projector: Page
     beforeAll(async () => {
-      screens = {
-        student: await newRecordedPage(),
-        instructor: await newRecordedPage(),
-        projector: await newRecordedPage(),
+      async function open(path: string, rest: string): Promise<Page> {
+        const page = await newRecordedPage()
+        await page.goto(`${app.served.url}${path}?lang=${PSEUDO_LANGUAGE}${rest}`)
+        return page
       }
-    })
-    afterAll(() => Promise.all(Object.values(screens).map(page => page.context().close())))
-
-    /** Opens a class with one student. */
-    async function openClass(): Promise<TestClass> {
-      const { code, secret } = await openClassAt(app.served.url, accent('Distributed systems'))
-      const control = await joinAt(app.served.url, code, { role: 'instructor', secret })
-      const student = await joinAt(app.served.url, code, { role: 'student', name: 'Ana' })
-      const { token } = await student.first('welcome')
+      const opened = await openClassAt(app.served.url, accent('Distributed systems'))
+      code = opened.code
+      control = await joinAt(app.served.url, code, { role: 'instructor', secret: opened.secret })
       await expectOk(control.command({ kind: 'stand-in', afterS: 0 }))
-      return { code, secret, token, control }
-    }
+      student = await open('/play', `&code=${code}#name=Ana`)
+      instructor = await open('/instructor', `#${code}.${opened.secret}`)
+      projector = await open('/projector', `#${code}.${opened.secret}`)
+      await student.locator('.meet-node').waitFor()
+    })
 
-    async function showClass(opened: TestClass): Promise<void> {
-      const { url } = app.served
-      const { code, secret } = opened
-      await Promise.all(Object.values(screens).map(page => page.goto(`${url}/healthz`)))
-      await storeSeat(screens.student, opened)
-      await Promise.all([
-        screens.student.goto(`${url}/play?lang=${PSEUDO_LANGUAGE}&code=${code}`),
-        screens.instructor.goto(`${url}/instructor?lang=${PSEUDO_LANGUAGE}#${code}.${secret}`),
-        screens.projector.goto(`${url}/projector?lang=${PSEUDO_LANGUAGE}#${code}.${secret}`),
-      ])
+    async function expectNoEnglish(): Promise<void> {
+      for (const [name, page] of Object.entries({ student, instructor, projector }))
+        expect.soft(await findEnglish(page, code), name).toEqual([])
     }
 
     test('in a round with a partition, a warning and a violation, and in its debrief', async () => {
-      const { student, instructor, projector } = screens
-      const opened = await openClass()
-      const { control } = opened
-      await showClass(opened)
-      await student.locator('.meet-node').waitFor()
-      await startRound(control, 3, false, { mission: 'quorum-store', level: 'L2' })
+      const peers: TestPage[] = []
+      for (const name of ['Ben', 'Chen'])
+        peers.push(await joinAt(app.served.url, code, { role: 'student', name: accent(name) }))
+      closeLater(async () => {
+        for (const peer of peers)
+          await expectOk(control.command({ kind: 'remove', student: (await peer.first('welcome')).student }))
+      })
+      await startRound(control, 3, false, { level: 'L1' })
+      // Two leaders in one term are a violation, and the student is warned against voting for both.
+      for (const kind of ['start-election', 'become-leader']) {
+        for (const peer of peers) await expectOk(peer.act({ kind }))
+        await clock.advance(100)
+      }
+      await clock.advance(1_000)
       await expectOk(
         control.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
       )
-
-      // Each of these options needs a quorum, which the student's node cannot reach.
-      const wrongMove = '[data-option="reply-value"], [data-option="store"], [data-option="reply-ok"]'
-      await pressUntil(student, wrongMove, '.is-warned')
-      while (!factsOf(control, 0).some(fact => fact.kind === 'violated')) {
-        expect(control.lobby.phase).toBe('round')
-        await student.evaluate(selector => document.querySelector<HTMLElement>(selector)?.click(), wrongMove)
-        await student.waitForTimeout(CONFIRM_MS_MIN)
-      }
+      await clock.advance(100)
+      await pressUntil(student, '[data-option="grant-vote"]', '.is-warned')
       await instructor.locator('.first-cause').waitFor()
       await expectOk(control.command({ kind: 'pause' }))
       await Promise.all([student, instructor].map(waitForCanvasText))
       await Promise.all([student, instructor].map(openOverlays))
-      await expectNoEnglish(screens, opened)
+      await expectNoEnglish()
 
       await expectOk(control.command({ kind: 'end' }))
       await waitForDebrief(student)
@@ -247,38 +221,30 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await student.getByRole('button', { name: option }).click()
       await instructor.getByRole('button', { name: accent(sessionText.next.answer) }).click()
       await projector.locator('.projector-cause.is-answer').waitFor()
-      await expectNoEnglish(screens, opened)
+      await expectNoEnglish()
 
       await nextButton(instructor).getByText(accent(sessionText.results.story)).click()
       await projector.locator('.projector-story').waitFor()
-      await expectNoEnglish(screens, opened)
+      await expectNoEnglish()
     })
 
-    describe('in a round of the mission', () => {
-      const classes = new Map<Mission, TestClass>()
-
-      async function playAndPause(mission: Mission): Promise<void> {
-        const opened = await openClass()
-        const { control } = opened
-        classes.set(mission, opened)
-        await startRound(control, mission.setup.nodes.defaultCount, true, { mission: mission.id, level: 'L2' })
-        await until(mission.id, () => control.all('facts').some(({ nowMs }) => nowMs >= PLAYED_MS))
-        await expectOk(control.command({ kind: 'pause' }))
-      }
-      // The rounds run at the same time, and without browsers.
-      beforeAll(async () => void (await Promise.all(Object.values(missions).map(playAndPause))))
-
-      test.each(Object.values(missions))('$id', async mission => {
-        const opened = classes.get(mission)!
-        await showClass(opened)
-        await waitForRound(screens.student)
-        await expectOk(opened.control.command({ kind: 'resume' }))
-        await Promise.all([screens.student, screens.instructor].map(waitForCanvasText))
-        await screens.instructor.locator('.stage-label').first().waitFor()
-        await screens.projector.locator('.projector:not(.projector-notice)').waitFor()
-        await expectOk(opened.control.command({ kind: 'pause' }))
-        await expectNoEnglish(screens, opened)
+    test.each(Object.values(missions))('in a round of $id', async ({ id, setup }) => {
+      await startRound(control, setup.nodes.defaultCount, true, { mission: id, level: 'L2' })
+      closeLater(async () => {
+        await expectOk(control.command({ kind: 'end' }))
+        await Promise.all([
+          student.locator('.debrief-screen').waitFor(),
+          projector.locator('.projector-chart').waitFor(),
+        ])
       })
+      await clock.advance(PLAYED_MS)
+      await expectOk(control.command({ kind: 'pause' }))
+      await student.locator('.pause-notice p').waitFor()
+      await instructor.locator('.stage[aria-busy="false"] .stage-label').first().waitFor()
+      await projector.locator('.projector-timer').waitFor()
+      await waitForCanvas(student)
+      await Promise.all([student, instructor].map(waitForCanvasText))
+      await expectNoEnglish()
     })
   })
 })

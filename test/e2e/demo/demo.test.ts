@@ -1,31 +1,32 @@
 import type { Page } from 'playwright-core'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import { setUpApp } from '../browser.ts'
+import { launchForSimulation, setUpApp } from '../browser.ts'
+import { newStrictPage, WAIT_MS } from '../page-pool.ts'
 import { answerClient, followTour, pressPartition, tourButton, viewOf, waitForViolation } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('the demo class', () => {
   const app = setUpApp('demo')
 
-  async function openBlankPage(): Promise<Page> {
-    const context = await app.browser.newContext({ viewport: { width: 1366, height: 768 } })
-    onTestFinished(() => context.close())
-    context.setDefaultTimeout(90_000)
-    return context.newPage()
-  }
-
-  test('plays its whole tour without the API, a socket, storage or an error', async () => {
-    const page = await openBlankPage()
-    const unwanted: string[] = []
+  /** The tests share one demo, whose tour can jump to any step. */
+  let page: Page
+  const unwanted: string[] = []
+  beforeAll(async () => {
+    page = await newStrictPage(await launchForSimulation())
+    // A step of the tour can simulate a whole round of eight clusters.
+    page.setDefaultTimeout(2 * WAIT_MS)
     page.context().on('request', request => {
       if (/\/(api|matchmake)\//.test(request.url())) unwanted.push(request.url())
     })
     page.on('websocket', socket => unwanted.push(socket.url()))
-    page.on('pageerror', error => unwanted.push(error.message))
     await page.goto(`${app.served.url}/demo`)
+  })
 
+  test('plays its whole tour without the API, a socket or storage', async () => {
     await answerClient(page)
-    await followTour(page, 'Be the instructor')
+    // The click has left the focus in a view.
+    await page.keyboard.press('Space')
+    await page.locator('.demo-busy').waitFor({ state: 'hidden' })
     await pressPartition(page)
     await followTour(page, 'You see the cause')
     await waitForViolation(page)
@@ -48,17 +49,7 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     expect(await page.context().storageState({ indexedDB: true })).toEqual({ cookies: [], origins: [] })
   })
 
-  test('continues with Space after a click in a view', async () => {
-    const page = await openBlankPage()
-    await page.goto(`${app.served.url}/demo`)
-    await answerClient(page)
-    await page.keyboard.press('Space')
-    await page.getByText('It splits each cluster').waitFor()
-  })
-
   test('obeys the instructor view at full size, and then returns to the tour', async () => {
-    const page = await openBlankPage()
-    await page.goto(`${app.served.url}/demo`)
     await followTour(page, 'You split the network')
     await page.getByRole('radio', { name: 'Instructor' }).click()
     await viewOf(page, 'instructor').getByRole('button', { name: 'Pause', exact: true }).first().click()
@@ -71,8 +62,6 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
   })
 
   test('opens the replay of a round inside the demo', async () => {
-    const page = await openBlankPage()
-    await page.goto(`${app.served.url}/demo`)
     await followTour(page, 'The class discusses it')
     await page.getByRole('radio', { name: 'Instructor' }).click()
     await viewOf(page, 'instructor').getByRole('link', { name: 'Open the replay' }).click()

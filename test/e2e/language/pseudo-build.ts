@@ -55,7 +55,7 @@ function translateEntry(key: string, entry: unknown): unknown {
   return typeof entry === 'string' ? translateTokens(parse(entry)) : entry
 }
 
-/** Copies the sources to `folder`, adds the directory of the pseudo-language, and runs `npm run build` there. */
+/** Copies the sources to `folder`, adds the directory of the pseudo-language, and builds the pages there. */
 export async function buildWithPseudoLanguage(folder: string): Promise<void> {
   const sources = globSync(['*', '{client,server,shared}/**'], { cwd: REPO_ROOT, ignore: 'shared/i18n/generated' })
   for (const file of sources) cpSync(join(REPO_ROOT, file), join(folder, file))
@@ -68,5 +68,5 @@ export async function buildWithPseudoLanguage(folder: string): Promise<void> {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, JSON.stringify(JSON.parse(english, translateEntry)))
   }
-  await promisify(exec)('npm run build', { cwd: folder, env: programEnvironment() })
+  await promisify(exec)('npm run build:text && npm exec -- vite build', { cwd: folder, env: programEnvironment() })
 }
