@@ -18,7 +18,7 @@ import { watchContext } from './watch-pages.ts'
  * errors fail the test.
  */
 
-export { LAPTOP_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT, WAIT_MS } from './page-pool.ts'
+export { LAPTOP_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT, WAIT_MS } from './page-pool.ts'
 
 const FLAGS = [
   '--no-sandbox',
@@ -69,6 +69,14 @@ async function launchWith(executablePath: string, args: string[]): Promise<Brows
 /** Launches a dedicated browser, preferring the headless shell. The caller closes it. */
 export function launch(executablePath = defaultBrowserPath()): Promise<Browser> {
   return launchWith(executablePath, FLAGS)
+}
+
+/** Launches a browser with its optimising compilers, for a page that simulates a whole class. It is closed later. */
+export async function launchForSimulation(): Promise<Browser> {
+  const flags = SHORT_LIVED_FLAGS.filter(flag => !flag.startsWith('--js-flags'))
+  const browser = await launchWith(defaultBrowserPath(), [...FLAGS, ...flags])
+  closeLater(() => browser.close())
+  return browser
 }
 
 let sharedInstance: Promise<Browser> | null = null

@@ -1,66 +1,171 @@
+// Tours the student's screens on the solo page, from rounds that were simulated beforehand and are resumed paused.
+import type { Page } from 'playwright-core'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { clusterInfoOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
-import { LAPTOP_VIEWPORT, PHONE_VIEWPORT } from '../e2e/page-pool.ts'
-import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
-import { waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
+import { texts as soloText, textsIn as soloTextIn } from '#text/solo'
+import { PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT } from '../e2e/page-pool.ts'
+import { savedSoloRound } from '../e2e/student/resume-solo.ts'
+import { skipRecap, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
+import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
+import { LARGE_FONT_PHONE, SIDEWAYS_PHONE, STUDENT_SCREENS, unscrolled, UPRIGHT_PHONE } from './layout-problems.ts'
 import { playSoloRound, situationsBySecond } from './solo-rounds.ts'
 import type { TourContext } from './tour-context.ts'
 
-const SIZES = [LAPTOP_VIEWPORT, { width: 1024, height: 600 }, PHONE_VIEWPORT]
-/** Number of seeds to try, enough for the student to get every role. */
-const SEEDS = 40
-/** By these times the fault plan is active and, at L3, the metrics have data. */
-const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
-/** Enough for most debriefs to be about a mistake. */
-const MISTAKE_PERCENT = 2
+const ROUND_MS = 120_000
+/** A round and its debrief fit these without scrolling. */
+const ROOMY_SCREENS = [SHORT_VIEWPORT, TABLET_VIEWPORT, PHONE_VIEWPORT].map(unscrolled)
+// The pages of `tourMissions` have the size of the shortest screen, so these lists leave it out.
+const SMALL_SCREENS = STUDENT_SCREENS.filter(screen => screen !== SIDEWAYS_PHONE)
+const ROUND_SCREENS = SMALL_SCREENS.map(screen => (screen === UPRIGHT_PHONE ? unscrolled(screen) : screen))
+const NARROWEST = [LARGE_FONT_PHONE]
 
-type TourLevel = keyof typeof FROM_MS
+let restartCount = 0
 
-interface Moment {
-  recording: Recording
-  atMs: SimMs
-  /** Selects the decision card, or the sliders at L3. */
-  card: string
+/**
+ * Starts an open solo page anew, with another query and perhaps a saved round. It runs only the page's entry module
+ * again, because a reload would spend most of its time on the modules that all missions share.
+ */
+async function restartSolo(page: Page, start: { search: string; saved?: string }): Promise<void> {
+  await page.locator('#app > :not(.not-running)').first().waitFor()
+  await page.evaluate(({ search, saved }) => {
+    sessionStorage.clear()
+    if (saved !== undefined) sessionStorage.setItem('netsplit-practice', saved)
+    history.replaceState(null, '', search)
+  }, start)
+  // Vitest would rewrite an `import` in a function.
+  await page.evaluate(`import(document.querySelector('script[type=module]').src + '?${++restartCount}').then(() => {})`)
 }
 
-/** Tours the student's screen for each mission, role and level, at a moment that needs a decision, and the debrief. */
-export async function tourMissions({ visit, capture, wants }: TourContext): Promise<void> {
-  for (const mission of Object.values(missions))
-    for (const level of ['L1', 'L2', 'L3'] as const)
-      for (const role of mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles)) {
-        const name = `mission-${mission.id}-${level}${role === undefined ? '' : `-${role}`}`
-        if (!wants(`${name}-round`) && !wants(`${name}-debrief`)) continue
-        const { recording, atMs, card } = findMoment(mission, level, role)
-        const page = await visit('/solo')
-        await resumeSoloRound(page, mission, recording, atMs)
-        await page.locator(card).waitFor()
-        await waitForCanvas(page)
-        // A resumed round is paused. The notice that says so would cover a part of the board.
-        await page.locator('.pause-notice').evaluate(notice => notice.style.setProperty('display', 'none'))
-        await capture(`${name}-round`, page, true, SIZES)
-        await page.close()
-
-        const debrief = await visit('/solo')
-        await resumeSoloRound(debrief, mission, recording, recording.header.settings.durationMs)
-        await waitForDebrief(debrief)
-        await capture(`${name}-debrief`, debrief, true, SIZES)
-        await debrief.close()
-      }
+async function showRound(page: Page, mission: Mission, recording: Recording, atMs: number): Promise<void> {
+  await restartSolo(page, savedSoloRound(mission, recording, atMs))
+  await waitForCanvas(page)
+  // A resumed round is paused. The notice that says so would cover a part of the board.
+  await page.locator('.play-notices').evaluate(notices => notices.toggleAttribute('hidden'))
 }
 
-function findMoment(mission: Mission, level: TourLevel, role: string | undefined): Moment {
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    if (clusterInfoOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A'] !== role) continue
-    const { recording } = playSoloRound(mission, { seed, level, mistakePercent: level === 'L3' ? 0 : MISTAKE_PERCENT })
-    const sample = situationsBySecond(mission, recording).find(
-      ({ atMs, first }) => atMs >= FROM_MS[level] && (level === 'L3' || (first?.options.length ?? 0) > 1),
-    )
-    if (sample === undefined) continue
-    const card = sample.first === undefined ? '.policy' : `[data-card="${sample.first.key}"]`
-    return { recording, atMs: sample.atMs, card }
+/** Presses a button without the pointer, which a new screen ignores at first. */
+const activate = (page: Page, selector: string): Promise<void> => page.locator(selector).last().dispatchEvent('click')
+
+async function endRound(page: Page, label: string): Promise<void> {
+  await activate(page, '.play-menu > button')
+  await activate(page, `.play-menu-items button:has-text("${label}")`)
+  await waitForDebrief(page)
+}
+
+async function showBriefing(page: Page, { id }: Mission): Promise<void> {
+  await restartSolo(page, { search: `?mission=${id}&seed=7` })
+  await activate(page, '.solo .button-primary')
+  await page.locator('.solo-briefing').waitFor()
+}
+
+async function showPractice(page: Page): Promise<void> {
+  await activate(page, '.solo-briefing .button-primary')
+  await page.locator('.coach-remark').waitFor({ state: 'attached' })
+  await waitForCanvas(page)
+}
+
+/** Estimates the space that a situation needs on the card, in characters. */
+function lengthOf(situation: Situation | undefined): number {
+  if (situation === undefined) return 0
+  const { facts, rule, options } = situation
+  return [facts, rule, ...options.map(({ label, note = '' }) => (label + note).padEnd(20))].join('').length
+}
+
+/** Spanish has the longer texts, so it gets every small screen, the fullest card of a round, and all other steps. */
+async function tourInSpanish({ capture, captureLayout }: TourContext, page: Page, mission: Mission): Promise<void> {
+  const name = `mission-${mission.id}-es`
+  await showBriefing(page, mission)
+  await captureLayout(`${name}-briefing`, page, NARROWEST)
+  await showPractice(page)
+  await activate(page, '[data-ready] .decision-option')
+  // The right choice plays on until its effect shows.
+  await page.locator('.coach-paused').waitFor({ state: 'attached' })
+  await captureLayout(`${name}-practice`, page, SMALL_SCREENS)
+
+  const { recording } = playSoloRound(mission, { seed: 7, level: 'L1', durationMs: ROUND_MS, mistakePercent: 10 })
+  const fullest = situationsBySecond(mission, recording).reduce((a, b) =>
+    lengthOf(b.first) > lengthOf(a.first) ? b : a,
+  )
+  await showRound(page, mission, recording, fullest.atMs)
+  await capture(`${name}-round`, page, false, ROUND_SCREENS)
+  await endRound(page, soloTextIn('es').end)
+  await capture(`${name}-debrief`, page, false, SMALL_SCREENS)
+  for (let number = 2; (await page.locator('.debrief-screen').getAttribute('data-step')) !== 'closing'; number++) {
+    await activate(page, '.debrief-buttons .button')
+    await captureLayout(`${name}-debrief-${number}`, page, NARROWEST)
   }
-  throw new Error(`no round of ${mission.id} at ${level} has a decision for ${role ?? 'the student'}`)
+
+  const withSliders = playSoloRound(mission, { seed: 7, level: 'L3', durationMs: ROUND_MS, mistakePercent: 0 })
+  await showRound(page, mission, withSliders.recording, ROUND_MS / 2)
+  await captureLayout(`${name}-sliders`, page, NARROWEST)
+}
+
+/** English gets the shortest and the narrowest screen, and those on which nothing may scroll. */
+async function tourInEnglish({ captureLayout }: TourContext, page: Page, mission: Mission): Promise<void> {
+  const name = `mission-${mission.id}-en`
+  await showBriefing(page, mission)
+  await showPractice(page)
+  await captureLayout(`${name}-practice`, page, NARROWEST)
+  await showRound(page, mission, playSoloRound(mission, { seed: 1, durationMs: ROUND_MS }).recording, 50_000)
+  await captureLayout(`${name}-round`, page, [...NARROWEST, ...ROOMY_SCREENS])
+  await endRound(page, soloText.end)
+  await captureLayout(`${name}-debrief`, page, [...NARROWEST, ...ROOMY_SCREENS])
+}
+
+/** Tours the practice, the round and the debrief of every mission, in both languages. */
+export async function tourMissions(tour: TourContext): Promise<void> {
+  for (const [language, tourMission] of Object.entries({ es: tourInSpanish, en: tourInEnglish })) {
+    const page = await tour.visit(`/solo?lang=${language}`)
+    await page.setViewportSize(SIDEWAYS_PHONE)
+    for (const mission of Object.values(missions))
+      if (tour.wants(`mission-${mission.id}-${language}`)) await tourMission(tour, page, mission)
+    await page.goto(`${tour.url}/healthz`)
+  }
+}
+
+/** Tours what all missions share: the map, the briefing, the coach, the sliders, the recap, a retry and the closing. */
+export async function tourSolo({ url, visit, capture }: TourContext): Promise<void> {
+  const page = await visit('/solo')
+  async function stop(name: string, selector: string, screens = ROOMY_SCREENS): Promise<void> {
+    await page.locator(selector).first().waitFor()
+    await capture(`solo-${name}`, page, true, screens)
+  }
+  await page.locator('.solo-selected').waitFor()
+  await capture('solo-map', page)
+  const mission = missions['quorum-store']!
+  await showBriefing(page, mission)
+  await stop('briefing', '.solo-briefing', [])
+  await showPractice(page)
+  await activate(page, '[data-ready] [data-option="reply-value"]')
+  await stop('wrong-pick', '.is-crossed', [])
+  await showRound(
+    page,
+    mission,
+    playSoloRound(mission, { seed: 1, level: 'L3', durationMs: ROUND_MS }).recording,
+    60_000,
+  )
+  await stop('sliders', '.policy', [unscrolled(SHORT_VIEWPORT)])
+
+  const election = missions['election']!
+  const strategy = answerCarelessly(40)
+  const careless = playDecisionCards(election, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, strategy })
+  await restartSolo(page, savedSoloRound(election, careless, 180_000))
+  await stop('recap', '.recap-caption time')
+
+  const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })
+  await restartSolo(page, savedSoloRound(mission, recording, ROUND_MS))
+  await skipRecap(page)
+  await stop('retry-offer', '.debrief-offer')
+  await activate(page, '.debrief-buttons > :first-child')
+  await stop('retry', '.retry[data-phase="choose"]', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
+  await page.getByRole('button', { name: 'Back to the debrief' }).click()
+  while ((await page.locator('.debrief-closing').count()) === 0) await activate(page, '.debrief-buttons .button')
+  await activate(page, '.debrief-exam button')
+  await stop('closing', '.debrief-reason:not(:empty)')
+
+  await page.goto(`${url}/solo?lang=es`)
+  await page.locator('.solo-selected').waitFor()
+  await capture('solo-map-played-es', page)
 }

@@ -3,20 +3,14 @@ import { mockTermApi, MOODLE_LIST, TERM_PATH } from './long-term.ts'
 
 /** The gradebook part of the screenshot tour, including its exports. */
 export async function tourTerm({ url, capture, visit }: TourContext): Promise<void> {
-  const page = await visit('/privacy')
+  const page = await visit('/healthz')
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
   await mockTermApi(page, 4)
   await page.goto(url + TERM_PATH)
   await page.locator('.term-round a').first().waitFor()
-  await capture('term', page, true)
-  await press('Points')
-  await capture('term-points', page)
-  await page.keyboard.press('Escape')
-  await press('CSV')
-  await capture('term-csv', page)
-  await page.keyboard.press('Escape')
+  // The small screens and the dialogs follow in Spanish, which has the longer texts.
+  await capture('term', page, true, [])
   await press('Gradebook')
-  await capture('term-gradebook', page)
   await page
     .getByLabel('Choose the list')
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(MOODLE_LIST) })

@@ -73,19 +73,6 @@ export async function chooseSingleRound(page: Page, missionId: string, faultSour
   await hideAdvanced(page)
 }
 
-/** Goes to the class home from a briefing, a debrief, or the lobby of a class that has played. */
-export async function showClassHome(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Class home' }).click()
-  await page.locator('.past-lessons').waitFor()
-}
-
-/** Opens the menu with the actions on the whole class, such as Share: in the lobby, or else on the class home. */
-export async function showClassActions(page: Page): Promise<void> {
-  await page.locator('.instructor-lobby, .between-rounds, .class-home').waitFor()
-  if (await page.locator('.between-rounds').isVisible()) await showClassHome(page)
-  await page.locator('.topbar .menu > button').click()
-}
-
 /** Opens the dialog with the session plans, outside a round. */
 export async function openSessionPlans(page: Page): Promise<void> {
   const drawer = await showAdvanced(page)

@@ -1,18 +1,12 @@
 import { basename } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import type { Page } from 'playwright-core'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import { forEachOverlay, LARGE_FONT_LAPTOP, NARROW_PHONE, ZOOMED_LAPTOP } from '../../shots/layout-problems.ts'
-import { runTour } from '../../shots/tour.ts'
-import type { TourPart, TourStop } from '../../shots/tour.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import type { TourContext } from '../../shots/tour-context.ts'
+import { createTour, PAGE_PARTS } from '../../shots/tour.ts'
 import { readFiles } from '../../tidy/sources.ts'
 import { setUpApp } from '../browser.ts'
-import { expectGoodLayout } from './steps.ts'
-
-/** The parts of the tour that do not race a running round. */
-const PARTS: TourPart[] = ['idle', 'dialogs', 'aside', 'cards', 'course', 'sheets', 'term', 'grades', 'homework']
-const SCREENS = [NARROW_PHONE, ZOOMED_LAPTOP, LARGE_FONT_LAPTOP]
-/** The check cannot run without scripts, and paper has one size. */
-const SKIPPED_STOPS = new Set(['no-script', 'report-paper'])
 
 /** Lists the pages and the dialogs in the source. `demo-view` only loads other pages into the demo's frames. */
 const listPagesAndDialogs = (): string[] => [
@@ -26,29 +20,27 @@ const listPagesAndDialogs = (): string[] => [
   ),
 ]
 
-describe.skipIf(isMissing('chromium'))('the layout of the pages', () => {
-  const app = setUpApp('page-layout', () => ({ newSeed: () => 1 }))
+describe.skipIf(isMissing('chromium'))('the tour', { timeout: 900_000 }, () => {
+  const clock = new TestClock()
+  const app = setUpApp('page-layout', () => ({ clock, newSeed: () => 1 }))
   const unchecked = new Set(listPagesAndDialogs())
-  const seenOpeners = new Set<string>()
+  let tour: TourContext
+  beforeAll(() => {
+    tour = createTour({ browser: app.browser, url: app.served.url, clock, onView })
+  })
 
-  async function check({ name, page, sizes = SCREENS }: TourStop): Promise<void> {
-    await expectGoodLayout(name, page, sizes)
+  async function onView(name: string, page: Page, problems: string[]): Promise<void> {
+    expect.soft(problems, name).toEqual([])
     unchecked.delete(`page ${/\w+/.exec(new URL(page.url()).pathname)?.[0] ?? 'index'}`)
-    for (const dialog of await page.locator('dialog[open]').all())
-      unchecked.delete(`dialog ${await dialog.getAttribute('data-dialog')}`)
+    const dialogs = await page.evaluate(() =>
+      Array.from(document.querySelectorAll('dialog[open]'), dialog => dialog.getAttribute('data-dialog')),
+    )
+    for (const dialog of dialogs) unchecked.delete(`dialog ${dialog}`)
   }
 
-  async function checkWithOverlays(stop: TourStop): Promise<void> {
-    if (SKIPPED_STOPS.has(stop.name)) return
-    await check(stop)
-    await forEachOverlay(stop.page, seenOpeners, label => check({ ...stop, name: `${stop.name} > ${label}` }))
-  }
+  test.each(Object.entries(PAGE_PARTS))('finds the screens readable and accessible: %s', (_, part) => part(tour))
 
-  test.each(PARTS)('is readable when narrow, zoomed and with a large font: %s', part =>
-    runTour(app.browser, app.served.url, checkWithOverlays, '', [part]),
-  )
-
-  test('was checked in every page and dialog by the tests above', () => {
+  test('has shown every page and dialog in the tests above', () => {
     expect([...unchecked], 'give its button `opensDialog`, or add a stop to the tour').toEqual([])
   })
 })

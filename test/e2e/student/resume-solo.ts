@@ -4,8 +4,6 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { playSoloRound } from '../../shots/solo-rounds.ts'
-import { resumeRound } from './steps.ts'
 
 /** Returns the query string of a solo round, and what its tab would have saved at `untilMs`. */
 export function savedSoloRound(mission: Mission, { header, entries }: Recording, untilMs: SimMs, hidden = false) {
@@ -36,10 +34,4 @@ export async function resumeSoloRound(page: Page, ...round: Parameters<typeof sa
   const { search, saved } = savedSoloRound(...round)
   await page.evaluate(item => sessionStorage.setItem('netsplit-practice', item), saved)
   await page.goto(new URL(`/solo${search}`, page.url()).href)
-}
-
-/** Starts a solo round without a stage, which has the mission's default fault plan. The page must be on the server. */
-export async function startRoundWithDefaultPlan(page: Page, ...round: Parameters<typeof playSoloRound>): Promise<void> {
-  await resumeSoloRound(page, round[0], playSoloRound(...round).recording, 1)
-  await resumeRound(page)
 }
