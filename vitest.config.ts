@@ -28,6 +28,11 @@ const unit = without(tests, journeys, integration, server)
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
 const withSlowTests = (files: string[]): string[] =>
   containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
+/** The longest files. They start first, so that no worker is left to finish one alone. */
+const heavy = find(
+  'test/attack/*.test.ts',
+  'test/e2e/{demo/demo,layout/missions,layout/pages,pseudo-language,term/term}.test.ts',
+)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(server, /\bresetModules\b/)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
@@ -102,7 +107,8 @@ function configFor(mode: string): TestUserConfig {
       ...sharedWorkers,
       ...reporters(maySkipInTier),
       projects: [
-        project('integration', integration),
+        project('heavy', heavy),
+        project('integration', without(integration, heavy)),
         project('slow', withSlowTests([...unit, ...server, ...journeys]), { tagsFilter: ['slow'] }),
       ],
     }

@@ -61,7 +61,7 @@ function readCatalogueWords(): Set<string> {
 }
 
 /** Returns what is wrong with a text on a screen, or null. */
-export function findTextProblem(text: string): string | null {
+function findTextProblem(text: string): string | null {
   if (text.startsWith('Error banner')) return text
   // A random token may contain "NaN".
   if (/undefined|(?<![\w-])-?NaN(?![\w-]{4})|\[object /.test(text)) return `Unformatted value: ${text}`

@@ -52,7 +52,7 @@ export const fakeNames: Attack = {
     let rejected = 0
     for (const staysConnected of [false, true]) {
       // Stored names cannot be evicted, so they leave room for the real students.
-const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - STUDENTS, measured: 0 })
+      const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - STUDENTS, measured: 0 })
       const { code, secret } = await storeClass(folder, storedCount)
       const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
