@@ -32,7 +32,10 @@ export const sampleMissions = (...ids: string[]): Mission[] =>
 
 /** Declares tests for every mission, each in the tier that plays it. */
 export function describeEachMission(declare: (mission: Mission) => void): void {
-  for (const mission of Object.values(missions)) describe(mission.id, tierOf(mission), () => declare(mission))
+  for (const mission of Object.values(missions))
+    describe(mission.id, tierOf(mission), () => {
+      declare(mission)
+    })
 }
 
 /** A value that a check uses for every mission, and the missions that need another one. */

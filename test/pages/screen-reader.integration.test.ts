@@ -8,7 +8,9 @@ import { setUpSite } from './harness/site.ts'
 import type { Tab } from './harness/tab.ts'
 import { openClass } from './instructor/steps.ts'
 
-/** Calls `tick` until the element at `selector` has shown `count` texts. Returns what the live regions held meanwhile. */
+/**
+ * Calls `tick` until the element at `selector` has shown `count` texts. Returns what the live regions held meanwhile.
+ */
 async function listen(tab: Tab, selector: string, count: number, tick: () => Promise<void>): Promise<string[]> {
   const seen = new Set<string | undefined>()
   const heard = new Set<string>()

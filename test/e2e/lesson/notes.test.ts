@@ -1,4 +1,3 @@
-import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
 import { courseEntries } from '#shared/missions/registry.ts'

@@ -1,5 +1,6 @@
 // A random user on pages that stay open. Random presses rarely change the mission, so the test does that itself. The
-// seed fixes the order of the missions and the user's draws, but not the pages' timing: reduce a failure from its trace.
+// seed fixes the order of the missions and the user's draws, but not the pages' timing: reduce a failure from its
+// trace.
 import { describe, expect, onTestFailed, test } from 'vitest'
 import { deriveKeys } from '#server/infra/secrets.ts'
 import { createRandom } from '#shared/analysis/paced-student.ts'

@@ -1,5 +1,5 @@
-// What only a browser shows of a student's screens in a class: layout, focus, and a frozen tab. Their logic is tested in
-// test/pages/student.
+// What only a browser shows of a student's screens in a class: layout, focus, and a frozen tab. Their logic is tested
+// in test/pages/student.
 
 import { describe, expect, test, vi } from 'vitest'
 import type { Page } from 'playwright-core'

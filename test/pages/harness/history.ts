@@ -29,7 +29,9 @@ export class SessionHistory {
     })
     Object.defineProperty(this.location, 'hash', {
       get: () => new URL(this.location.href).hash,
-      set: (hash: string) => this.location.assign(hash.replace(/^#?/, '#')),
+      set: (hash: string) => {
+        this.location.assign(hash.replace(/^#?/, '#'))
+      },
     })
   }
 

@@ -1,5 +1,5 @@
-// Browser tabs without a browser. A tab runs a real page in happy-dom, and offers the queries of Testing Library and the
-// input of user-event. It loads no style sheets and draws no canvas.
+// Browser tabs without a browser. A tab runs a real page in happy-dom, and offers the queries of Testing Library and
+// the input of user-event. It loads no style sheets and draws no canvas.
 
 import { configure, queries, waitFor } from '@testing-library/dom'
 import type { BoundFunctions, ByRoleMatcher } from '@testing-library/dom'
@@ -101,7 +101,7 @@ export class Tab extends WithQueries {
     this.profile = profile
     this.opener = opener
     this.history = new SessionHistory(`${profile.origin}/blank`, {
-      load: () => (this.#loading = this.#loading.then(() => this.#load()).catch(error => this.reportError(error))),
+      load: () => void (this.#loading = this.#loading.then(() => this.#load()).catch(error => this.reportError(error))),
       onHashChange: urls => this.dispatchLater('hashchange', urls),
     })
     for (const name of Object.keys(queries)) {

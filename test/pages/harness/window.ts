@@ -8,9 +8,34 @@ import { HTMLElement as HappyElement, Window as HappyWindow } from 'happy-dom'
 import { WebSocket } from 'ws'
 import { checkScreenText, watchScreen } from '../../screen-problems.ts'
 import { runProgram } from './bundle.ts'
-import type { Tab } from './tab.ts'
+import type { SessionHistory } from './history.ts'
 
 export type PageWindow = Window & typeof globalThis
+
+/** The parts of a `Tab` and its `Profile` that a page uses. */
+interface HostTab {
+  profile: {
+    id: number
+    isOffline: boolean
+    localStorage: Storage
+    tabs: readonly HostTab[]
+    viewport: { width: number; height: number }
+    device: { prefersReducedMotion: string }
+    intercept?: ((request: Request) => Response | undefined | Promise<Response | undefined>) | undefined
+    newTab(opener: HostTab): HostTab
+  }
+  opener: { window: PageWindow } | undefined
+  url: URL
+  history: SessionHistory
+  sessionStorage: Storage
+  downloads: File[]
+  printouts: string[]
+  isClockHeld: boolean
+  text(): string
+  close(): void
+  reportError(error: unknown): void
+  dispatchLater(type: string, fields: object): void
+}
 
 export interface LoadedPage {
   window: PageWindow
@@ -36,7 +61,7 @@ Object.defineProperties(HappyElement.prototype, { clientWidth: { value: 900 }, c
 /** The requests of a page that has been unloaded never settle, so that its code stops. */
 const never = new Promise<never>(() => {})
 
-function createNetwork(tab: Tab, unloaded: AbortSignal) {
+function createNetwork(tab: HostTab, unloaded: AbortSignal) {
   const sockets: WebSocket[] = []
   const disconnect = (): void => sockets.splice(0).forEach(socket => socket.terminate())
   const globals = {
@@ -104,7 +129,7 @@ function createWorkerClass(globals: object, run: (scope: object) => void, unload
 }
 
 /** Returns the profile's local storage as one tab sees it: its changes raise an event in the other tabs. */
-function localStorageOf(tab: Tab): Storage {
+function localStorageOf(tab: HostTab): Storage {
   const { localStorage, tabs } = tab.profile
   const write = (key: string, newValue: string | null = null): void => {
     if (localStorage.getItem(key) === newValue) return
@@ -139,7 +164,7 @@ const watchWindow = compileFunction(
 )
 
 /** Parses the server's `html` into a new window of `tab`. */
-export function loadPage(tab: Tab, html: string): LoadedPage {
+export function loadPage(tab: HostTab, html: string): LoadedPage {
   const happyWindow = new HappyWindow({
     url: tab.url.href,
     ...tab.profile.viewport,

@@ -41,7 +41,7 @@ describe('the report page', () => {
     recordings = encodeClassRecordings()
     heron = reportOn('heron')
   })
-  const formatMs = (value: number | null = null): string => formatMetricValue({ value, unit: 'ms' })
+  const formatMs = (value: number | null = null) => formatMetricValue({ value, unit: 'ms' })
 
   async function openReport(viewer: RecordingViewer | null, served = recordings): Promise<Tab> {
     const profile = site.newProfile()

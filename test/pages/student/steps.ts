@@ -22,7 +22,9 @@ export const waitForBoard = (tab: Tab, text: string | RegExp) => tab.find(BOARD_
 /** Returns the key of the situation on the decision card. */
 export const cardKeyOf = (tab: Tab): string => tab.all('.decision-card')[0]?.dataset['card'] ?? ''
 
-/** Goes once through the queue, until a card whose key starts with `cardKey` has the option. Returns whether one has. */
+/**
+ * Goes once through the queue, until a card whose key starts with `cardKey` has the option. Returns whether one has.
+ */
 export async function showOption(tab: Tab, id: string, cardKey = ''): Promise<boolean> {
   for (let left = Number(tab.texts('.queue-stack b')[0] ?? 0); ; left--) {
     if (cardKeyOf(tab).startsWith(cardKey) && tab.all(optionSelector(id)).length > 0) return true

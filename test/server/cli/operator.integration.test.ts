@@ -64,7 +64,9 @@ async function serve(place: Place) {
   return server
 }
 
-/** Saves the start of a process. A test that reads the files needs one: closing a file drops the process's locks on it. */
+/**
+ * Saves the start of a process. A test that reads the files needs one: closing a file drops the process's locks on it.
+ */
 async function serveInProcess({ NETSPLIT_DATA: folder, DATABASE_URL }: Place) {
   const server = await startTestServer({ folder, databaseUrl: DATABASE_URL || undefined })
   closeLater(() => server.stop())

@@ -8,7 +8,9 @@ import { closeLater, temporaryFolder } from '../../cleanup.ts'
 /** The Node option that gives a server's rounds the same seeds in every run. */
 export const FIXED_SEEDS = `--import=${new URL('./fixed-seeds.js', import.meta.url).href}`
 
-/** Settings that halve the timeouts of a server, and Colyseus's health check. A busy machine would exceed shorter ones. */
+/**
+ * Settings that halve the timeouts of a server, and Colyseus's health check. A busy machine would exceed shorter ones.
+ */
 export const HALVED_TIMEOUTS = { TIMEOUT_SCALE: '0.5', COLYSEUS_PRESENCE_SHORT_TIMEOUT: '1000' }
 
 export interface ServerProcess {

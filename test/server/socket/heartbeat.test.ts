@@ -52,7 +52,7 @@ test('staggers pings, and terminates only a connection that never responds', asy
   )
   while (Date.now() < DEAD_AFTER_MS) {
     // A connection may miss one ping.
-    if (Date.now() < 2 * PING_MS) expect(unresponsive.socket.readyState).toBe(WebSocket.OPEN)
+    expect(Date.now() >= 2 * PING_MS || unresponsive.socket.readyState === WebSocket.OPEN).toBe(true)
     vi.advanceTimersByTime(Math.min(PING_MS / 4, DEAD_AFTER_MS - Date.now()))
     await Promise.all([unresponsive, ...connections].map(({ flush }) => flush()))
   }

@@ -12,7 +12,9 @@ import { factOf } from './facts.ts'
 import { createTinyMission, requestOf, selfOf } from './tiny-mission.ts'
 import type { TinySelf } from './tiny-mission.ts'
 
-/** A scored round of the tiny mission. The test takes the place of the simulation: it sets the state and emits facts. */
+/**
+ * A scored round of the tiny mission. The test takes the place of the simulation: it sets the state and emits facts.
+ */
 export class TinyRound {
   readonly mission = createTinyMission()
   readonly self = selfOf()

@@ -52,7 +52,12 @@ test('a halt releases held messages in their order, and visits each only a few t
       },
     })
   let list = countReads(sim.world.heldMessages)
-  Object.defineProperty(sim.world, 'heldMessages', { get: () => list, set: value => (list = countReads(value)) })
+  Object.defineProperty(sim.world, 'heldMessages', {
+    get: () => list,
+    set(value) {
+      list = countReads(value)
+    },
+  })
   sim.submit({ kind: 'halt', atMs: UNTIL_MS })
   expect(facts.flatMap(fact => (fact.kind === 'released' ? [packetId(fact)] : []))).toEqual(held)
   expect(list).toEqual([])

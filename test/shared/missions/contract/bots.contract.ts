@@ -35,7 +35,7 @@ export function expectSafeAndLive(mission: Mission, play: (seed: Seed) => RoundO
   for (const seed of seedsUpTo(RANDOM_FAULT_ROUNDS)) {
     const { plan, violations, metrics } = play(seed)
     if (violations.length > 0)
-      expect.fail(
+      throw new Error(
         `${violations.map(violation => formatViolation(id, violation)).join('\n')}\nRepeat: ${reproCommand(id, plan)}`,
       )
     for (const [name, samples] of values) samples.push({ seed, value: metrics[name] ?? Infinity })

@@ -32,5 +32,7 @@ export function describeContract(id: string): void {
   const mission = missionOf(id)
   const rounds = createRoundSet(mission)
   for (const [name, declare] of Object.entries(CONTRACTS))
-    describe(`${id}: ${name}`, tierOf(mission), () => declare(mission, rounds))
+    describe(`${id}: ${name}`, tierOf(mission), () => {
+      declare(mission, rounds)
+    })
 }

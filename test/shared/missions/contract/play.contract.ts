@@ -182,5 +182,7 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
 
 /** Declares the tests of a mission's boards, cards and explanations, in every language. */
 export function playContract({ id }: Mission, rounds: RoundSet): void {
-  describe.each(Object.entries(missionsIn))('in %s', (_language, missions) => declareScreenTests(missions[id]!, rounds))
+  describe.each(Object.entries(missionsIn))('in %s', (_language, missions) => {
+    declareScreenTests(missions[id]!, rounds)
+  })
 }
