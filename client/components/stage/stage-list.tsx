@@ -27,7 +27,7 @@ function describeNode(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
     node.own ? texts.stage.own({ node: node.id }) : node.id,
-    node.shape === 'square' ? texts.stage.bot : null,
+    node.shape === 'square' && !node.labelLines.includes(texts.stage.bot) ? texts.stage.bot : null,
     state,
     node.badge,
     node.isLeader ? texts.stage.leads : null,
