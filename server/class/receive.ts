@@ -77,11 +77,9 @@ export async function handleMessage(
       if (who.role === 'instructor') session.round?.subscribeInstructor(page)
       else session.seats.sendSnapshot(who.id)
       return
-    case 'act': {
-      const { seq, action } = message.body
+    case 'act':
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () => submitAction(session, who.id, seq, action))
-    }
+      return replyWith(page, message.body.seq, () => submitAction(session, who.id, message.body))
     case 'play': {
       const { seq } = message.body
       assert(who.role === 'student', UNCHECKED)
@@ -152,8 +150,7 @@ async function changeTable(session: ReceiveContext, id: string, number: number |
 async function submitAction(
   session: ReceiveContext,
   id: string,
-  seq: number,
-  action: Extract<BrowserMessage, { type: 'act' }>['body']['action'],
+  { seq, round, action }: Extract<BrowserMessage, { type: 'act' }>['body'],
 ): Promise<ServerError | Rejection | null> {
   session.idle.recordAction(id)
   session.seats.returnToStudent(id)
@@ -164,6 +161,7 @@ async function submitAction(
   if (session.roundLoader.refusal !== null) return session.roundLoader.refusal
   const place = seatOf(session.record, id)
   if (session.round === null || session.record.phase !== 'round' || place === null) return { code: 'no-round' }
+  if (round !== undefined && round !== session.round.number) return { code: 'round-over' }
   const isWaitingForSliders = isSliderChallenge(session.record.setup) && session.round.elapsedMs === 0
   if (!session.round.running && !isWaitingForSliders) return { code: 'round-paused' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })

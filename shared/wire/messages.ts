@@ -55,8 +55,11 @@ export type JoinOptions =
   | { role: 'instructor'; secret: string; device?: string }
 
 export interface MessagesToServer {
-  /** A student's action on their own node. It refers to messages and requests by the node's local numbers. */
-  act: { seq: number; action: { kind: string; [field: string]: Json | undefined } }
+  /**
+   * A student's action on their own node. It refers to messages and requests by the node's local numbers. With `round`,
+   * it is refused in any other round: a page resends its unanswered actions, however long it was disconnected.
+   */
+  act: { seq: number; round?: number | undefined; action: { kind: string; [field: string]: Json | undefined } }
   /**
    * A student's answer to the open question or, if `question` is null, their prediction about their own crash. A later
    * answer replaces an earlier one. `confidence` is in percent, or null if the student chose none.

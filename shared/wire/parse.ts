@@ -181,7 +181,7 @@ const messageSchemas = {
     time: z.enum(SURVEY_TIMES),
     choices: z.array(z.int().min(0).max(SURVEY_SIZE_MAX)).max(SURVEY_SIZE_MAX),
   }),
-  act: z.strictObject({ seq, action }),
+  act: z.strictObject({ seq, round: z.int().min(0).optional(), action }),
   play: z.strictObject({ seq }),
   table: z.strictObject({ seq, table: z.int().min(1).max(TABLE_NUMBER_MAX).nullable() }),
   watch: z.strictObject({ cluster }),

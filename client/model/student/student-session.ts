@@ -154,7 +154,11 @@ export function createStudentSession({
     // A debounced slider must not act in the next round.
     const isLive = (): boolean => link.state.value === 'live' && student.round.peek() === round
     const warn = (text: string): void => round.notify(text, 'warning')
-    const actions = createActionQueue({ isLive, warn, act: action => link.request('act', { action }) })
+    const actions = createActionQueue({
+      isLive,
+      warn,
+      act: action => link.request('act', { round: round.number, action }),
+    })
     // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
     const onActivity = (): void => void link.request('play', {})
     return {

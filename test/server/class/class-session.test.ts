@@ -320,3 +320,10 @@ describe('a class that stops', () => {
     expect([instructor.closed, ada.closed]).toEqual([CLOSE_CODES.ended, CLOSE_CODES.ended])
   })
 })
+
+test('refuses an action that was meant for the previous round', async () => {
+  const { ada, request, run } = await openSmallClass('debrief')
+  await run({ kind: 'brief' }, { kind: 'start', chaos: false })
+  const actIn = (round: number) => request(ada, { type: 'act', body: { seq: round, round, action: ACTION } })
+  expect([await actIn(1), await actIn(2)]).toEqual(['round-over', null])
+})
