@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import papaparse from 'papaparse'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -22,7 +23,7 @@ import { expectOk, openClassAt, startTestServer, until } from '../../server/harn
 import { TestClock } from '../../server/harness/clock.ts'
 import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
 import type { MessyClass } from '../../server/harness/messy-class.ts'
-import { launch, visit } from '../browser.ts'
+import { launchForSimulation, visit } from '../browser.ts'
 import { nextButton, pressSpaceFor } from '../instructor/steps.ts'
 import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
 
@@ -49,7 +50,7 @@ function watchRequests(page: Page): () => number {
   const has = (payload: string | Buffer, type: RegExp): number =>
     Number(type.test(payload.toString('latin1').slice(2, 6)))
   page.on('websocket', socket => {
-    socket.on('framesent', ({ payload }) => (count += has(payload, /^(act|play)/)))
+    socket.on('framesent', ({ payload }) => (count += has(payload, /^(act|play|bet|answ)/)))
     socket.on('framereceived', ({ payload }) => (count -= has(payload, /^n?ack/)))
   })
   return () => count
@@ -69,8 +70,8 @@ async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): P
   const text = `Your turn at ${clock.now()}`
   await expectOk(scripted.instructor.command({ kind: 'message', student: null, text }))
   await ana.getByText(text).first().waitFor({ state: 'attached' })
-  await ana.waitForFunction(
-    async () => {
+  const tryToAnswer = () =>
+    ana.evaluate(async () => {
       const find = (selector: string) => document.querySelector<HTMLElement>(`.decision-card ${selector}:enabled`)
       const option = find('[data-option="paid"]') ?? find('[data-option]')
       if (option === null) return true
@@ -78,10 +79,8 @@ async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): P
       option.click()
       await Promise.resolve()
       return !option.classList.contains('is-warned')
-    },
-    null,
-    { polling: 100 },
-  )
+    })
+  await expect.poll(tryToAnswer, { interval: CONFIRM_MS_MIN }).toBe(true)
   await until('the replies to Ana', () => countUnanswered() === 0)
 }
 
@@ -182,16 +181,14 @@ describe.skipIf(isMissing('headless'))('a messy class', () => {
     const folder = temporaryFolder()
     let server = await startTestServer({ clock, folder })
     closeLater(() => server.stop())
-    // The shared browser does not optimise code, which suits only pages that live for seconds.
-    const browser = await launch()
-    closeLater(() => browser.close())
+    const browser = await launchForSimulation()
     const { url, running } = server
     const opened = await openClassAt(url)
     const ana = await visit(browser, 'about:blank')
     const countUnanswered = watchRequests(ana)
-    await ana.goto(`${url}/play?renderer=canvas&code=${opened.code}#name=Ana`)
+    await ana.goto(`${url}/play?code=${opened.code}#name=Ana`)
     await ana.getByText('meet your node').waitFor()
-    const instructor = await visit(browser, `${url}/instructor?renderer=canvas#${opened.code}.${opened.secret}`)
+    const instructor = await visit(browser, `${url}/instructor#${opened.code}.${opened.secret}`)
     const projector = await visit(browser, `${url}/projector#${opened.code}.${opened.secret}`)
     const scripted = await joinMessyClass(url, opened, clock, SCRIPTED_STUDENTS)
     const term = { clock, scripted, instructor, projector, ana, countUnanswered }
