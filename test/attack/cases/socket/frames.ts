@@ -23,7 +23,8 @@ export const frames: Attack = {
   isHeavy: true,
   async run({ startServer, frames: frameCount }) {
     // Rate-limited frames are never parsed, so they would test nothing.
-    const victim = await startServer({ hasRateLimits: false })
+    // With its compile cache, Node loads its type stripper (10 MB) at the first miss, which would look like a leak.
+    const victim = await startServer({ hasRateLimits: false, settings: { NODE_DISABLE_COMPILE_CACHE: '1' } })
     const endMs = performance.now() + TIME_MS_MAX
     const framesPerClass = Math.ceil(frameCount / CLASSES)
     const heaps: number[] = []
