@@ -22,9 +22,10 @@ interface HostTab {
     viewport: { width: number; height: number }
     device: { prefersReducedMotion: string }
     intercept?: ((request: Request) => Response | undefined | Promise<Response | undefined>) | undefined
-    newTab(opener: HostTab): HostTab
+    newTab(opener: HostTab['opener']): HostTab
   }
   opener: { window: PageWindow } | undefined
+  window: PageWindow
   url: URL
   history: SessionHistory
   sessionStorage: Storage
