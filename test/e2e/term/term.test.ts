@@ -84,6 +84,16 @@ async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): P
   await until('the replies to Ana', () => countUnanswered() === 0)
 }
 
+/** Lets Ana go on answering blindly, for up to three minutes of the round, until a client complains to her. */
+async function playUntilComplaint(term: Term): Promise<void> {
+  const complaint = term.ana.locator('.complaint.has-room')
+  for (let elapsedMs = 0; elapsedMs < 180_000 && (await complaint.count()) === 0; elapsedMs += 5_000) {
+    await answerBlindly(term)
+    await term.clock.advance(5_000)
+  }
+  await complaint.waitFor({ state: 'attached' })
+}
+
 /** Plays the guided round of the running lesson. */
 async function playRound(term: Term, entry: CourseEntry): Promise<void> {
   const { clock, scripted, instructor, projector, ana } = term
@@ -103,7 +113,7 @@ async function playRound(term: Term, entry: CourseEntry): Promise<void> {
     await answerBlindly(term)
     await clock.advance(LOOK_INTERVAL_MS)
   }
-  if (entry.id === 'exactly-once') await ana.locator('.complaint.has-room').waitFor({ state: 'attached' })
+  if (entry.id === 'exactly-once') await playUntilComplaint(term)
   await expectOk(control.command({ kind: 'end' }))
   await clock.advance(1_000)
 }
