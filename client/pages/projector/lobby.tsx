@@ -28,7 +28,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
           <p>
             <Emphasis text={texts.open({ hostname: stripProtocol(getPublicUrl()) })} />
           </p>
-          <h1 class="projector-code-letters" aria-label={[...view.code].join(' ')}>
+          <h1 class="projector-code-letters mono" aria-label={[...view.code].join(' ')}>
             {formatClassCode(view.code)}
           </h1>
           <AddressNotice use="class" />

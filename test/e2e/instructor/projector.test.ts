@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
+import { PAGE_SCREENS } from '../../shots/layout-problems.ts'
 import { expectLayoutFits, setUpApp } from '../browser.ts'
 import { walkHall } from './scripted-hall.ts'
 
@@ -27,6 +28,14 @@ describe.skipIf(isMissing('chromium'))('the projector view', () => {
       expect(notes).toContain('safe by luck')
       expect(notes).toContain('students away')
     }
+  })
+
+  test('fits the widest class code beside the QR code', async () => {
+    const { opened, instructor } = await createTestClass(app.served.url, 2)
+    const { links } = await instructor.first('instructorWelcome')
+    const page = await app.visit(`/projector#${opened.code}.${links?.projector}`)
+    await page.locator('.projector-code-letters').evaluate(code => void (code.firstChild!.nodeValue = 'WWW MMM'))
+    await expectLayoutFits(page, [{ width: 1024, height: 768 }, ...PAGE_SCREENS.slice(0, 1)], false)
   })
 
   test('does not cover an open question with the disconnection banner', async () => {
