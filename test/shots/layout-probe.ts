@@ -13,13 +13,32 @@ export interface ProbeOptions {
   boardTextPxMin: number
 }
 
+/** An element that can clip or scroll a part, as it was before any scrolling. Many parts share one. */
+interface Container {
+  element: Element
+  box: DOMRect
+  scroll: { x: number; y: number }
+  overflow: { x: string; y: string }
+  position: string
+  isScroller: boolean
+  /** Whether it has no box of its own that could clip anything. */
+  isInline: boolean
+  /** Whether it shortens its text by design, with an ellipsis. */
+  shortensText: boolean
+}
+
 /** One line of a text, or a control. `box` is where it was before any scrolling. */
 interface Part {
   element: Element
   box: DOMRect
+  /** The element itself and the ancestors that can clip or scroll it, innermost first. */
+  containers: readonly Container[]
   /** Returns where it is now. */
   measure(): DOMRect
 }
+
+/** The containers of the elements that one probe has seen. */
+type ContainerCache = Map<Element, readonly Container[]>
 
 function describe(element: Element): string {
   const name = [element.localName, ...element.classList].join('.')
@@ -27,16 +46,27 @@ function describe(element: Element): string {
   return `${owner === undefined ? '' : `.${owner} `}${name} "${element.textContent.trim().slice(0, 30)}"`
 }
 
-/** Returns an element and the ancestors that can clip or scroll it, innermost first. */
-function containersOf(element: Element): Element[] {
-  const { position } = getComputedStyle(element)
+function containersOf(element: Element, cache: ContainerCache): readonly Container[] {
+  const cached = cache.get(element)
+  if (cached !== undefined) return cached
+  const { position, display, overflowX, overflowY, textOverflow, webkitLineClamp } = getComputedStyle(element)
+  const hasEllipsis = textOverflow === 'ellipsis' && element.scrollWidth > element.clientWidth
+  const own: Container = {
+    element,
+    box: element.getBoundingClientRect(),
+    scroll: { x: element.scrollLeft, y: element.scrollTop },
+    overflow: { x: overflowX, y: overflowY },
+    position,
+    isScroller: /auto|scroll/.test(overflowX + overflowY),
+    isInline: element instanceof HTMLElement && /^(inline|contents)$/.test(display),
+    shortensText: overflowX !== 'visible' && (webkitLineClamp !== 'none' || hasEllipsis),
+  }
   const parent =
     position === 'absolute' && element instanceof HTMLElement ? element.offsetParent : element.parentElement
-  return [element, ...(position === 'fixed' || parent === null || parent === document.body ? [] : containersOf(parent))]
-}
-
-function isScroller(element: Element): boolean {
-  return /auto|scroll/.test(getComputedStyle(element).overflow)
+  const isOutermost = position === 'fixed' || parent === null || parent === document.body
+  const containers = [own, ...(isOutermost ? [] : containersOf(parent, cache))]
+  cache.set(element, containers)
+  return containers
 }
 
 function hasBackground(element: Element): boolean {
@@ -53,7 +83,7 @@ function listVisible(root: Element, ignored: string): Element[] {
 }
 
 /** Returns the lines of an element's own text, without the font's padding above and below the glyphs. */
-function linesOf(element: Element): Part[] {
+function linesOf(element: Element, cache: ContainerCache): Part[] {
   return [...element.childNodes].flatMap(node => {
     if (!(node instanceof Text) || node.data.trim() === '') return []
     const range = new Range()
@@ -64,74 +94,59 @@ function linesOf(element: Element): Part[] {
         const { x, y, width, height } = range.getClientRects()[index] ?? line
         return new DOMRect(x, y + 0.2 * height, width, 0.6 * height)
       }
-      return line.width > 0 ? [{ element, box: measure(), measure }] : []
+      return line.width > 0 ? [{ element, box: measure(), containers: containersOf(element, cache), measure }] : []
     })
   })
 }
 
-/** Whether a text is shortened by design, with an ellipsis. */
-function isShortened(element: Element): boolean {
-  return containersOf(element).some(container => {
-    const { textOverflow, webkitLineClamp, overflowX } = getComputedStyle(container)
-    if (overflowX === 'visible') return false
-    return webkitLineClamp !== 'none' || (textOverflow === 'ellipsis' && container.scrollWidth > container.clientWidth)
-  })
-}
-
 /** Reports a part that leaves its button or panel along one axis, or that no scrolling brings into view. */
-function findOverflow({ element, box }: Part, axis: 'x' | 'y'): string[] {
-  const [size, overflow, scroll] =
-    axis === 'x' ? (['width', 'overflowX', 'scrollLeft'] as const) : (['height', 'overflowY', 'scrollTop'] as const)
+function findOverflow({ element, box, containers }: Part, axis: 'x' | 'y'): string[] {
+  const size = axis === 'x' ? 'width' : 'height'
   let inner = box
   const isWithin = (start: number, length: number): boolean =>
     inner[axis] >= start - 1 && inner[axis] + inner[size] <= start + length + 1
   let isInFlow = true
   let isFixed = false
-  for (const container of containersOf(element)) {
-    const style = getComputedStyle(container)
-    if (container instanceof HTMLElement && /^(inline|contents)$/.test(style.display)) continue
-    const outer = container.getBoundingClientRect()
-    if (/auto|scroll/.test(style[overflow])) {
+  for (const { element: container, box: outer, scroll, overflow, position, isInline } of containers) {
+    if (isInline) continue
+    if (/auto|scroll/.test(overflow[axis])) {
       const isTooLow = outer.height < Math.min(box.height, 24) - 1
-      if (isTooLow || !isWithin(outer[axis] - container[scroll], Infinity))
+      if (isTooLow || !isWithin(outer[axis] - scroll[axis], Infinity))
         return [`clipped: ${describe(element)} by ${describe(container)}`]
       // A dialog that scrolls sideways is reported, so this names the cause.
       if (axis === 'y' || container.localName !== 'dialog') inner = outer
     } else if (!isWithin(outer[axis], outer[size])) {
-      if (style[overflow] !== 'visible') return [`clipped: ${describe(element)} by ${describe(container)}`]
+      if (overflow[axis] !== 'visible') return [`clipped: ${describe(element)} by ${describe(container)}`]
       if (isInFlow && (container.matches('button, .button') || hasBackground(container)))
         return [`overflows: ${describe(element)} out of ${describe(container)}`]
     }
-    isInFlow &&= style.position !== 'absolute'
-    isFixed = style.position === 'fixed'
+    isInFlow &&= position !== 'absolute'
+    isFixed = position === 'fixed'
   }
   const root = document.documentElement
-  const canScroll = !isFixed && [root, document.body].every(page => getComputedStyle(page).overflowY !== 'hidden')
+  const canScroll = (): boolean =>
+    !isFixed && [root, document.body].every(page => getComputedStyle(page).overflowY !== 'hidden')
   const fits =
     axis === 'x'
       ? isWithin(0, root.clientWidth)
-      : canScroll
-        ? isWithin(-scrollY, Infinity)
-        : isWithin(0, root.clientHeight)
+      : isWithin(0, root.clientHeight) || (isWithin(-scrollY, Infinity) && canScroll())
   return fits ? [] : [`outside the window: ${describe(element)}`]
 }
 
-/** Scrolls a part to the middle of the window as a user could, calls `inspect`, and scrolls back. */
-function whileInView<T>(part: Part, inspect: () => T): T {
+/** Scrolls a part to the middle of the window, as a user could. */
+function scrollToMiddle(part: Part): void {
   const root = document.documentElement
-  const scrollers = [...containersOf(part.element).filter(isScroller), root]
-  const before = scrollers.map(({ scrollLeft, scrollTop }) => ({ left: scrollLeft, top: scrollTop }))
-  for (const scroller of scrollers) {
+  for (const scroller of [...part.containers.flatMap(it => (it.isScroller ? it.element : [])), root]) {
     const { left, right, top, bottom } = part.measure()
     const view = scroller === root ? new DOMRect(0, 0, innerWidth, innerHeight) : scroller.getBoundingClientRect()
     scroller.scrollBy(Math.min(left - view.left, right - view.right), (top + bottom - view.top - view.bottom) / 2)
   }
-  const result = inspect()
-  for (const [index, scroller] of scrollers.entries()) scroller.scrollTo(before[index])
-  return result
 }
 
-/** Reports a part that lies under another element for which `hides` holds, even after scrolling to it. */
+/**
+ * Reports a part that lies under another element for which `hides` holds, even after scrolling to it. It does not scroll
+ * back, since the next part is usually nearby.
+ */
 function findCover(part: Part, overlays: string, hides: (other: Element) => boolean): string[] {
   const { element } = part
   /** Returns undefined if nothing covers the part, and null if it is out of view. */
@@ -144,33 +159,34 @@ function findCover(part: Part, overlays: string, hides: (other: Element) => bool
       return !isRelated && other.closest(overlays)?.contains(element) !== false && hides(other)
     })
   }
-  const cover = lookForCover() === undefined ? undefined : whileInView(part, lookForCover)
+  if (lookForCover() === undefined) return []
+  scrollToMiddle(part)
+  const cover = lookForCover()
   return cover ? [`covered: ${describe(element)} by ${describe(cover)}`] : []
 }
 
 /** Reports lines of text that lie on each other, among those that scroll together. */
 function findOverlaps(lines: readonly Part[], overlays: string): string[] {
-  const layerOf = ({ element }: Part): Element | undefined =>
-    containersOf(element).find(
-      it => it.matches(overlays) || isScroller(it) || /fixed|sticky/.test(getComputedStyle(it).position),
-    )
+  const layerOf = ({ containers }: Part): Container | undefined =>
+    containers.find(it => it.element.matches(overlays) || it.isScroller || /fixed|sticky/.test(it.position))
   const intersect = (a: DOMRect, b: DOMRect): boolean =>
     a.top + 1 < b.bottom && b.top + 1 < a.bottom && a.left + 2 < b.right && b.left + 2 < a.right
-  return lines.flatMap((line, index) =>
-    lines
-      .slice(index + 1)
-      .filter(
-        other => intersect(line.box, other.box) && line.element !== other.element && layerOf(line) === layerOf(other),
-      )
-      .map(other => `overlaps: ${describe(line.element)} and ${describe(other.element)}`),
-  )
+  const overlaps: string[] = []
+  // Going down the page, a line can meet only the earlier ones that have not ended yet.
+  let unfinished: Part[] = []
+  for (const line of lines.toSorted((a, b) => a.box.top - b.box.top)) {
+    unfinished = unfinished.filter(({ box }) => box.bottom > line.box.top)
+    for (const other of unfinished)
+      if (intersect(line.box, other.box) && line.element !== other.element && layerOf(line) === layerOf(other))
+        overlaps.push(`overlaps: ${describe(other.element)} and ${describe(line.element)}`)
+    unfinished.push(line)
+  }
+  return overlaps
 }
 
 /** Reports a control that is too small for a finger. Only the part of it that is in view is tried. */
-function findSmallTarget({ element, box }: Part, overlays: string): string[] {
-  const views = containersOf(element)
-    .filter(isScroller)
-    .map(scroller => scroller.getBoundingClientRect())
+function findSmallTarget({ element, box, containers }: Part, overlays: string): string[] {
+  const views = containers.flatMap(it => (it.isScroller ? it.box : []))
   const otherElementAt = (offsetX: number, offsetY: number): Element | null => {
     const x = box.x + box.width / 2 + offsetX
     const y = box.y + box.height / 2 + offsetY
@@ -210,6 +226,7 @@ function findSmallBoard(board: Element, { boardSizes, boardTextPxMin }: ProbeOpt
 /** Returns one line per problem of the topmost modal dialog or, if none is open, of the page. */
 function probeLayout(options: ProbeOptions): string[] {
   const { overlays } = options
+  const cache: ContainerCache = new Map()
   const modal = [...document.querySelectorAll('dialog[open]')].at(-1)
   const elements = listVisible(modal ?? document.body, options.ignored)
   const matching = (selector: string): Part[] =>
@@ -218,10 +235,13 @@ function probeLayout(options: ProbeOptions): string[] {
       .map(element => ({
         element,
         box: element.getBoundingClientRect(),
+        containers: containersOf(element, cache),
         measure: () => element.getBoundingClientRect(),
       }))
       .filter(({ box }) => box.width > 0)
-  const lines = elements.flatMap(linesOf).filter(({ element }) => !isShortened(element))
+  const lines = elements
+    .flatMap(element => linesOf(element, cache))
+    .filter(({ containers }) => !containers.some(it => it.shortensText))
   const controls = matching('button, a[href], select, textarea, input:not([type=file])')
   const boards = matching('.live-board-frame, .board-picture:not(.live-board *, .projector-cause *)')
   // A board's handles are enlarged for a finger, also beyond the board's edge.
@@ -230,30 +250,33 @@ function probeLayout(options: ProbeOptions): string[] {
   )
   const { scrollHeight, clientHeight } = document.documentElement
   const { scrollWidth, clientWidth } = modal ?? document.documentElement
-  return [
+  const problems = [
     ...(options.forbidScroll && scrollHeight > clientHeight + 1 ? [`scrolls: ${scrollHeight} px high`] : []),
     ...(scrollWidth > clientWidth + 1 ? [`scrolls sideways: ${scrollWidth} px wide`] : []),
     ...bounded.flatMap(part => [...findOverflow(part, 'x'), ...findOverflow(part, 'y')]),
     ...findOverlaps(lines, overlays),
-    ...lines.flatMap(line => findCover(line, overlays, hasBackground)),
-    ...controls.flatMap(control => [
-      ...findCover(control, overlays, () => true),
-      ...findSmallTarget(control, overlays),
-    ]),
+    ...controls.flatMap(control => findSmallTarget(control, overlays)),
     ...boards.flatMap(({ element }) => findSmallBoard(element, options)),
   ]
+  // These checks come last, because they scroll.
+  const windowScroll = { left: scrollX, top: scrollY }
+  problems.push(
+    ...lines.flatMap(line => findCover(line, overlays, hasBackground)),
+    ...controls.flatMap(control => findCover(control, overlays, () => true)),
+  )
+  for (const [element, [own]] of cache) if (own?.isScroller === true) element.scrollTo(own.scroll.x, own.scroll.y)
+  scrollTo(windowScroll)
+  return problems
 }
 
 export const PROBE_FUNCTIONS = [
   describe,
   containersOf,
-  isScroller,
   hasBackground,
   listVisible,
   linesOf,
-  isShortened,
   findOverflow,
-  whileInView,
+  scrollToMiddle,
   findCover,
   findOverlaps,
   findSmallTarget,
