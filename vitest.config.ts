@@ -6,6 +6,8 @@ import { globSync } from 'tinyglobby'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
+import { BaseSequencer } from 'vitest/node'
+import type { TestSpecification } from 'vitest/node'
 import { OUTSIDE_HISTORIES } from './test/shared/consistency/parse/outside.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
 import { WAIT_MS } from './test/tools/wait-limit.ts'
@@ -21,25 +23,35 @@ const checks = without(find('test/{docs,tidy}/*.test.ts'), find('test/**/*.integ
 const tests = without(find('test/**/*.test.{ts,tsx}'), checks)
 const journeys = find('test/e2e/journeys/**/*.test.ts')
 const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test/**/*.integration.test.ts'), journeys)
-/** Page tests share the workers of the server's tests, which have loaded the same modules. */
-const server = without(find('test/{pages,server}/**/*.test.ts'), integration)
-const unit = without(tests, journeys, integration, server)
+const fast = without(tests, integration)
 
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
 const withSlowTests = (files: string[]): string[] =>
   containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
-/** The longest files. They start first, so that no worker is left to finish one alone. */
-const heavy = find(
-  'test/attack/*.test.ts',
-  'test/e2e/{demo/demo,layout/missions,layout/pages,pseudo-language,term/term}.test.ts',
-)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
-const isolated = containing(server, /\bresetModules\b/)
+const isolated = containing(find('test/server/**/*.test.ts'), /\bresetModules\b/)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
 const soak = [
   ...find('test/**/*.soak.ts'),
   ...containing(tests, /\b(sampleSize|sampleCases|sampleMissions|propertyRuns|describeContract)\(/),
 ]
+
+/** The longest files of both tiers, the longest first. */
+const LONG_FILES = [
+  /e2e\/(layout\/(pages|missions)|term\/term)/,
+  /e2e\/(static-site|pseudo-language|demo|install|journeys)|attack\/|ownership\/.*integration/,
+  /e2e\/|contract\.test/,
+]
+
+/** Starts the longest files first, so that no worker is left to finish one alone. Projects stay together. */
+class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rankOf = ({ moduleId }: TestSpecification): number => [...LONG_FILES, /./].findIndex(it => it.test(moduleId))
+    return (await super.sort(files)).toSorted(
+      (a, b) => a.project.name.localeCompare(b.project.name) || rankOf(a) - rankOf(b),
+    )
+  }
+}
 
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
 const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)
@@ -74,6 +86,7 @@ const common: TestUserConfig = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: WAIT_MS } },
   maxWorkers: WORKERS,
+  sequence: { sequencer: LongFilesFirst },
   coverage: { include: ['{client,server,shared}/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
 }
 
@@ -86,7 +99,7 @@ const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
   reporters: ['minimal', new SummaryReporter({ maySkip })],
 })
 
-// Within one `groupOrder`, Vitest starts projects in the order of their names.
+// Each project has its own workers, and each worker loads the simulation and the server anew, so there are few projects.
 function configFor(mode: string): TestUserConfig {
   function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
     const tagsFilter = mode === 'test' ? { tagsFilter: ['!slow'] } : {}
@@ -106,20 +119,14 @@ function configFor(mode: string): TestUserConfig {
     return {
       ...sharedWorkers,
       ...reporters(maySkipInTier),
-      projects: [
-        project('heavy', heavy),
-        project('integration', without(integration, heavy)),
-        project('slow', withSlowTests([...unit, ...server, ...journeys]), { tagsFilter: ['slow'] }),
-      ],
+      projects: [project('integration', integration), project('slow', withSlowTests(fast), { tagsFilter: ['slow'] })],
     }
   return {
     ...sharedWorkers,
     ...reporters(maySkipInTier),
     projects: [
-      project('browser', journeys, { globalSetup: 'test/tools/setup-browser.ts' }),
-      project('server', without(server, isolated)),
+      project('fast', without(fast, isolated), { globalSetup: 'test/tools/setup-browser.ts' }),
       project('isolated', isolated, { isolate: true }),
-      project('unit', unit),
     ],
   }
 }
