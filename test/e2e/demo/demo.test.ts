@@ -2,17 +2,17 @@ import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { launchForSimulation, setUpApp } from '../browser.ts'
-import { newStrictPage, WAIT_MS } from '../page-pool.ts'
-import { answerClient, followTour, pressPartition, tourButton, viewOf, waitForViolation } from './steps.ts'
+import { newPage, WAIT_MS } from '../page-pool.ts'
+import { answerClient, followTour, pressPartition, viewOf, waitForViolation } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('the demo class', () => {
   const app = setUpApp('demo')
 
-  /** The tests share one demo, whose tour can jump to any step. */
+  /** The tests go through one tour in order, because every step back simulates the class anew. */
   let page: Page
   const unwanted: string[] = []
   beforeAll(async () => {
-    page = await newStrictPage(await launchForSimulation())
+    page = await newPage(await launchForSimulation())
     // A step of the tour can simulate a whole round of eight clusters.
     page.setDefaultTimeout(2 * WAIT_MS)
     page.context().on('request', request => {
@@ -22,17 +22,41 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     await page.goto(`${app.served.url}/demo`)
   })
 
-  test('plays its whole tour without the API, a socket or storage', async () => {
+  test('lets the visitor answer a client, and continues with Space', async () => {
     await answerClient(page)
     // The click has left the focus in a view.
     await page.keyboard.press('Space')
-    await page.locator('.demo-busy').waitFor({ state: 'hidden' })
+    await page.getByText('It splits each cluster').waitFor()
+  })
+
+  test('obeys the instructor view at full size, and then returns to the tour', async () => {
+    await page.getByRole('radio', { name: 'Instructor' }).click()
+    await viewOf(page, 'instructor').getByRole('button', { name: 'Pause', exact: true }).first().click()
+    await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
+    await page.getByRole('radio', { name: 'Side by side' }).click()
+    await page.getByText('You are running the class yourself').waitFor()
+
+    await followTour(page, 'You split the network')
     await pressPartition(page)
+  })
+
+  test('shows a violation, and lets the class vote on its cause', async () => {
     await followTour(page, 'You see the cause')
     await waitForViolation(page)
     await followTour(page, 'Show the debrief')
     await viewOf(page, 'projector').getByText('No node did').waitFor()
     await viewOf(page, 'student').getByText('No node did').waitFor()
+  })
+
+  test('opens the replay of a round inside the demo', async () => {
+    await page.getByRole('radio', { name: 'Instructor' }).click()
+    await viewOf(page, 'instructor').getByRole('link', { name: 'Open the replay' }).click()
+    await page.frameLocator('.demo-linked iframe').locator('.replay-name[data-digest-ok="true"]').waitFor()
+    expect(page.context().pages()).toHaveLength(1)
+    await page.getByRole('radio', { name: 'Side by side' }).click()
+  })
+
+  test('tells the story, and compares a second round with the first', async () => {
     await followTour(page, 'Show the answer')
     await followTour(page, 'Tell the story')
     const projector = viewOf(page, 'projector')
@@ -42,31 +66,13 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
       await page.keyboard.press('Space')
     }
     await followTour(page, 'Play round 2')
-    await viewOf(page, 'projector').locator('.result-arrow').first().waitFor({ state: 'attached' })
+    await projector.locator('.result-arrow').first().waitFor({ state: 'attached' })
+  })
 
+  test('has used neither the API, a socket nor storage', async () => {
     expect(unwanted).toEqual([])
     expect(await page.evaluate(() => [localStorage.length, sessionStorage.length])).toEqual([0, 0])
     expect(await page.context().storageState({ indexedDB: true })).toEqual({ cookies: [], origins: [] })
-  })
-
-  test('obeys the instructor view at full size, and then returns to the tour', async () => {
-    await followTour(page, 'You split the network')
-    await page.getByRole('radio', { name: 'Instructor' }).click()
-    await viewOf(page, 'instructor').getByRole('button', { name: 'Pause', exact: true }).first().click()
-    await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
-    await page.getByRole('radio', { name: 'Side by side' }).click()
-    await page.getByText('You are running the class yourself').waitFor()
-
-    await tourButton(page, 'You see the cause').click()
-    await waitForViolation(page)
-  })
-
-  test('opens the replay of a round inside the demo', async () => {
-    await followTour(page, 'The class discusses it')
-    await page.getByRole('radio', { name: 'Instructor' }).click()
-    await viewOf(page, 'instructor').getByRole('link', { name: 'Open the replay' }).click()
-    await page.frameLocator('.demo-linked iframe').locator('.replay-name[data-digest-ok="true"]').waitFor()
-    expect(page.context().pages()).toHaveLength(1)
   })
 
   test('is the only page that may be framed, and only by this site', async () => {

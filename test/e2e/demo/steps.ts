@@ -1,16 +1,13 @@
 // What a visitor does in the demo class.
 
-import type { FrameLocator, Locator, Page } from 'playwright-core'
+import type { FrameLocator, Page } from 'playwright-core'
 
 export const viewOf = (page: Page, view: 'instructor' | 'projector' | 'student'): FrameLocator =>
   page.frameLocator(`[data-view="${view}"] iframe`)
 
-export const tourButton = (page: Page, name: string): Locator =>
-  page.getByRole('region', { name: 'Tour' }).getByRole('button', { name })
-
 /** Presses a button of the tour, and waits until the class has arrived. */
 export async function followTour(page: Page, name: string): Promise<void> {
-  await tourButton(page, name).click()
+  await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name }).click()
   await page.locator('.demo-busy').waitFor({ state: 'hidden' })
 }
 
