@@ -22,7 +22,7 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     tallies.map(({ [kind]: { made, met } }) => `${made.size} of ${met.size}`).join(', then ')
 
   test('has its true counts on the slide, on the class home and in the CSV file', async () => {
-    expect(tallies.map(({ replyBeforeQuorum }) => replyBeforeQuorum.made.size)).toEqual([16, 4])
+    expect(tallies.map(({ replyBeforeQuorum }) => replyBeforeQuorum.made.size)).toEqual([8, 2])
     const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
     const projector = await app.visit(`/projector#${CODE}.${SECRET}`)
     await pressSpaceFor(page, 'What the class learnt')

@@ -1,4 +1,4 @@
-// A class of 40 plays both rounds of the first lesson on a real `ClassSession`, under fake timers. The students press
+// A class of 20 plays both rounds of the first lesson on a real `ClassSession`, under fake timers. The students press
 // the buttons of the page's own card controller. They keep their own tally of mistakes by counting replicas, without
 // asking `judge` or reading anything that the server has counted.
 
@@ -19,7 +19,7 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../../server/harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
-const STUDENT_COUNT = 40
+const STUDENT_COUNT = 20
 /** The last students never press anything, so bots stand in for them. */
 const IDLE_COUNT = 3
 const LOOK_MS = 1_000
@@ -29,8 +29,8 @@ type Misconception = 'replyBeforeQuorum' | 'noWriteBack'
 
 /** The students from one index up to another who hold each misconception, in each round. */
 const HOLDERS = [
-  { replyBeforeQuorum: [0, 0.4 * STUDENT_COUNT], noWriteBack: [20, 29] },
-  { replyBeforeQuorum: [0, 0.1 * STUDENT_COUNT], noWriteBack: [20, 26] },
+  { replyBeforeQuorum: [0, 0.4 * STUDENT_COUNT], noWriteBack: [10, 15] },
+  { replyBeforeQuorum: [0, 0.1 * STUDENT_COUNT], noWriteBack: [10, 13] },
 ] as const
 
 /** The students who had the chance to make each mistake in a round, and those who took it. */
