@@ -6,7 +6,7 @@ import type { StartOptions } from '#server/start.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import type { TestServer } from '../server/harness/classroom.ts'
 import { browserPath } from '../needs.ts'
-import { drawing, releasePage, newStrictPage, acquirePage } from './page-pool.ts'
+import { drawing, releasePage, newPage, acquirePage } from './page-pool.ts'
 import { findLayoutProblems } from '../shots/layout-problems.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 import { waitForStage } from './instructor/round-steps.ts'
@@ -109,7 +109,7 @@ const isPortFree = (port: number): Promise<boolean> =>
 
 /** Opens `url` in a fresh, unpooled page, for tests that change the page irreversibly. The caller closes it. */
 export async function visit(browser: Browser, url: string): Promise<Page> {
-  const page = await newStrictPage(browser)
+  const page = await newPage(browser)
   await page.goto(url)
   return page
 }
@@ -159,18 +159,18 @@ export interface TestApp {
   folder: string
   /** Takes a blank, isolated page from the pool until the test ends. */
   laptop(): Promise<Page>
-  /** Like `newPage`, then navigates to `path` on the server. */
+  /** Like `laptop`, then navigates to `path` on the server. */
   visit(path: string): Promise<Page>
 }
 
 /**
  * Registers hooks that start and stop a `TestApp` around the enclosing `describe`. `options` configures the server.
- * `realistic` uses a normal browser that draws every frame, for performance tests.
+ * `drawsEveryFrame` uses a normal browser without throttling.
  */
 export function setUpApp(
   name: string,
   options: () => Partial<StartOptions> | Promise<Partial<StartOptions>> = () => ({}),
-  { asForPeople: realistic = false } = {},
+  { drawsEveryFrame = false } = {},
 ): TestApp {
   const state: Partial<TestApp> = {}
   const get = <K extends keyof TestApp>(key: K): TestApp[K] => {
@@ -178,20 +178,20 @@ export function setUpApp(
     if (value === undefined) throw new Error(`the site has no ${key} yet`)
     return value
   }
-  const newPage = async (): Promise<Page> => {
+  const laptop = async (): Promise<Page> => {
     const page = await acquirePage(get('browser'))
     closeLater(() => releasePage(page, get('served').url))
     return page
   }
   beforeAll(async () => {
-    drawing.everyFrame = realistic
+    drawing.everyFrame = drawsEveryFrame
     state.folder = temporaryFolder(name)
     state.served = await serveOnLastPort({ folder: state.folder, ...(await options()) })
-    state.browser = await (realistic ? launch() : sharedBrowser())
+    state.browser = await (drawsEveryFrame ? launch() : sharedBrowser())
   })
   afterAll(async () => {
     drawing.everyFrame = false
-    if (realistic) await state.browser?.close()
+    if (drawsEveryFrame) await state.browser?.close()
     await state.served?.stop()
   })
   return {
@@ -207,9 +207,9 @@ export function setUpApp(
     get folder() {
       return get('folder')
     },
-    laptop: newPage,
+    laptop,
     async visit(path) {
-      const page = await newPage()
+      const page = await laptop()
       await page.goto(get('served').url + path)
       return page
     },

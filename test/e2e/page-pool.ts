@@ -96,7 +96,7 @@ export async function newContext(browser: Browser, options: BrowserContextOption
 }
 
 /** Opens a page in a new context. */
-export async function newStrictPage(browser: Browser): Promise<Page> {
+export async function newPage(browser: Browser): Promise<Page> {
   return (await newContext(browser)).newPage()
 }
 
@@ -104,7 +104,7 @@ export async function newStrictPage(browser: Browser): Promise<Page> {
 export async function acquirePage(browser: Browser): Promise<Page> {
   for (let page = idlePages.pop(); page !== undefined; page = idlePages.pop())
     if (!page.isClosed() && page.context().browser() === browser) return page
-  return newStrictPage(browser)
+  return newPage(browser)
 }
 
 /** Resets a page and returns it to the pool. `url` is the origin whose storage is cleared. */

@@ -22,7 +22,7 @@ import { viewOf } from './demo/steps.ts'
 import { nextButton } from './instructor/steps.ts'
 import { accent, buildWithPseudoLanguage, PSEUDO_LANGUAGE } from './language/pseudo-build.ts'
 import { recordTexts, takeTexts, waitForCanvasText } from './language/screen-text.ts'
-import { newStrictPage } from './page-pool.ts'
+import { newPage } from './page-pool.ts'
 import { pressUntil, waitForCanvas, waitForDebrief } from './student/steps.ts'
 
 /** Words that are the same in every language. Single letters, such as the names of nodes, are not words. */
@@ -74,7 +74,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
   const app = setUpApp('pseudo-language', () => ({ clock, dist: join(project, 'dist'), newSeed: () => 1 }))
 
   async function newRecordedPage(browser = app.browser): Promise<Page> {
-    const page = await newStrictPage(browser)
+    const page = await newPage(browser)
     closeLater(() => page.context().close())
     await recordTexts(page.context(), UNTRANSLATED_ELEMENTS)
     return page

@@ -17,7 +17,7 @@ import { election } from '#shared/missions/election/index.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { launch } from '../e2e/browser.ts'
-import { drawing, newStrictPage } from '../e2e/page-pool.ts'
+import { drawing, newPage } from '../e2e/page-pool.ts'
 import { makeMoveByMouse } from '../e2e/puzzles/steps.ts'
 import { advanceToOption, chooseOption } from '../e2e/student/steps.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
@@ -74,7 +74,7 @@ function writeScreenshot(name: string, screenshot: Buffer): void {
 }
 
 async function open(path: string): Promise<Page> {
-  const page = await newStrictPage(browser)
+  const page = await newPage(browser)
   await page.route('**/api/addresses', route => route.fulfill({ json: { addresses: [EXAMPLE_ADDRESS] } }))
   await page.goto(server.url + path)
   return page
@@ -207,7 +207,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
 
 async function breakPuzzle(): Promise<void> {
   const puzzle = findPuzzle('gc-pause')!
-  const page = await newStrictPage(browser)
+  const page = await newPage(browser)
   await page.goto(`${server.url}/puzzles${formatAddress(puzzle)}`)
   for (const move of puzzle.attack) await makeMoveByMouse(page, puzzle, move)
   await capture('puzzle', page)

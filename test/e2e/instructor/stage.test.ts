@@ -28,7 +28,7 @@ const countFrames = (page: Page) =>
 
 describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
   const clock = new TestClock()
-  const app = setUpApp('stage', () => ({ clock }), { asForPeople: true })
+  const app = setUpApp('stage', () => ({ clock }), { drawsEveryFrame: true })
 
   /** Opens the instructor view of a paused round of five bots. */
   async function openStage(options?: BrowserContextOptions) {

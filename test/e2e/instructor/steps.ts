@@ -1,5 +1,6 @@
 // Steps that the browser tests of the instructor view share.
 import type { Locator, Page } from 'playwright-core'
+import { texts as sessionTexts } from '#text/session'
 
 /** Switches Advanced on, unless it is on already, and returns its drawer. The browser remembers the switch. */
 export async function showAdvanced(page: Page): Promise<Locator> {
@@ -46,18 +47,18 @@ export async function pressSpaceFor(page: Page, label: string | RegExp): Promise
 }
 
 /**
- * Presses Space from the slide before a story until the button offers `nextLabel`. Waits each time until `projector`
- * shows the instructor's sentence, and returns the kinds of the steps.
+ * Presses Space from the slide before a story to its last step, or until the button offers `nextLabel`. Waits each time
+ * until `projector` shows the instructor's sentence.
  */
-export async function stepThroughStory(page: Page, projector: Page, nextLabel: string): Promise<string[]> {
-  const kinds: string[] = []
+export async function stepThroughStory(page: Page, projector: Page, nextLabel?: string): Promise<void> {
+  const skipButton = page.locator('button', { hasText: sessionTexts.next.skipStory })
   let sentences = page.locator('.on-projector:has(.projector-story) .read-aloud p')
-  await pressSpaceFor(page, 'The story')
+  await pressSpaceFor(page, sessionTexts.results.story)
   for (;;) {
     const sentence = await sentences.innerText()
     await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
-    kinds.push((await projector.locator('.story-step').getAttribute('data-kind')) ?? '')
-    if ((await nextButton(page).innerText()).includes(nextLabel)) return kinds
+    if (!(await skipButton.isVisible())) return
+    if (nextLabel !== undefined && (await nextButton(page).innerText()).includes(nextLabel)) return
     sentences = page.locator('.read-aloud p', { hasNotText: sentence })
     await page.keyboard.press('Space')
   }

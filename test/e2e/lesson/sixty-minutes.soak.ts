@@ -170,7 +170,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     const answer = await instructorView.locator('.read-aloud p').innerText()
     await projector.getByRole('heading', { name: answer.slice(0, -1) }).waitFor()
     await shoot('answer')
-    await stepThroughStory(instructorView, projector, sheetTitle('partition-table'))
+    await stepThroughStory(instructorView, projector)
     await shoot('story')
     await next(sheetTitle('partition-table'))
     await projector.getByText('0 handed in').waitFor()

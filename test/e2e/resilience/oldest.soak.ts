@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { TestClock } from '../../server/harness/clock.ts'
 import { launch, setUpApp } from '../browser.ts'
-import { newStrictPage } from '../page-pool.ts'
+import { newPage } from '../page-pool.ts'
 import { marionetteDriver, playwrightDriver } from './browser-driver.ts'
 import type { BrowserDriver } from './browser-driver.ts'
 import { buildWatchedDist } from './watched-dist.ts'
@@ -35,6 +35,6 @@ describe('real old browsers', () => {
   test.skipIf(chromium === '')('Chromium joins, plays and replays a round', async () => {
     const browser = await launch(chromium)
     onTestFinished(() => browser.close())
-    await smokeTest(playwrightDriver(await newStrictPage(browser)), 'chromium')
+    await smokeTest(playwrightDriver(await newPage(browser)), 'chromium')
   })
 })

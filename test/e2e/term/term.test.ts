@@ -24,7 +24,7 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
 import type { MessyClass } from '../../server/harness/messy-class.ts'
 import { launchForSimulation, visit } from '../browser.ts'
-import { nextButton, pressSpaceFor } from '../instructor/steps.ts'
+import { nextButton, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 const SCRIPTED_STUDENTS = 7
@@ -64,7 +64,7 @@ async function openInNewTab(page: Page, link: string | RegExp): Promise<Page> {
   return tab
 }
 
-/** Answers Ana's card, if she has one, without reading it: "paid" if she can, and otherwise with the first option. */
+/** Answers Ana's card, if she has one, with the first option and despite any warning. */
 async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): Promise<void> {
   // Her page has handled all earlier messages once it shows this one.
   const text = `Your turn at ${clock.now()}`
@@ -72,8 +72,7 @@ async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): P
   await ana.getByText(text).first().waitFor({ state: 'attached' })
   const tryToAnswer = () =>
     ana.evaluate(async () => {
-      const find = (selector: string) => document.querySelector<HTMLElement>(`.decision-card ${selector}:enabled`)
-      const option = find('[data-option="paid"]') ?? find('[data-option]')
+      const option = document.querySelector<HTMLElement>('.decision-card [data-option]:enabled')
       if (option === null) return true
       if (option.closest('[data-ready]') === null) return false
       option.click()
@@ -124,16 +123,8 @@ async function debrief({ instructor, projector, ana }: Term): Promise<void> {
   await waitForDebrief(ana)
   await pressSpaceFor(instructor, sessionTexts.results.cause)
   await projector.locator('.projector-cause').waitFor()
-  for (const label of [sessionTexts.next.vote, sessionTexts.next.answer, sessionTexts.results.story])
-    await pressSpaceFor(instructor, label)
-  let sentences = instructor.locator('.on-projector:has(.projector-story) .read-aloud p')
-  for (;;) {
-    const sentence = await sentences.innerText()
-    await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
-    if (!(await instructor.getByRole('button', { name: sessionTexts.next.skipStory }).isVisible())) return
-    sentences = instructor.locator('.read-aloud p', { hasNotText: sentence })
-    await instructor.keyboard.press('Space')
-  }
+  for (const label of [sessionTexts.next.vote, sessionTexts.next.answer]) await pressSpaceFor(instructor, label)
+  await stepThroughStory(instructor, projector)
 }
 
 async function endLesson({ instructor }: Term): Promise<void> {
