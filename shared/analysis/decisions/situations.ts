@@ -84,6 +84,10 @@ function firstStepFor(event: NodeEvent, actions: readonly Action[]): Action | un
 
 /** Returns a card with one button for each step that has no alternative, but that the help level does not automate. */
 function routineSituations(mission: Mission, level: Level, self: Self, offered: readonly PartialAction[]): Situation[] {
+  const { rules, levels } = mission.protocol
+  // A level that automates every routine rule has no such card, so the inbox need not be searched.
+  if (Object.entries(rules).every(([id, { category }]) => category === 'decision' || levels[level].includes(id)))
+    return []
   const taken = [...offered]
   return openEvents(mission, self).flatMap(event =>
     pendingRules(mission, level, self, event).flatMap(([id, rule]): Situation[] => {
