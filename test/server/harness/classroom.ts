@@ -1,9 +1,7 @@
-import { mkdtempSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import './frames.ts'
 import { Client } from '@colyseus/sdk'
 import type { Room } from '@colyseus/sdk'
@@ -16,7 +14,7 @@ import type { InstructorCommand, JoinOptions, CreatedClass, MessagesToClient } f
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
-import { deleteFolder } from '../../cleanup.ts'
+import { deleteFolder, temporaryFolder } from '../../cleanup.ts'
 import { WAIT_MS } from '../../tools/wait-limit.ts'
 import { TestClock } from './clock.ts'
 
@@ -42,18 +40,23 @@ export async function until<T>(what: string, probe: () => T | undefined | null |
   }
 }
 
-/** Retries `enter` until it succeeds, as a page does. Throws after `waitMs`. */
-export async function retryUntilAdmitted<T>(what: string, enter: () => Promise<T>, waitMs = 30_000): Promise<T> {
+/** How long a page waits for the response to a join. */
+const ATTEMPT_MS_MAX = 8_000
+
+/**
+ * Retries `enter` until it succeeds, as a page does. An attempt that gets no response is abandoned, because a proxy may
+ * have routed it to a frozen server. Throws after `waitMs`.
+ */
+export async function retryUntilAdmitted<T>(what: string, enter: () => Promise<T>, waitMs = WAIT_MS): Promise<T> {
   const end = performance.now() + waitMs
   for (;;) {
     try {
-      return await enter()
+      const timeout = sleep(ATTEMPT_MS_MAX, undefined, { ref: false })
+      return await Promise.race([enter(), timeout.then(() => Promise.reject(new Error('no response')))])
     } catch (error) {
       if (performance.now() > end)
         throw new Error(`${what}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
-      await new Promise(resolve => {
-        setTimeout(resolve, 100)
-      })
+      await sleep(100)
     }
   }
 }
@@ -198,7 +201,7 @@ export async function startTestServer(options: Partial<StartOptions> = {}): Prom
   const { startServer } = await import('#server/start.ts')
   const { openSqliteStore } = await import('#server/store/sqlite.ts')
   let seed = 0
-  const folder = options.folder ?? mkdtempSync(join(tmpdir(), 'netsplit-room-'))
+  const folder = options.folder ?? temporaryFolder('room')
   const { clock, store, databaseUrl } = options
   const hasDefaultStore = store === undefined && databaseUrl === undefined
   const running = await startServer({

@@ -1,12 +1,10 @@
 // The programs of deploy/compose.yaml as local processes: Caddy with deploy/Caddyfile, three servers, PostgreSQL and
 // Redis. Each server reaches PostgreSQL and Redis through relays of its own, so that a test can partition it from one.
 
-import { setTimeout as sleep } from 'node:timers/promises'
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isMissing } from '../../needs.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
@@ -16,7 +14,7 @@ import { retryUntilAdmitted, until } from './classroom.ts'
 import { Relay } from './relay.ts'
 import { ServerProcesses } from './server-process.ts'
 import type { ServerProcess } from './server-process.ts'
-import { closeLater, deleteFolder } from '../../cleanup.ts'
+import { closeLater, deleteFolder, temporaryFolder } from '../../cleanup.ts'
 
 const SERVER_NAMES = ['one', 'two', 'three'] as const
 export type ServerName = (typeof SERVER_NAMES)[number]
@@ -43,13 +41,19 @@ export interface DeploymentOptions {
   settings?: NodeJS.ProcessEnv
 }
 
+const untilReadyAt = (what: string, url: string): Promise<void> =>
+  retryUntilAdmitted(what, async () => {
+    const { ok, status } = await fetch(`${url}/readyz`)
+    if (!ok) throw new Error(`not ready, with status ${status}`)
+  })
+
 export class Deployment {
   readonly database = new DatabaseServer()
   readonly servers: DeployedServer[] = []
   /** The site's address at Caddy, with the base path. */
   url = ''
   pooler: PgBouncer | null = null
-  readonly #folder = mkdtempSync(join(tmpdir(), 'netsplit-deployment-'))
+  readonly #folder = temporaryFolder('deployment')
   readonly #programs = new ServerProcesses(this.#folder)
   readonly #environments = new Map<ServerName, NodeJS.ProcessEnv>()
   #caddy: ChildProcess | null = null
@@ -79,7 +83,7 @@ export class Deployment {
       stdio: 'ignore',
     })
     this.url = site + basePath
-    await retryUntilAdmitted('Caddy', () => fetch(`${this.url}/readyz`))
+    await untilReadyAt('Caddy', this.url)
   }
 
   async #addServer(name: ServerName, basePath: string, settings: NodeJS.ProcessEnv): Promise<DeployedServer> {
@@ -108,7 +112,7 @@ export class Deployment {
 
   /** Waits until every server reports that it is ready. */
   async untilReady(): Promise<void> {
-    for (const { url } of this.servers) while (!(await fetch(`${url}/readyz`)).ok) await sleep(100)
+    for (const { name, url } of this.servers) await untilReadyAt(`Server ${name}`, url)
   }
 
   /** Starts Redis without any data. */

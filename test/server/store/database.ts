@@ -2,22 +2,12 @@ import { hash } from 'node:crypto'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  chownSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { Client } from 'pg'
 import { postgresFolder } from '../../needs.ts'
-import { closeLater, deleteFolder } from '../../cleanup.ts'
+import { closeLater, deleteFolder, temporaryFolder } from '../../cleanup.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 export const USER = 'netsplit'
@@ -44,7 +34,7 @@ export async function freePort(): Promise<number> {
 
 /** A private PostgreSQL server in a temporary directory, reachable only through a Unix socket there. */
 export class DatabaseServer {
-  readonly folder = mkdtempSync(join(tmpdir(), 'netsplit-pg-'))
+  readonly folder = temporaryFolder('pg')
   readonly #runAs = account()
   #server: ChildProcess | null = null
   #schemas = 0

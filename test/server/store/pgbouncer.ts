@@ -1,18 +1,17 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { chownSync, existsSync, mkdtempSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chownSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findPgBouncer } from '../../tools/postgres.ts'
 import { until } from '../harness/classroom.ts'
 import { account, PASSWORD, USER } from './database.ts'
 import type { DatabaseServer } from './database.ts'
-import { deleteFolder } from '../../cleanup.ts'
+import { deleteFolder, temporaryFolder } from '../../cleanup.ts'
 
 /** A private PgBouncer in front of a `DatabaseServer`, reachable only through a Unix socket. */
 export class PgBouncer {
-  readonly folder = mkdtempSync(join(tmpdir(), 'netsplit-pool-'))
+  readonly folder = temporaryFolder('pool')
   readonly #database: DatabaseServer
   #process: ChildProcess | null = null
 
