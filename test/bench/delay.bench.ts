@@ -6,16 +6,8 @@ import type { Delivery } from './delay/match.ts'
 import { REFERENCE, referenceErrorMs, runReferenceProcess, startReference } from './delay/reference.ts'
 import { LoadClass } from './delay/load-class.ts'
 import type { LoadPlan, PlannedFault } from './delay/load-class.ts'
-import {
-  forkBenchProcess,
-  sleep,
-  percentile,
-  serve,
-  SERVE,
-  nextMessage,
-  requestUsage,
-  monitorEventLoop,
-} from './server-process.ts'
+import { forkBenchProcess, sleep, percentile, serve, SERVE, requestUsage, monitorEventLoop } from './server-process.ts'
+import { nextMessage } from '../tools/next-message.ts'
 import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 

@@ -13,7 +13,8 @@ import { measurePuzzleEdits } from './page/puzzles.ts'
 import { measureResponses } from './page/response.ts'
 import { CHART_MS, measureStory } from './page/story.ts'
 import { measureWeights } from './page/weight.ts'
-import { forkBenchProcess, nextMessage, serve, SERVE } from './server-process.ts'
+import { forkBenchProcess, serve, SERVE } from './server-process.ts'
+import { nextMessage } from '../tools/next-message.ts'
 
 const STORY_MS_MAX = 2_000
 const EDIT_MS_MAX = 100

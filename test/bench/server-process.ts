@@ -7,6 +7,7 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { fileURLToPath } from 'node:url'
 import { startServer } from '#server/start.ts'
 import { serverFlags } from '../tools/built-program.ts'
+import { nextMessage } from '../tools/next-message.ts'
 import { profileBySubsystem } from './room/profile.ts'
 
 /** Runs the server in its own process, so that benchmarks measure its resource use alone. */
@@ -84,18 +85,6 @@ export function forkBenchProcess(url: string, flag = SERVE, databaseUrl?: string
   return fork(fileURLToPath(url), databaseUrl === undefined ? [flag] : [flag, databaseUrl], {
     execArgv: flag === SERVE ? [...serverFlags] : [],
     env: { ...process.env, LOG_LEVEL: 'warn' },
-  })
-}
-
-/** Resolves with the child's next message. Rejects if the child exits first. */
-export function nextMessage<T>(child: ChildProcess): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const onExit = (code: number | null): void => reject(new Error(`the other side ended with ${code}`))
-    child.once('exit', onExit)
-    child.once('message', message => {
-      child.off('exit', onExit)
-      resolve(message as T)
-    })
   })
 }
 
