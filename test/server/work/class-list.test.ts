@@ -14,8 +14,10 @@ import type { ListedPerson } from '#shared/wire/work.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
+import { storeRoster } from '../harness/stored-roster.ts'
+import type { ClassKeys } from '../harness/stored-roster.ts'
 import { memoryStore } from '../store/memory.ts'
-import { enrolMany, createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 
 const store = memoryStore()
@@ -32,8 +34,8 @@ const refusal = (reason: ServerReason) => ({ ok: false, reason: textOf(reason) }
 const people = (count: number): ListedPerson[] =>
   Array.from({ length: count }, (_, n) => ({ key: `id${n}`, name: `Person ${n}` }))
 
-async function createListedClass(list: readonly ListedPerson[] = [ANA]) {
-  const { instructor } = await createClassWithStudents(server.url, 0)
+async function createListedClass(list: readonly ListedPerson[] = [ANA], existing?: ClassKeys) {
+  const { instructor } = await createClassWithStudents(server.url, 0, existing)
   const { code } = instructor
   await unwrap(api.addToClassList(instructor, list))
   const { links } = await unwrap(api.fetchPersonalLinks(instructor))
@@ -105,8 +107,8 @@ describe('the class list', () => {
   })
 
   test('loses nobody when typed names are evicted', { tags: 'slow' }, async () => {
-    const { instructor, first, roster } = await createListedClass()
-    await enrolMany(server.url, instructor, TYPED_NAMES_MAX + 1)
+    const { instructor, first, roster } = await createListedClass([ANA], await storeRoster(store, TYPED_NAMES_MAX - 2))
+    for (const name of ['First', 'Last', 'One too many']) await unwrap(api.enrol(instructor.code, name))
     expect(await roster()).toHaveLength(TYPED_NAMES_MAX + 1)
     await unwrap(fetchOwnWork(first))
   })

@@ -4,7 +4,7 @@ import { enrol } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { openClassAt } from '../harness/classroom.ts'
-import { httpRequest } from '../harness/played-class.ts'
+import type { ClassKeys } from '../harness/stored-roster.ts'
 
 /** Helpers for testing work submission through the browser's own API functions. */
 
@@ -30,27 +30,17 @@ export interface EnrolledStudent extends ClassAccess {
   id: string
 }
 
+/** Enrols students in a new class, or in `existing`. */
 export async function createClassWithStudents(
   url: string,
   count: number,
+  existing?: ClassKeys,
 ): Promise<{ instructor: ClassAccess; students: EnrolledStudent[] }> {
-  const { code, secret } = await openClassAt(url)
+  const { code, secret } = existing ?? (await openClassAt(url))
   const students: EnrolledStudent[] = []
   for (let n = 1; n <= count; n++) {
     const { student, token } = await unwrap(enrol(code, `Student ${n}`))
     students.push({ code, key: token, id: student.id })
   }
   return { instructor: { code, key: secret }, students }
-}
-
-/**
- * Enrols `count` names. Three requests in ten have the instructor's key, so that a full roster stays within both rate
- * limits (360 of 400 and 840 of 900) even if all requests fall into one window.
- */
-export async function enrolMany(url: string, { code, key }: ClassAccess, count: number): Promise<void> {
-  for (let n = 0; n < count; n++) {
-    const request = { method: 'POST', keys: n % 10 < 3 ? [key] : [], body: { name: `Name ${n}` } }
-    const { status } = await httpRequest(url, `/api/classes/${code}/work/students`, request)
-    if (status !== 200) throw new Error(`enrolment ${n} was answered with ${status}`)
-  }
 }

@@ -9,9 +9,11 @@ import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
+import { storeRoster } from '../harness/stored-roster.ts'
+import type { ClassKeys } from '../harness/stored-roster.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
-import { enrolMany, createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
@@ -35,8 +37,8 @@ afterAll(() => server.stop())
 beforeEach(() => routeFetchTo(() => server.url))
 
 /** Creates a class in which Ada has the worksheet open. */
-async function withAda(students = 1) {
-  const { instructor, students: all } = await createClassWithStudents(server.url, students)
+async function withAda(students = 1, existing?: ClassKeys) {
+  const { instructor, students: all } = await createClassWithStudents(server.url, students, existing)
   const ada = all[0]!
   return {
     instructor,
@@ -159,9 +161,9 @@ test("a renewed token gives access to the student's work, and invalidates the ol
 })
 
 test('a full roster evicts a student without work', { tags: 'slow' }, async () => {
-  const { instructor, all, page } = await withAda(2)
+  const { instructor, all, page } = await withAda(2, await storeRoster(store, TYPED_NAMES_MAX - 3))
   await unwrap(page.save(makeWorksheet('mine')))
-  await enrolMany(server.url, instructor, TYPED_NAMES_MAX - 1)
+  for (const name of ['Last', 'One too many']) await unwrap(api.enrol(instructor.code, name))
   const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
