@@ -3,11 +3,12 @@ import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
-import { nextMessage } from '../bench/server-process.ts'
+import { nextMessage } from '../tools/next-message.ts'
 
 /**
  * A bystander class that plays on the same server during every attack. It runs in its own process, so that a busy
- * attacker does not distort its timing. Each page pings the room several times a second and records the latency.
+ * attacker does not distort its timing. If speed is measured, each page pings the room several times a second and
+ * records the latency.
  */
 
 /** Statistics since the last collection. The latencies include pings that are still unanswered. */
@@ -27,8 +28,8 @@ export class Bystanders {
     this.#child = child
   }
 
-  static async join(url: string): Promise<Bystanders> {
-    const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url], { execArgv: [] })
+  static async join(url: string, measuresSpeed: boolean): Promise<Bystanders> {
+    const child = fork(fileURLToPath(import.meta.url), [CHILD_FLAG, url, String(measuresSpeed)], { execArgv: [] })
     await nextMessage(child)
     return new Bystanders(child)
   }
@@ -39,7 +40,7 @@ export class Bystanders {
     return response
   }
 
-  /** Waits until every ping so far has been answered. Throws if one never is. */
+  /** Pings from every page, and waits until all pings so far have been answered. Throws if one never is. */
   async waitUntilServed(): Promise<void> {
     const response = nextMessage<boolean>(this.#child)
     this.#child.send('probe')
@@ -51,7 +52,7 @@ export class Bystanders {
   }
 }
 
-async function play(url: string): Promise<void> {
+async function play(url: string, measuresSpeed: boolean): Promise<void> {
   const { code, secret } = await openClassAt(url, 'The others')
   const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const pages: TestPage[] = [instructor]
@@ -71,17 +72,22 @@ async function play(url: string): Promise<void> {
       pendingPings.delete(key)
       if (atMs !== undefined) latencies.push(performance.now() - atMs)
     })
-    let n = 0
-    setInterval(() => {
-      page.clearReceived()
-      if (page.closed !== null) return
-      pendingPings.set(`${index} ${++n}`, performance.now())
-      page.room.send('ping', { n })
-    }, PING_INTERVAL_MS)
   }
+  let pingCount = 0
+  function pingFromEveryPage(): void {
+    pingCount++
+    for (const [index, page] of pages.entries()) {
+      page.clearReceived()
+      if (page.closed !== null) continue
+      pendingPings.set(`${index} ${pingCount}`, performance.now())
+      page.room.send('ping', { n: pingCount })
+    }
+  }
+  if (measuresSpeed) setInterval(pingFromEveryPage, PING_INTERVAL_MS)
   process.on('disconnect', () => process.exit())
   process.on('message', request => {
     if (request === 'probe') {
+      pingFromEveryPage()
       const keys = [...pendingPings.keys()]
       return void until('the answers', () => keys.every(key => !pendingPings.has(key)))
         .catch(() => false)
@@ -99,4 +105,4 @@ async function play(url: string): Promise<void> {
   process.send?.('playing')
 }
 
-if (process.argv[2] === CHILD_FLAG) await play(process.argv[3] ?? '')
+if (process.argv[2] === CHILD_FLAG) await play(process.argv[3] ?? '', process.argv[4] === 'true')

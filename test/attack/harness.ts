@@ -1,3 +1,6 @@
+import { mkdtempSync } from 'node:fs'
+import { join } from 'node:path'
+import { temporaryFolder } from '../cleanup.ts'
 import { assertBlocked } from './attack.ts'
 import type { Attack, AttackContext } from './attack.ts'
 import { Bystanders } from './bystanders.ts'
@@ -35,6 +38,8 @@ export interface HarnessOptions {
 /** A server with a bystander class, against which attacks run one at a time. */
 export class AttackHarness {
   readonly #options: HarnessOptions
+  /** Holds the data directory of each server. A server outlives the test during which it starts. */
+  readonly #folder = temporaryFolder('attack')
   #running: { target: TargetServer; bystanders: Bystanders } | null = null
 
   constructor(options: HarnessOptions) {
@@ -65,7 +70,8 @@ export class AttackHarness {
     let isBlocked = false
     try {
       const summary = await attack.run(context)
-      await target.health()
+      target.assertAlive()
+      await bystanders.waitUntilServed()
       stats = await bystanders.collectStats()
       const { disconnected, latencyMsMax } = stats
       assertBlocked(disconnected === 0, `${disconnected} pages of another class lost their connection`)
@@ -73,33 +79,37 @@ export class AttackHarness {
         latencyMsMax <= BYSTANDER_LATENCY_MS_MAX,
         `another class waited ${latencyMsMax.toFixed(0)} ms for an answer`,
       )
-      await bystanders.waitUntilServed()
       isBlocked = true
       return { isBlocked, summary, bystanders: stats }
     } catch (error) {
       const summary = error instanceof Error ? error.message : String(error)
       return { isBlocked, summary, bystanders: stats ?? (await bystanders.collectStats()) }
     } finally {
-      // A later server may be using the folder of an earlier one.
-      for (const server of extraServers.toReversed()) await server.stop()
+      for (const server of extraServers) await server.end()
       // After a successful attack, the server's state is unknown.
       if (!isBlocked || target.openedClassCount >= CLASSES_PER_SERVER) await this.close()
     }
   }
 
-  #startServer(options: TargetOptions = {}): Promise<TargetServer> {
-    return TargetServer.start({ ...options, settings: { ...this.#options.settings, ...options.settings } })
+  async #startServer(options: TargetOptions = {}): Promise<TargetServer> {
+    const server = await TargetServer.start({
+      ...options,
+      folder: options.folder ?? mkdtempSync(join(this.#folder, 'data-')),
+      settings: { ...this.#options.settings, ...options.settings },
+    })
+    if (this.#options.measuresSpeed) server.measureStalls()
+    return server
   }
 
   async #open(): Promise<{ target: TargetServer; bystanders: Bystanders }> {
     const target = await this.#startServer()
-    return { target, bystanders: await Bystanders.join(target.url) }
+    return { target, bystanders: await Bystanders.join(target.url, this.#options.measuresSpeed) }
   }
 
   /** Stops the server and its bystanders. The next attack starts new ones. */
   async close(): Promise<void> {
     this.#running?.bystanders.leave()
-    await this.#running?.target.stop()
+    await this.#running?.target.end()
     this.#running = null
   }
 }

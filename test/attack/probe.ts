@@ -12,24 +12,30 @@ export interface ProcessStats {
   polluted: string[]
   /**
    * The event loop's CPU time since the previous report: in total, and the most between two timer callbacks. Unlike
-   * latency, it does not depend on what else the machine is doing.
+   * latency, it does not depend on what else the machine is doing. Stalls are 0 unless speed is measured.
    */
   loopCpuMs: number
   stallCpuMs: number
 }
 
 const BYTES_PER_MB = 1_000_000
+const STALL_SAMPLE_INTERVAL_MS = 5
 const builtinKeys = new Set(Reflect.ownKeys(Object.prototype))
 
 let cpuMsSinceReport = startThreadCpuTimer()
 let cpuMsSinceSample = cpuMsSinceReport
 let stallCpuMs = 0
-setInterval(() => {
+function sampleStall(): void {
   stallCpuMs = Math.max(stallCpuMs, cpuMsSinceSample())
   cpuMsSinceSample = startThreadCpuTimer()
-}, 5).unref()
+}
 
 process.on('message', message => {
+  if (message === 'measure stalls') {
+    cpuMsSinceSample = startThreadCpuTimer()
+    setInterval(sampleStall, STALL_SAMPLE_INTERVAL_MS).unref()
+    return
+  }
   if (message === 'lift rate limits') {
     TokenBucket.prototype.take = () => true
     return

@@ -1,4 +1,5 @@
 import { formatTable } from '#server/cli/print.ts'
+import { openCleanupScope } from '../cleanup.ts'
 import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'
 
@@ -29,6 +30,7 @@ function parseArgs(args: readonly string[]): { names: string[]; frames: number }
 }
 
 const { names, frames } = parseArgs(process.argv.slice(2))
+const cleanUp = openCleanupScope()
 const harness = new AttackHarness({ frames, measuresSpeed: true })
 const rows: string[][] = []
 let succeeded = 0
@@ -48,6 +50,7 @@ try {
   }
 } finally {
   await harness.close()
+  await cleanUp()
 }
 process.stdout.write(
   `${[

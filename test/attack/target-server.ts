@@ -1,15 +1,12 @@
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BUILT_PROGRAM, serverFlags } from '../tools/built-program.ts'
 import { until } from '../server/harness/classroom.ts'
 import type { ProcessStats } from './probe.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
 import { FIXED_SEEDS } from '../server/harness/server-process.ts'
-import { deleteFolder } from '../cleanup.ts'
 
 const MAIN = join(REPO_ROOT, 'server/main.ts')
 const PROBE = new URL('./probe.ts', import.meta.url).href
@@ -18,7 +15,7 @@ const RESPONSE_TIMEOUT_MS = 60_000
 const SHUTDOWN_MS_MAX = 10_000
 
 export interface TargetOptions {
-  /** An existing data directory. Default: a new one, which `stop` deletes. */
+  /** An existing data directory. Default: a new one. */
   folder?: string
   /** Default: Node's own limit on the heap. */
   heapMb?: number
@@ -30,37 +27,28 @@ export interface TargetOptions {
   hasRandomSeeds?: boolean
 }
 
-/** The production server, in a child process on a free local port, with a temporary data directory. */
+/** The production server, in a child process on a free local port. */
 export class TargetServer {
   readonly url: string
   readonly folder: string
   readonly #child: ChildProcess
   readonly #output: () => string
-  readonly #isFolderExternal: boolean
 
-  private constructor(
-    child: ChildProcess,
-    output: () => string,
-    url: string,
-    folder: string,
-    isFolderExternal: boolean,
-  ) {
+  private constructor(child: ChildProcess, output: () => string, url: string, folder: string) {
     this.#child = child
     this.#output = output
     this.url = url
     this.folder = folder
-    this.#isFolderExternal = isFolderExternal
   }
 
   /** Starts a server and waits until it is ready. */
   static async start({
-    folder: existingFolder,
+    folder,
     heapMb,
     settings,
     hasRateLimits = true,
     hasRandomSeeds = false,
-  }: TargetOptions = {}): Promise<TargetServer> {
-    const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
+  }: TargetOptions & { folder: string }): Promise<TargetServer> {
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
     // The built program starts sooner, but the probe can change only the sources.
     const child = fork(hasRateLimits ? BUILT_PROGRAM : MAIN, ['serve'], {
@@ -75,13 +63,7 @@ export class TargetServer {
         output += chunk
       })
     const port = await until('the server', () => /http:\/\/localhost:(\d+)/.exec(output)?.[1])
-    const server = new TargetServer(
-      child,
-      () => output,
-      `http://127.0.0.1:${port}`,
-      folder,
-      existingFolder !== undefined,
-    )
+    const server = new TargetServer(child, () => output, `http://127.0.0.1:${port}`, folder)
     if (!hasRateLimits) {
       child.send('lift rate limits')
       await server.health()
@@ -101,9 +83,19 @@ export class TargetServer {
     return this.#child.exitCode === null && this.#child.signalCode === null
   }
 
+  /** Starts to sample the event loop for `stallCpuMs`, which costs CPU time even while the server is idle. */
+  measureStalls(): void {
+    this.#child.send('measure stalls')
+  }
+
+  /** Throws, with the last output, if the server has exited. */
+  assertAlive(): void {
+    if (!this.alive) throw new Error(`the server ended: ${this.output.slice(-400)}`)
+  }
+
   /** Returns resource usage after garbage collection. Throws if the server has exited or hangs. */
   async health(): Promise<ProcessStats> {
-    if (!this.alive) throw new Error(`the server ended: ${this.output.slice(-400)}`)
+    this.assertAlive()
     let stats: ProcessStats | null = null
     const onMessage = (message: unknown): void => {
       stats = message as ProcessStats
@@ -125,11 +117,5 @@ export class TargetServer {
     const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), SHUTDOWN_MS_MAX)
     await ended
     clearTimeout(killTimer)
-  }
-
-  /** Stops the process and deletes its data directory, unless the caller supplied it. */
-  async stop(): Promise<void> {
-    await this.end()
-    if (!this.#isFolderExternal) deleteFolder(this.folder)
   }
 }

@@ -1,11 +1,15 @@
 import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
-import { createTestClass, expectOk, joinAt } from '../../../server/harness/classroom.ts'
+import { inBatches } from '../../../in-batches.ts'
+import { expectOk, joinAt } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
+import { storeRosterIn } from '../../../server/harness/stored-roster.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const NAMES = TYPED_NAMES_MAX + 16
+/** The entries that are free on the roster. */
+const FREE_ENTRIES = { test: 60, measured: TYPED_NAMES_MAX }
+const EXCESS_NAMES = 16
 
 function answerSurvey(page: TestPage): Promise<void> {
   page.room.send('survey', { seq: 1, time: 'before', choices: CORRECT_OPTIONS })
@@ -15,28 +19,26 @@ function answerSurvey(page: TestPage): Promise<void> {
 export const ballotStuffing: Attack = {
   description: 'one laptop answers the survey under one new name after another',
   isHeavy: true,
-  async run({ startServer }) {
-    const { url } = await startServer()
-    const { opened, instructor, students } = await createTestClass(url, 1)
+  async run({ target: { url, folder }, loadSize }) {
+    const freeCount = loadSize(FREE_ENTRIES)
+    const nameCount = freeCount + EXCESS_NAMES
+    const { code, secret } = await storeRosterIn(folder, TYPED_NAMES_MAX - freeCount)
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
+    const student = await joinAt(url, code, { role: 'student', name: 'Ada' })
     const responseCount = (): number => instructor.all('sittings').at(-1)?.before?.responseCount ?? 0
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
-    let nextName = 0
-    const stuff = async (): Promise<void> => {
-      while (nextName < NAMES) {
-        const page = await joinAt(url, opened.code, { role: 'student', name: `Fake ${nextName++}` })
-        await answerSurvey(page)
-        await page.leave()
-      }
-    }
-    // Concurrent joins share their writes of the roster.
-    await Promise.all(Array.from({ length: 16 }, stuff))
-    await Promise.all(students.map(answerSurvey))
+    await inBatches(nameCount, async n => {
+      const page = await joinAt(url, code, { role: 'student', name: `Fake ${n}` })
+      await answerSurvey(page)
+      await page.leave()
+    })
+    await answerSurvey(student)
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: false }))
     const counted = responseCount()
-    assertBlocked(counted === TYPED_NAMES_MAX, `${counted} answers count, from a roster of ${TYPED_NAMES_MAX}`)
+    assertBlocked(counted === freeCount, `${counted} answers count, from ${freeCount} names on the roster`)
     await expectOk(instructor.command({ kind: 'discard-survey', time: 'before' }))
     await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
     assertBlocked(responseCount() === 0, 'the discarded answers still count')
-    return `${counted} of ${NAMES + 1} answers counted, one for each name on the roster; the instructor started again`
+    return `${counted} of ${nameCount + 1} answers counted, one for each name on the roster; the instructor started again`
   },
 }

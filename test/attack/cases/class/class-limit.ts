@@ -1,3 +1,4 @@
+import { inBatches } from '../../../in-batches.ts'
 import { joinAt } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -15,7 +16,7 @@ export const classLimit: Attack = {
     const prepared = await openClassFrom(url, '127.0.0.90')
     assertBlocked(prepared !== null, 'the first class was refused')
     for (let network = 1; network <= NETWORKS; network++)
-      for (let n = 0; n < CLASSES; n++) await openClassFrom(url, `127.0.0.${network}`)
+      await inBatches(CLASSES, () => openClassFrom(url, `127.0.0.${network}`))
     const late = await openClassFrom(url, '127.0.0.91')
     assertBlocked(late !== null, 'a teacher could open none')
     const instructor = await joinAt(url, prepared.code, { role: 'instructor', secret: prepared.secret })

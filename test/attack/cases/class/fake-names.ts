@@ -1,11 +1,8 @@
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
-import { hashSecret, newCode, newSecret } from '#server/infra/secrets.ts'
-import { openSqliteStore } from '#server/store/sqlite.ts'
-import { createClassRecord } from '#shared/classroom/class-phases.ts'
-import { nameFields } from '#shared/classroom/distinct-name.ts'
-import { firstMission } from '#shared/missions/index.ts'
+import { inBatches } from '../../../in-batches.ts'
 import { expectOk, joinAt, until, textOf } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
+import { storeRosterIn } from '../../../server/harness/stored-roster.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { SECOND_LOCAL_ADDRESS, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
@@ -30,21 +27,6 @@ async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; 
   return { pages, refused }
 }
 
-/** Stores a class whose roster already has `count` invented names. Joining with each would take a minute. */
-async function storeClass(folder: string, count: number): Promise<{ code: string; secret: string }> {
-  const [code, secret] = [newCode(), newSecret()]
-  const students = Array.from({ length: count }, (_, n) => ({
-    id: `s${n}`,
-    tokenHash: '',
-    ...nameFields(`Earlier ${n}`),
-  }))
-  const body = { ...createClassRecord(firstMission, 'Full'), students }
-  const store = await openSqliteStore({ folder, isShared: true })
-  await store.createClass({ classId: code, createdAtMs: Date.now(), instructorSecretHash: hashSecret(secret), body })
-  await store.close()
-  return { code, secret }
-}
-
 export const fakeNames: Attack = {
   description: 'one student fills a class with invented names, with and without a line behind each',
   isHeavy: true,
@@ -53,26 +35,27 @@ export const fakeNames: Attack = {
     for (const staysConnected of [false, true]) {
       // Stored names cannot be evicted, so they leave room for the real students.
       const storedCount = staysConnected ? 0 : loadSize({ test: TYPED_NAMES_MAX - STUDENTS, measured: 0 })
-      const { code, secret } = await storeClass(folder, storedCount)
+      const { code, secret } = await storeRosterIn(folder, storedCount)
       const instructor = await joinAt(url, code, { role: 'instructor', secret })
       const sockets: RawSocket[] = []
-      for (let n = storedCount + 1; n <= (staysConnected ? STUDENTS_MAX : TYPED_NAMES_MAX) + EXCESS_NAMES; n++) {
+      const nameCount = (staysConnected ? STUDENTS_MAX : TYPED_NAMES_MAX) + EXCESS_NAMES - storedCount
+      await inBatches(nameCount, async n => {
         const socket = await RawSocket.join(
           url,
           code,
-          studentJoinOptions(`Nobody ${n}`, undefined),
+          studentJoinOptions(`Nobody ${n + 1}`, undefined),
           staysConnected ? SECOND_LOCAL_ADDRESS : undefined,
         ).catch(() => null)
         if (socket === null) {
           rejected++
-          continue
+          return
         }
         socket.answersPings = true
         sockets.push(socket)
         await until('a seat, or none', () => socket.token !== undefined || socket.isClosed)
         if (socket.isClosed) rejected++
         if (!staysConnected) socket.end()
-      }
+      })
       // Connected fake names look like students. The instructor is notified and removes them with one command.
       if (staysConnected) {
         await instructor.first('notice', notice => textOf(notice) === textOf({ code: 'roster-full' }))

@@ -4,8 +4,9 @@ import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const ROUNDS = 4
-/** Seeds this close together can be found by brute force. Four random seeds are all this close once in 10^13 times. */
+/** Each mission plays until its rounds differ in seed and fault times, which nearly always takes two. */
+const ROUNDS_MAX = 8
+/** Seeds this close together can be found by brute force. Two random seeds are this close once in 30,000 times. */
 const BRUTE_FORCE_RANGE = 2 ** 32
 
 export const nextRound: Attack = {
@@ -21,7 +22,8 @@ export const nextRound: Attack = {
       const projectorKey = (await instructor.first('instructorWelcome')).links?.projector ?? ''
       const seeds: number[] = []
       const times = new Set<string>()
-      for (let round = 1; round <= ROUNDS; round++) {
+      const areSeedsApart = (): boolean => Math.max(...seeds) - Math.min(...seeds) > BRUTE_FORCE_RANGE
+      for (let round = 1; round <= ROUNDS_MAX && !(times.size > 1 && areSeedsApart()); round++) {
         await startRound(instructor, 5, true, { mission, level: 'L2', sameSeed: true })
         const { seed, plans } = (await instructor.first('instructorView', message => message.round === round))
           .clusters[0]!
@@ -38,10 +40,7 @@ export const nextRound: Attack = {
         assertBlocked(!visibleData.includes(id), `${mission} tells where its recording is while it is played`)
       }
       assertBlocked(times.size > 1, `${mission} breaks at the same times every round`)
-      assertBlocked(
-        Math.max(...seeds) - Math.min(...seeds) > BRUTE_FORCE_RANGE,
-        `one seed leads to the next: ${seeds.join(', ')}`,
-      )
+      assertBlocked(areSeedsApart(), `one seed leads to the next: ${seeds.join(', ')}`)
     }
     return 'every mission draws its times anew, from a seed that neither a student nor the projector is told'
   },

@@ -37,7 +37,7 @@ export const repeatedReads: Attack = {
     await first.end()
     await lengthen(first.folder, opened.code)
     const { url } = await startServer({ folder: first.folder })
-    const bystanders = await Bystanders.join(url)
+    const bystanders = await Bystanders.join(url, true)
     const endMs = performance.now() + DURATION_MS
     const fetchRepeatedly = async (path: string): Promise<string> => {
       let text = ''

@@ -2,21 +2,24 @@ import { CLUSTER_SIZE_MIN, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { PersonalLinks } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
-import type { TestPage } from '../../../server/harness/classroom.ts'
+import { inBatches } from '../../../in-batches.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
+import { RawSocket, studentJoinOptions } from '../../raw-socket.ts'
 import { createClassWithAdaAndEve, firstWrite, SHEET } from './fixtures.ts'
 
 export const lockedOut: Attack = {
   description: 'a stranger fills the class and takes every seat, to lock out the students on the class list',
   async run({ target: { url } }) {
     const { code, secret, request } = await createClassWithAdaAndEve(url)
-    const strangers: TestPage[] = []
-    for (let n = 0; n < STUDENTS_MAX; n++) {
-      const page = await joinAt(url, code, { role: 'student', name: n === 0 ? 'Ana García' : `Stranger ${n}` })
-      await request((await page.first('welcome')).token, 'PUT', `/own/${SHEET}`, firstWrite('x', false))
-      strangers.push(page)
-    }
+    const strangers = await inBatches(STUDENTS_MAX, async n => {
+      // A raw socket does not decode the lobby, which changes with every join.
+      const name = n === 0 ? 'Ana García' : `Stranger ${n}`
+      const socket = await RawSocket.join(url, code, studentJoinOptions(name, undefined))
+      socket.answersPings = true
+      await request(await until('a seat', () => socket.token), 'PUT', `/own/${SHEET}`, firstWrite('x', false))
+      return socket
+    })
     const people = ['Ana García', 'Ben Okafor'].map((name, n) => ({ key: `id${n}`, name }))
     assertBlocked((await request(secret, 'POST', '/list', { people })).status === 200, 'the list was refused')
     const [ana, ben] = (await request<PersonalLinks>(secret, 'GET', '/links')).body.links
@@ -36,8 +39,11 @@ export const lockedOut: Attack = {
     await expectOk(instructor.command({ kind: 'shared-laptops', allowed: false }))
     assertBlocked(seated().includes('Ben Okafor'), 'Ben, who came late, got no seat')
     await benPage.first('self')
-    await until('a stranger to lose the seat', () => strangers.some(page => page.closed?.code === CLOSE_CODES.unseated))
+    await until('a stranger to lose the seat', () =>
+      strangers.some(({ closeCode }) => closeCode === CLOSE_CODES.unseated),
+    )
     await expectOk(instructor.command({ kind: 'end' }))
+    for (const socket of strangers) socket.end()
 
     await request(secret, 'PUT', '/list', { isClosed: true })
     const late = await request<{ reason: { code: string } }>('', 'POST', '/students', { name: 'One more' })
