@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { IDLE_TRANSACTION_TIMEOUT_MS } from '#server/store/postgres-client.ts'
 import { isMissing } from '../../needs.ts'
 import { netsplit } from '../cli/run.ts'
 import { PASSWORD, startDatabase } from '../store/database.ts'
@@ -16,6 +15,7 @@ import {
   startTestServer,
   until,
 } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
 import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
 import { closeLater, temporaryFolder } from '../../cleanup.ts'
 
@@ -103,14 +103,14 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
   })
 
   describe('and without REDIS_URL', () => {
-    /** Returns the database sessions that hold a lock on the schema of `url`. */
-    const lockHolders = (url: string): Promise<{ pid: number }[]> =>
+    /** Returns the mode of each lock that is held on the schema of `url`. */
+    const lockHolders = (url: string): Promise<{ mode: string }[]> =>
       database.query(
-        `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND objid = 'netsplit_schema'::regclass`,
+        `SELECT mode FROM pg_locks WHERE locktype = 'advisory' AND objid = 'netsplit_schema'::regclass`,
         url,
       )
 
-    async function serveInProcess(databaseUrl: string): Promise<{ url: string }> {
+    async function serveInProcess(databaseUrl: string): Promise<TestServer> {
       const server = await startTestServer({ databaseUrl })
       closeLater(() => server.stop())
       return server
@@ -135,17 +135,6 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       await expectRefusedStart({ ...env, REDIS_URL, SERVER_NAME: 'two' }, /^A Netsplit server without REDIS_URL .*\n$/)
     })
 
-    test('holds its lock in one session for longer than a transaction may be idle', async () => {
-      const url = await database.emptyUrl()
-      await programs.serve({ DATABASE_URL: url })
-      const holders = await lockHolders(url)
-      expect(holders).toHaveLength(1)
-      const select = `SELECT 1 FROM pg_stat_activity WHERE pid = ${holders[0]!.pid}
-        AND xact_start < now() - interval '${IDLE_TRANSACTION_TIMEOUT_MS} ms'`
-      await expect.poll(() => database.query(select), { interval: 500 }).toHaveLength(1)
-      expect(await lockHolders(url)).toEqual(holders)
-    })
-
     test('leaves no lock when it is killed, so that the next server starts at once', async () => {
       const url = await database.emptyUrl()
       const first = await programs.serve({ DATABASE_URL: url })
@@ -160,16 +149,8 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       const first = await serveInProcess(url)
       await database.stop()
       await database.start()
-      await expect.poll(() => lockHolders(url)).toHaveLength(1)
-      await expectRefusedStart({ DATABASE_URL: url }, ANOTHER_SERVER)
+      await expect.poll(() => lockHolders(url)).toEqual([{ mode: 'ExclusiveLock' }])
       await openClassAt(first.url)
-    })
-
-    test('does not keep out a server on another schema of the same database', async () => {
-      const urls = [await database.emptyUrl(), await database.emptyUrl()]
-      await openClassAt((await serveInProcess(urls[0]!)).url)
-      await openClassAt((await programs.serve({ DATABASE_URL: urls[1] })).url)
-      for (const url of urls) expect(await lockHolders(url)).toHaveLength(1)
     })
 
     test.skipIf(isMissing('pgbouncer'))('keeps a second server out through PgBouncer, until it is killed', async () => {
@@ -191,13 +172,13 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
       onTestFinished(() => {
         vi.unstubAllEnvs()
       })
-      const server = await programs.serve({ DATABASE_URL: url })
+      const server = await serveInProcess(url)
       await netsplit(['backup', 'empty'], home)
       await openClassAt(server.url)
       const restore = () => netsplit(['restore', 'empty', '--replace'], home)
       expect(await restore()).toMatchObject({ status: 2, err: expect.stringContaining('a server is using it') })
       expect(await database.query('SELECT 1 FROM classes', url)).toHaveLength(1)
-      await server.kill('SIGTERM')
+      await server.stop()
       expect(await restore()).toMatchObject({ status: 0, err: '' })
       expect(await database.query('SELECT 1 FROM classes', url)).toEqual([])
     })

@@ -49,6 +49,15 @@ describe('the data directory of a running store', { tags: 'slow' }, () => {
     await expect.poll(copyAlone).toEqual(['C', 'D'])
   })
 
+  test('has a write in the database file after some seconds, even if it is never idle', async () => {
+    await store.createClass({ ...aClass('D'), body: { name: 'Quartermain' } })
+    const isInFile = async (): Promise<boolean> => {
+      await store.lastSeq('D')
+      return readFileSync(file, 'latin1').includes('Quartermain')
+    }
+    await expect.poll(isInFile, { interval: 100 }).toBe(true)
+  })
+
   test('loses every trace of a class that was deleted during a backup, once the backup ends', async () => {
     const reader = new DatabaseSync(file)
     reader.exec('BEGIN; SELECT * FROM classes')

@@ -6,9 +6,13 @@ import { logger } from '#server/infra/logger.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { DatabaseLock } from '#server/store/postgres-lock.ts'
 import { requireSuitable } from '#server/store/postgres-schema.ts'
+import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { account, DatabaseServer, freePort, PASSWORD, startDatabase, USER } from './database.ts'
 import { aClass } from './samples.ts'
+
+/** The advisory lock under which every version of Netsplit migrates. */
+const MIGRATION_LOCK = 0x6e657473
 
 async function open(url: string): Promise<void> {
   await (await openPostgresStore({ url })).close()
@@ -73,6 +77,21 @@ describe.skipIf(isMissing('postgres'))('the checks of a PostgreSQL database at s
     expect(await server.query(`SELECT to_regclass('netsplit_schema') AS found`, url)).toEqual([{ found: null }])
   })
 
+  test("refuses another program's type that has the name of a table", async () => {
+    const url = await server.emptyUrl()
+    await server.query('CREATE TYPE classes AS ENUM ()', url)
+    await expect(open(url)).rejects.toThrow(/another program .*type "classes"/)
+  })
+
+  test('does not wait for the lock of migrations if its tables are current', async () => {
+    const url = await server.emptyUrl()
+    await open(url)
+    const migrating = await server.connect(url)
+    closeLater(() => migrating.end())
+    await migrating.query(`SELECT pg_advisory_lock(${MIGRATION_LOCK})`)
+    await expect(open(url)).resolves.toBeUndefined()
+  })
+
   test('refuses a database that has lost a table', async () => {
     const url = await server.emptyUrl()
     await open(url)
@@ -130,11 +149,14 @@ describe.skipIf(isMissing('postgres'))('a PostgreSQL server with other settings'
   afterEach(() => server.stop())
   afterAll(() => server.remove())
 
-  test('warns about fsync = off', async () => {
+  test('warns about each setting that risks data in a power failure', async () => {
     const warn = vi.spyOn(logger, 'warn')
-    await server.start(['fsync=off'])
+    await server.start(['fsync=off', 'full_page_writes=off'])
     await open(server.url())
-    expect(warn.mock.calls).toEqual([[{}, expect.stringMatching(/fsync = off/)]])
+    expect(warn.mock.calls).toEqual([
+      [{}, expect.stringMatching(/fsync = off/)],
+      [{}, expect.stringMatching(/full_page_writes = off/)],
+    ])
   })
 
   test.skipIf(isMissing('openssl'))('gives sslmode the meaning that it has for psql', async () => {

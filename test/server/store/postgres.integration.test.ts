@@ -5,6 +5,10 @@ import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
 import { forPostgres } from '#server/store/migrations.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
+import { connectPostgres } from '#server/store/postgres-client.ts'
+import { runSqlProgram } from '#server/store/postgres-schema.ts'
+import { queryAll } from '#server/store/sql/sql-program.ts'
+import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
@@ -205,11 +209,12 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     const ids = Array.from({ length: 12 }, (_, n) => `CLASS${n}`)
     for (const [n, id] of ids.entries()) {
       await first.createClass(aClass(id))
+      // Each server gets a class that takes several batches to delete.
       await first.append(
         id,
         1,
         1,
-        Array.from({ length: 3_000 }, (_item, index) => aWatermark(index)),
+        Array.from({ length: n < 2 ? 3_000 : 10 }, (_item, index) => aWatermark(index)),
       )
       await first.updateBody(id, 1, {}, n < 10 ? DAY_MS : 99 * DAY_MS)
       await first.closeClass(id, 1, DAY_MS)
@@ -229,8 +234,19 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     }
     const left = await Promise.all(ids.map(async id => ((await second.readClass(id)) === null ? [] : [id])))
     expect(left.flat()).toEqual(['CLASS10', 'CLASS11'])
-    expect(await second.lastSeq('CLASS11')).toBe(3_000)
+    expect(await second.lastSeq('CLASS11')).toBe(10)
     await Promise.all(stores.map(store => store.close()))
+  })
+
+  test('reads the current time in now_ms(), although its transaction has waited', async () => {
+    const client = await connectPostgres(url)
+    closeLater(() => client.end())
+    await client.begin()
+    const readNowMs = async () =>
+      (await runSqlProgram(client, queryAll<{ ms: number }>('SELECT now_ms() AS ms')))[0]!.ms
+    const beforeMs = await readNowMs()
+    await client.query('SELECT pg_sleep(0.01)')
+    expect(await readNowMs()).toBeGreaterThan(beforeMs)
   })
 
   test('makes lastSeq wait for a transaction that is still in progress', async () => {
