@@ -10,17 +10,23 @@ import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts
 import { aPiece, workContract } from './work-contract.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-/**
- * Declares the tests that every store must pass. `make` creates an empty store. `expectedFailures` lists title prefixes
- * of the tests that this store must fail, which shows that they can fail.
- */
-export function storeContract(
-  name: string,
-  make: () => Promise<Store>,
-  expectedFailures: readonly string[] = [],
-): void {
+/** Selects some tests of the contract. */
+interface Selection {
+  /** The beginnings of their titles. */
+  only: readonly string[]
+  /** Whether the store must fail each of them, which shows that they can fail. */
+  mustFail?: boolean
+}
+
+/** Declares the tests that every store must pass, or a selection of them. `make` creates an empty store. */
+export function storeContract(name: string, make: () => Promise<Store>, selection?: Selection): void {
+  const mustFail = selection?.mustFail === true
+  const unmatched = new Set(selection?.only)
   function contractTest(title: string, check: () => Promise<void>): void {
-    const declare = expectedFailures.some(start => title.startsWith(start)) ? test.fails : test
+    const start = selection === undefined ? '' : selection.only.find(candidate => title.startsWith(candidate))
+    if (start === undefined) return
+    unmatched.delete(start)
+    const declare = mustFail ? test.fails : test
     declare(title, check)
   }
 
@@ -441,7 +447,7 @@ export function storeContract(
     resultContract(contractTest, () => store)
     retentionContract(contractTest, () => store)
     workContract(contractTest, () => store)
-    if (expectedFailures.length === 0) {
+    if (selection === undefined) {
       isolationContract(() => store)
       operatorContract(() => store)
     }
@@ -496,9 +502,11 @@ export function storeContract(
           )
           expect(results).toEqual(planned.map(({ expected }) => expected))
         }),
-        { ...propertyRuns({ test: 100, soak: 1_000 }), endOnFailure: expectedFailures.length > 0 },
+        { ...propertyRuns({ test: 100, soak: 1_000 }), endOnFailure: mustFail },
       )
     })
+
+    if (unmatched.size > 0) throw new Error(`No title of the contract begins with: ${[...unmatched].join(', ')}`)
   })
 }
 

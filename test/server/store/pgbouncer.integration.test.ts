@@ -23,8 +23,17 @@ describe.skipIf(isMissing('postgres') || isMissing('pgbouncer'))('behind PgBounc
     await pooler.remove()
   })
 
-  storeContract('PgBouncer in transaction mode', async () =>
-    openPostgresStore({ url: pooler.url(await server.emptyUrl()) }),
+  // A pooler changes how transactions reach the database, not their SQL, which postgres.integration.test.ts checks.
+  storeContract(
+    'PgBouncer in transaction mode',
+    async () => openPostgresStore({ url: pooler.url(await server.emptyUrl()) }),
+    {
+      only: [
+        'concurrent appends stay in order',
+        'only the first of several concurrent claims',
+        'matches the reference model',
+      ],
+    },
   )
 
   test('leaves no setting or lock in a session that other clients share', async () => {

@@ -1,4 +1,5 @@
 import { openSqliteStore } from '#server/store/sqlite.ts'
+import type { Store } from '#server/store/types.ts'
 import {
   storeThatCountsWrites,
   storeWithOrphanedShares,
@@ -12,37 +13,41 @@ import { temporaryFolder } from '../../cleanup.ts'
 
 storeContract('SQLite', () => openSqliteStore({ folder: temporaryFolder() }))
 
-// The contract can fail: each broken store fails exactly the tests whose titles start as listed.
-storeContract('without the epoch check', async () => storeWithoutEpochs(), [
+/** Shows that the contract can fail: a broken store fails the tests whose titles start as listed. */
+function expectFailures(name: string, createBroken: () => Store, titles: readonly string[]): void {
+  storeContract(name, async () => createBroken(), { only: titles, mustFail: true })
+}
+
+expectFailures('without the epoch check', storeWithoutEpochs, [
   'rejects writes with a stale epoch',
   'concurrent appends stay in order',
   'matches the reference model',
   'rewrites a class and selected records',
   'a claim succeeds only',
 ])
-storeContract('without input deduplication', async () => storeWithoutDeduplication(), [
+expectFailures('without input deduplication', storeWithoutDeduplication, [
   'deduplicates inputs',
   'concurrent appends stay in order',
   'matches the reference model',
 ])
-storeContract('with shares that outlive their class', async () => storeWithOrphanedShares(), [
+expectFailures('with shares that outlive their class', storeWithOrphanedShares, [
   'removes a share by id',
   'recordings of a closed class can be shared',
   'deletes a class of any size in batches',
 ])
-storeContract('that counts every write as a use', async () => storeThatCountsWrites(), [
+expectFailures('that counts every write as a use', storeThatCountsWrites, [
   'moves unused classes to the bin',
   'retains a class until its chosen date',
   'repairs last-use and bin timestamps',
 ])
-storeContract('without a bin', async () => storeWithoutBin(), [
+expectFailures('without a bin', storeWithoutBin, [
   'moves unused classes to the bin',
   'hides a binned class',
   'acquires an expired binned class',
   'returns the most recently written dates',
   'repairs last-use and bin timestamps',
 ])
-storeContract('without compare-and-set', async () => storeWithoutCompareAndSet(), [
+expectFailures('without compare-and-set', storeWithoutCompareAndSet, [
   'a claim succeeds only',
   'only the first of several concurrent claims',
   'a release clears the process',
