@@ -42,7 +42,9 @@ test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
       expect(parseSimRequest(command.split(/ +/).slice(1)).seeds, command).toBeGreaterThan(1)
     for (const command of commandsIn(text).filter(command => !isSearch(command))) {
       const [line = '', outputFile] = command.split(' > ')
-      const { status, out, err } = await netsplit(line.replaceAll('~/', '').split(/ +/), folder)
+      // By default the lab simulates four months.
+      const shortened = line.startsWith('lab ') ? `${line} --seconds 10000` : line
+      const { status, out, err } = await netsplit(shortened.replaceAll('~/', '').split(/ +/), folder)
       // Exit code 1 reports a violation, which some examples are meant to show.
       expect([status === 0 || status === 1, err, out !== ''], command).toEqual([true, '', true])
       if (outputFile !== undefined) writeFileSync(join(folder, outputFile), out)

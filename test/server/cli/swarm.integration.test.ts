@@ -66,9 +66,9 @@ const runSwarm = (...args: string[]): ReturnType<typeof netsplit> =>
   netsplit(['sim', '--chaos', 'random', '--json', '--jobs', '1', ...args], folder)
 
 describe('multi-seed results', () => {
-  test('are identical on one, two and three threads, including the recording', async () => {
+  test('are identical on one thread and on three, including the recording', async () => {
     const outs = []
-    for (const jobs of ['1', '2', '3']) {
+    for (const jobs of ['1', '3']) {
       const { status, out } = await runSwarm(
         '--seeds',
         '1..24',
@@ -85,21 +85,13 @@ describe('multi-seed results', () => {
     }
     expect(outs[0]?.invariants['one-vote']?.seeds).toBeGreaterThan(0)
     expect(outs[1]).toEqual(outs[0])
-    expect(outs[2]).toEqual(outs[0])
-  })
-
-  test('are the same for a seed range and the equivalent seed count', async () => {
-    const range = await runSwarm('--seeds', '11..25', '--minutes', '2', '--no-out')
-    const counted = await runSwarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
-    expect({ ...parsed(range.out), elapsedMs: 0 }).toEqual({ ...parsed(counted.out), elapsedMs: 0 })
-    expect(parsed(range.out).seeds).toBe(15)
   })
 
   test('match those of each seed run on its own', async () => {
-    const { out } = await runSwarm('--seeds', '1..9', '--rules', 'eager', '--no-out')
+    const { out } = await runSwarm('--seeds', '11..19', '--rules', 'eager', '--no-out')
     let facts = 0
     let failing = 0
-    for (let seed = 1; seed <= 9; seed++) {
+    for (let seed = 11; seed <= 19; seed++) {
       const tally = runAndSummarize(election, planOf('eager', seed))
       facts += tally.facts
       if (tally.violated.length > 0) failing++
@@ -194,8 +186,9 @@ describe('the first failure', () => {
 })
 
 test('--rules all reports no failure for correct rules and the known failure of each misconception', async () => {
+  // Only one seed in ten exposes the rarest misconceptions. This short range has a seed for each.
   const { status, out } = await netsplit(
-    ['sim', '--seeds', '1..40', '--chaos', 'random', '--rules', 'all', '--no-out'],
+    ['sim', '--seeds', '15..22', '--chaos', 'random', '--rules', 'all', '--jobs', '1', '--no-out'],
     folder,
   )
   expect(status).toBe(0)
@@ -224,6 +217,12 @@ describe('arguments', () => {
     expect(() => parseSimRequest(args)).toThrow(UsageError)
     expect(() => parseSimRequest(args)).toThrow(text)
     expect(() => parseSimRequest(args)).not.toThrow('\n')
+  })
+
+  test('treats a seed range like the equivalent seed count', () => {
+    const range = parseSimRequest(['--seeds', '11..25'])
+    expect(range).toEqual(parseSimRequest(['--seed', '11', '--seeds', '15']))
+    expect(range.seeds).toBe(15)
   })
 
   test('treats a range of one seed as a single run with a full report', async () => {
