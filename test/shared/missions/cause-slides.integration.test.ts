@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { texts as kitTexts } from '#text/missions/kit'
+import { memoize } from '../../memoize.ts'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { answerCorrectly } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
@@ -22,8 +23,13 @@ const alwaysChoose =
     return choices.find(choice => choice.kind === kind) ?? answerCorrectly(turn)
   }
 
-const causesOf = (id: string, seedCount: number, strategy?: Strategy): TracedCause[] =>
-  seedsUpTo(seedCount).flatMap(seed => sampleDecisionCardCauses(missions[id]!, seed, NODES, strategy))
+/** Returns the causes of a round whose students always take one kind of action, or else often a random one. */
+const causesInRound = memoize((id: string, seed: number, kind: string | null): TracedCause[] =>
+  sampleDecisionCardCauses(missions[id]!, seed, NODES, kind === null ? undefined : alwaysChoose(kind)),
+)
+
+const causesOf = (id: string, seedCount: number, kind: string | null = null): TracedCause[] =>
+  seedsUpTo(seedCount).flatMap(seed => causesInRound(id, seed, kind))
 
 const explain = (id: string, causes: readonly TracedCause[]) =>
   causes.flatMap(cause => missions[id]!.play.explainCause?.(cause) ?? [])
@@ -35,7 +41,7 @@ describe('the picture of a decision', () => {
     ['election', 'become-leader'],
     ['paxos', 'reply'],
   ])('in %s, joins a hasty %s to fewer nodes than a majority', (id, kind) => {
-    const causes = causesOf(id, 2, alwaysChoose(kind))
+    const causes = causesOf(id, 1, kind)
       .filter(({ decision }) => decision.kind === 'acted' && decision.action.kind === kind)
       .slice(0, 3)
     const counts = explain(id, causes).map(({ decision }) => decision.outcome?.sources.length ?? NODES)
@@ -46,7 +52,7 @@ describe('the picture of a decision', () => {
 
 describe('quorum-store', () => {
   test('blames the early acknowledgement of the write that a read missed, not that of the old value', () => {
-    const causes = causesOf('quorum-store', 1, alwaysChoose('reply-ok'))
+    const causes = causesOf('quorum-store', 1, 'reply-ok')
     const [slide] = explain(
       'quorum-store',
       causes.filter(({ violation }) => violation.invariant === 'linearizable').slice(0, 3),
@@ -57,13 +63,28 @@ describe('quorum-store', () => {
     expect(row?.cells[0]?.fill).toBe('solid')
   })
 
+  /** Each slide replays its round several times, so a test explains only the violations of a few seconds. */
+  const hastyReadsBetween = (seed: number, fromMs: number, toMs: number): TracedCause[] =>
+    causesInRound('quorum-store', seed, 'reply-value').filter(
+      ({ violation }) => violation.atMs >= fromMs && violation.atMs < toMs,
+    )
+
   test('shows no second node that answered without a quorum', () => {
-    const slides = explain('quorum-store', causesOf('quorum-store', 7, alwaysChoose('reply-value')))
+    const causes = hastyReadsBetween(2, 120_000, 130_000)
+    const slides = explain('quorum-store', causes)
     const others = slides.filter(
       ({ decision, effect }) => effect.outcome && effect.outcome.node !== decision.outcome?.node,
     )
     expect(others).not.toEqual([])
     expect(others.filter(({ effect }) => (effect.outcome?.sources.length ?? 0) < MAJORITY)).toEqual([])
+    // In these seconds two hasty reads contradict each other. That cause must get no slide.
+    expect(slides.length).toBeLessThan(causes.length)
+  })
+
+  test('has no slide if the second node heard from a quorum, but broke another rule', () => {
+    const causes = hastyReadsBetween(1, 20_000, 21_000)
+    expect(causes).not.toEqual([])
+    expect(explain('quorum-store', causes)).toEqual([])
   })
 })
 
@@ -91,7 +112,7 @@ describe('the move that is blamed', () => {
 
 describe('the headline of a leader without a majority', () => {
   test('says whether the term had a second leader, or only could have had one', () => {
-    const causes = causesOf('election', 4, alwaysChoose('become-leader')).filter(
+    const causes = causesOf('election', 4, 'become-leader').filter(
       ({ violation }) => violation.invariant === 'quorum-to-lead',
     )
     const hadRival = ({ facts, violation }: TracedCause): boolean =>
