@@ -115,7 +115,11 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
   )
 
   if (puzzles.findIndex(other => other.id === id) >= EASY_COUNT)
-    test('is rarely won at random', { tags: 'slow' }, () =>
-      expect(randomWinShare(game, 500)).toBeLessThanOrEqual(RANDOM_WINS_MAX),
-    )
+    test('is rarely won at random', { tags: 'slow' }, () => {
+      // 100 plays settle most puzzles: one above the limit shows half the limit less than once in 100 times.
+      const estimate = randomWinShare(game, 100)
+      expect(estimate <= RANDOM_WINS_MAX / 2 ? estimate : randomWinShare(game, 500)).toBeLessThanOrEqual(
+        RANDOM_WINS_MAX,
+      )
+    })
 })

@@ -21,12 +21,8 @@ interface MessageOutcome {
   loadDependent: boolean
 }
 
-function outcomesOf(
-  mission: Mission,
-  plan: HeadlessOptions,
-  inputs: readonly Input[],
-  registry: FaultRegistry = faults,
-): { outcomes: Map<string, MessageOutcome>; deliveries: Map<string, SimMs> } {
+/** Returns a sink for the facts of a round, and the maps that it fills. */
+function watchOutcomes() {
   const outcomes = new Map<string, MessageOutcome>()
   const deliveries = new Map<string, SimMs>()
   const active = new Map<string, Set<string>>()
@@ -53,6 +49,22 @@ function outcomesOf(
       })
     }
   }
+  return { sink, outcomes, deliveries }
+}
+
+/** Plays a round under its plan's faults. */
+function playOriginal(mission: Mission, plan: HeadlessOptions) {
+  const { sink, ...watched } = watchOutcomes()
+  return { ...watched, inputs: playHeadlessRound(mission, plan, sink).inputs }
+}
+
+function outcomesOf(
+  mission: Mission,
+  plan: HeadlessOptions,
+  inputs: readonly Input[],
+  registry: FaultRegistry = faults,
+) {
+  const { sink, outcomes, deliveries } = watchOutcomes()
   const sim = startSimulation(
     { mission, faults: registry, sink, skipDigest: true },
     plan.seed,
@@ -71,7 +83,7 @@ const COMPARED_MIN = 125 * SEEDS
  */
 function compareWithoutOneFault(
   mission: Mission,
-  registry: () => FaultRegistry = () => faults,
+  createRegistry?: () => FaultRegistry,
 ): { changed: string[]; compared: number; unchangedShare: number } {
   const changed: string[] = []
   let compared = 0
@@ -87,15 +99,15 @@ function compareWithoutOneFault(
       chaos: 'random',
       skipDigest: true,
     }
-    const { inputs } = playHeadlessRound(mission, plan, () => {})
+    const { inputs, ...played } = playOriginal(mission, plan)
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
     if (removed === undefined || removed.kind !== 'fault') continue
-    const original = outcomesOf(mission, plan, inputs, registry())
+    const original = createRegistry === undefined ? played : outcomesOf(mission, plan, inputs, createRegistry())
     const without = outcomesOf(
       mission,
       plan,
       inputs.filter(input => input !== removed),
-      registry(),
+      createRegistry?.(),
     )
     for (const [message, outcome] of original.outcomes) {
       const other = without.outcomes.get(message)
@@ -154,7 +166,7 @@ describeEachMission(mission => {
       rules: 'good',
       chaos: 'default',
     }
-    const { inputs } = playHeadlessRound(mission, plan, () => {})
+    const { inputs, deliveries } = playOriginal(mission, plan)
     const idle: Input = {
       kind: 'fault',
       atMs: 0,
@@ -163,8 +175,7 @@ describeEachMission(mission => {
       params: { from: ['A'], to: ['A'], extraMs: 5_000, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
       durationMs: null,
     }
-    const [withIdle, without] = [outcomesOf(mission, plan, [idle, ...inputs]), outcomesOf(mission, plan, inputs)]
-    expect([...withIdle.deliveries]).toEqual([...without.deliveries])
+    expect([...outcomesOf(mission, plan, [idle, ...inputs]).deliveries]).toEqual([...deliveries])
   })
 })
 
