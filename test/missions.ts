@@ -2,6 +2,7 @@
 import { describe } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 
 /** The mission that the fast tier plays. It has leaders, timers and state on disk, and its rounds cost the least. */
 const FAST_TIER_ID = 'election'
@@ -29,6 +30,15 @@ export const sampleMissions = (...ids: string[]): Mission[] =>
   Object.values(missions).filter(({ id }) =>
     import.meta.env.MODE === 'soak' ? (namedIds?.includes(id) ?? true) : ids.includes(id),
   )
+
+/**
+ * Returns whether the students of a mission also play at the help levels L0 and L1, which no stage uses. The gate
+ * checks those levels in one mission, and the soak in all.
+ */
+export const playsManualLevels = ({ id }: Mission): boolean => id === FAST_TIER_ID || import.meta.env.MODE === 'soak'
+
+/** Returns the help levels at which the students of a mission play. */
+export const levelsOf = (mission: Mission): Level[] => (playsManualLevels(mission) ? ['L2', 'L1', 'L0'] : ['L2'])
 
 /** Declares tests for every mission, each in the tier that plays it. */
 export function describeEachMission(declare: (mission: Mission) => void): void {

@@ -9,7 +9,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { describeEachMission } from '../../missions.ts'
+import { describeEachMission, levelsOf } from '../../missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
 import { replay } from '../../recordings.ts'
 
@@ -28,7 +28,7 @@ const election = missions['election'] as Mission
 const heartbeat = missions['heartbeat'] as Mission
 
 describeEachMission(mission => {
-  test.each<Level>(['L2', 'L1', 'L0'])('a student who follows the rules at %s makes no unsound action', level => {
+  test.each(levelsOf(mission))('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, decisionCount, soundCount } = collectDecisions(mission, { level, strategy: 'good' })
     expect(decisions.filter(item => item.mistake !== null && item.choice !== 'nothing').map(formatDecision)).toEqual([])
     // At the slow timings of L0, a seat may have only routine work.

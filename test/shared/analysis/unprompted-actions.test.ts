@@ -15,7 +15,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Level, Self } from '#shared/sim/model/types.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { describeEachMission } from '../../missions.ts'
+import { describeEachMission, levelsOf } from '../../missions.ts'
 
 const ROUNDS = sampleCases<[Level, seed: number]>(
   [
@@ -129,7 +129,7 @@ describeEachMission(mission => {
     expect(raised.map(item => JSON.stringify(item))).toEqual([])
   })
 
-  test.each<Level>(['L0', 'L1', 'L2'])('good play at %s is excellent', level => {
+  test.each(levelsOf(mission))('good play at %s is excellent', level => {
     const percents = sampleCases([1, 2, 5], 2).flatMap(
       seed => playRound(mission, level, seed, { answersUntilMs: Infinity }) ?? [],
     )

@@ -18,7 +18,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { describeEachMission, thresholds } from '../../missions.ts'
+import { describeEachMission, levelsOf, sampleMissions, thresholds } from '../../missions.ts'
 import { parseReplayable } from '../recording/parse-replayable.ts'
 import { replay } from '../../recordings.ts'
 
@@ -122,13 +122,16 @@ describe('debrief', () => {
 
 describeEachMission(mission => {
   const { id } = mission
-  test.each(['L2', 'L1'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
-    for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
-      const gaps = idleGapsOf(events, 300_000)
-      expect(gaps[0]).toBeLessThanOrEqual(20_000)
-      expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
-    }
-  })
+  test.each(levelsOf(mission).filter(level => level !== 'L0'))(
+    'at %s, no seat is idle for more than 40 s, or 20 s at the start',
+    level => {
+      for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+        const gaps = idleGapsOf(events, 300_000)
+        expect(gaps[0]).toBeLessThanOrEqual(20_000)
+        expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+      }
+    },
+  )
 
   test('a mistake is reviewed and explained, and one that caused a violation says so', async () => {
     const { recording } = playWithStudents(mission, {
@@ -153,7 +156,9 @@ describeEachMission(mission => {
     expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
     expect(debriefOf(mission, 0).reviews).toEqual([])
   })
+})
 
+describe.each(sampleMissions('election'))('a hidden misconception in $id', mission => {
   test.each(sampleCases([1, 2], 1))('seed %i: only the peer with the misconception leaves clues', first => {
     const choice = findPlayableChoice({
       mission,

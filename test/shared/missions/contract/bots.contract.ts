@@ -4,8 +4,10 @@ import { deepStrictEqual } from 'node:assert/strict'
 import { expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Seed, Self } from '#shared/sim/model/types.ts'
+import type { Mission, Rule } from '#shared/sim/model/mission.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
+import type { MissionTypes, Seed, Self } from '#shared/sim/model/types.ts'
+import { memoize } from '../../../memoize.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { packFacts } from '../../recording/pack-facts.ts'
@@ -15,7 +17,14 @@ import { ADVERSARY_SEEDS, expectSafeAgainstAdversary } from './adversary/adversa
 import { misconceptionPlan } from './misconceptions.ts'
 import { FUZZED_ROUNDS, fuzzLegalActions } from './random-actions.ts'
 import type { RoundSet } from './round-set.ts'
-import { formatViolation, linearizabilityOf, metricsWithBounds, reproCommand } from './rounds.ts'
+import {
+  correctRulesPlan,
+  formatViolation,
+  linearizabilityOf,
+  metricsWithBounds,
+  playChecked,
+  reproCommand,
+} from './rounds.ts'
 import type { RoundOutcome } from './rounds.ts'
 
 const RANDOM_FAULT_ROUNDS = sampleSize({ test: 12, soak: 10_000 })
@@ -26,7 +35,10 @@ const INSPECTED_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 300 }))
  * Fails on any violation in the rounds that `play` returns, or if a metric exceeds its percentile bounds. A metric
  * without a value counts as infinite.
  */
-export function expectSafeAndLive(mission: Mission, play: (seed: Seed) => RoundOutcome): void {
+export function expectSafeAndLive(
+  mission: Mission,
+  play: (seed: Seed) => Pick<RoundOutcome, 'plan' | 'violations' | 'metrics'>,
+): void {
   const { id } = mission
   const boundedMetrics = metricsWithBounds(mission)
   // Every mission needs a bounded recovery metric, because doing nothing is trivially safe.
@@ -55,17 +67,51 @@ export function expectSafeAndLive(mission: Mission, play: (seed: Seed) => RoundO
   }
 }
 
+/** Returns the mission with rules that report each of their decisions, with the mistake that `judge` finds or null. */
+function withJudgedRules(mission: Mission, report: (mistake: Mistake | null) => void): Mission {
+  const judged = (rule: Rule<MissionTypes>): Rule<MissionTypes> => ({
+    ...rule,
+    act(self, event, rng) {
+      const actions = rule.act(self, event, rng)
+      if (rule.category === 'decision')
+        for (const action of actions) report(mission.protocol.judge(self, event, action))
+      return actions
+    },
+  })
+  const rules = Object.fromEntries(Object.entries(mission.protocol.rules).map(([id, rule]) => [id, judged(rule)]))
+  return { ...mission, protocol: { ...mission.protocol, rules } }
+}
+
+/**
+ * Plays correct bots under random faults, and returns only what the tests read. Retaining all facts of these long
+ * rounds would slow down every garbage collection.
+ */
+function playRandomFaults(mission: Mission, seed: Seed) {
+  const verdicts: (Mistake | null)[] = []
+  const judged = withJudgedRules(mission, verdict => verdicts.push(verdict))
+  const { facts, ...round } = playChecked(mission.id, correctRulesPlan(mission, seed), judged)
+  const promisesLinearizability = mission.workload.guarantee === 'linearizable'
+  return {
+    ...round,
+    verdicts,
+    faultFacts: facts.filter(({ kind }) => kind === 'fault-started' || kind === 'fault-refused'),
+    linearizability: promisesLinearizability ? linearizabilityOf(mission, { ...round, facts }) : null,
+  }
+}
+
 /** Declares the tests of a mission's correct rules and of its actions. */
 export function botsContract(mission: Mission, rounds: RoundSet): void {
+  const randomFaults = memoize((seed: Seed) => playRandomFaults(mission, seed))
+
   test(`correct bots violate no invariant and recover in time in ${RANDOM_FAULT_ROUNDS} rounds of random faults`, () =>
-    expectSafeAndLive(mission, rounds.randomFaults))
+    expectSafeAndLive(mission, randomFaults))
 
   test('correct bots violate no invariant against an omniscient adversary', () =>
     expectSafeAgainstAdversary(mission.id, ADVERSARY_SEEDS))
 
   test('`judge` allows every decision of a correct bot', () => {
     const verdicts = INSPECTED_SEEDS.slice(0, 30).flatMap(seed =>
-      rounds.randomFaults(seed).verdicts.map(mistake => ({ seed, mistake })),
+      randomFaults(seed).verdicts.map(mistake => ({ seed, mistake })),
     )
     expect(verdicts.filter(({ mistake }) => mistake !== null)).toEqual([])
     expect(verdicts.length).toBeGreaterThan(200)
@@ -73,10 +119,10 @@ export function botsContract(mission: Mission, rounds: RoundSet): void {
 
   test('every random fault starts, and none is active after the halt', () => {
     for (const seed of INSPECTED_SEEDS) {
-      const { facts, inputs, world } = rounds.randomFaults(seed)
+      const { faultFacts, inputs, world } = randomFaults(seed)
       const planned = inputs.flatMap(input => (input.kind === 'fault' ? [input.id] : []))
-      expect(facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))).toEqual(planned)
-      expect(facts.filter(fact => fact.kind === 'fault-refused')).toEqual([])
+      expect(faultFacts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))).toEqual(planned)
+      expect(faultFacts.filter(fact => fact.kind === 'fault-refused')).toEqual([])
       expect(world.faults).toEqual([])
       expect(world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
     }
@@ -86,13 +132,13 @@ export function botsContract(mission: Mission, rounds: RoundSet): void {
   if (mission.workload.guarantee === 'linearizable')
     test('correct bots give linearizable histories', () => {
       for (const seed of INSPECTED_SEEDS)
-        expect(linearizabilityOf(mission, rounds.randomFaults(seed)), `random faults, seed ${seed}`).toBe('fine')
+        expect(randomFaults(seed).linearizability, `random faults, seed ${seed}`).toBe('fine')
       for (const plan of [2, 4, 6].map(seed => misconceptionPlan(mission, 'good', seed)))
         expect(linearizabilityOf(mission, rounds.bots(plan)), reproCommand(mission.id, plan)).toBe('fine')
     })
 
   test('the facts survive packing and JSON', () => {
-    const { facts } = rounds.randomFaults(2)
+    const { facts } = rounds.bots(misconceptionPlan(mission, 'good', 1))
     // There are thousands of facts, and `expect` would take several times as long.
     deepStrictEqual(unpackFacts(JSON.parse(JSON.stringify(packFacts(facts)))), cloneJson(facts))
   })

@@ -8,6 +8,7 @@ import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { playsManualLevels } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { answerCorrectly, scoreDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
@@ -100,14 +101,17 @@ export function mistakesContract(mission: Mission, rounds: RoundSet): void {
     expect(new Set(wrong)).toEqual(new Set())
   })
 
-  test.each([
-    ['in the first stage', () => rounds.faultlessClass().watcher],
-    ['at L0', () => scoreDecisionCards(mission, { seed: 1, stage: 'unguided', level: 'L0' })],
-  ])('correct students meet some and make none %s', (_where, score) => {
-    const watcher = score()
-    expect(countMistakes(id, watcher.quality.studentMistakes())).not.toEqual([])
-    expect(madeIn(mission, watcher)).toEqual([])
-  })
+  test.each(playsManualLevels(mission) ? (['L2', 'L0'] as const) : (['L2'] as const))(
+    'correct students meet some and make none at %s',
+    level => {
+      const watcher =
+        level === 'L2'
+          ? rounds.faultlessClass().watcher
+          : scoreDecisionCards(mission, { seed: 1, stage: 'unguided', level })
+      expect(countMistakes(id, watcher.quality.studentMistakes())).not.toEqual([])
+      expect(madeIn(mission, watcher)).toEqual([])
+    },
+  )
 
   test('careless students have met every mistake that they make on a card', () => {
     const students = rounds.carelessClasses()[0].watcher.quality.studentMistakes()

@@ -6,12 +6,12 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Mission, Rule } from '#shared/sim/model/mission.ts'
-import type { Mistake } from '#shared/sim/model/mistake.ts'
-import type { MissionTypes, Stage } from '#shared/sim/model/types.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { deepFreeze, memoize } from '../../../memoize.ts'
+import { playsManualLevels } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { answerCarelessly, answerCorrectly } from '../card-students.ts'
@@ -20,22 +20,6 @@ import { playCardClass, playMisledClass } from '../cause-samples.ts'
 import { sampleMoments } from '../play-samples.ts'
 import { planKept } from '../transcripts/plan.ts'
 import { misconceptionPlan } from './misconceptions.ts'
-import { correctRulesPlan, playChecked } from './rounds.ts'
-
-/** Returns the mission with rules that report each of their decisions, with the mistake that `judge` finds or null. */
-function withJudgedRules(mission: Mission, report: (mistake: Mistake | null) => void): Mission {
-  const judged = (rule: Rule<MissionTypes>): Rule<MissionTypes> => ({
-    ...rule,
-    act(self, event, rng) {
-      const actions = rule.act(self, event, rng)
-      if (rule.category === 'decision')
-        for (const action of actions) report(mission.protocol.judge(self, event, action))
-      return actions
-    },
-  })
-  const rules = Object.fromEntries(Object.entries(mission.protocol.rules).map(([id, rule]) => [id, judged(rule)]))
-  return { ...mission, protocol: { ...mission.protocol, rules } }
-}
 
 /** Returns the first rounds of correct rules and of each misconception, and the round of each stored transcript. */
 export const misconceptionPlans = (mission: Mission): HeadlessOptions[] =>
@@ -77,19 +61,13 @@ const LONE_STRATEGIES = {
 /** Returns the shared rounds of a mission, without playing any. */
 export function createRoundSet(mission: Mission) {
   const { min, defaultCount, max } = mission.setup.nodes
-  const screenSetups = [
+  const screenSetups: [nodes: number, Level][] = [
     [defaultCount, 'L2'],
     [max, 'L2'],
-    [min, 'L1'],
-    [defaultCount, 'L0'],
-  ] as const
+    [min, playsManualLevels(mission) ? 'L1' : 'L2'],
+  ]
+  if (playsManualLevels(mission)) screenSetups.push([defaultCount, 'L0'])
   return {
-    /** Correct bots under random faults, with the verdict of `judge` on each of their decisions. */
-    randomFaults: memoize((seed: number) => {
-      const verdicts: (Mistake | null)[] = []
-      const judged = withJudgedRules(mission, verdict => verdicts.push(verdict))
-      return deepFreeze({ ...playChecked(mission.id, correctRulesPlan(mission, seed), judged), verdicts })
-    }),
     /** Bots that play any plan, such as one of `misconceptionPlans`. */
     bots: memoize((plan: HeadlessOptions) => deepFreeze(runMission(mission, plan))),
     /** A class that answers every card of the first stage correctly. */
@@ -104,7 +82,7 @@ export function createRoundSet(mission: Mission) {
     loneStudent: memoize((kind: keyof typeof LONE_STRATEGIES, seed: number) =>
       frozen(playCardClass(mission, { seed, seats: [0], durationMs: 180_000, strategy: LONE_STRATEGIES[kind] })),
     ),
-    /** Moments and mistakes of somewhat careless classes, in the extreme cluster sizes and at each level with cards. */
+    /** Moments and mistakes of somewhat careless classes, in the extreme cluster sizes. */
     screens: memoize(() =>
       seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed =>
         screenSetups.map(([nodes, level]) => deepFreeze(sampleMoments(mission, seed, nodes, level))),
