@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
+import { TICK_MS } from '#server/demo/clock.ts'
 import { texts as commonText } from '#text/common'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
@@ -8,7 +9,7 @@ import { closeLater } from '../../cleanup.ts'
 import { Profile } from '../harness/tab.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
-import { startRound } from '../../server/harness/classroom.ts'
+import { factsOf, startRound } from '../../server/harness/classroom.ts'
 import { FlakyProxy } from '../../server/harness/flaky-proxy.ts'
 import { BOARD_SUMMARY, chooseOption, waitForBoard } from './steps.ts'
 import { setUpStories } from './story.ts'
@@ -165,7 +166,10 @@ describe('a lost connection', () => {
     tab.isClockHeld = false
     await tab.waitForText(playText.backAgain)
     await pressElection(tab)
-    await site.clock.advanceUntil('the election', () => tab.all(BOARD_SUMMARY, 'You are a candidate')[0])
+    // The action crosses the proxy in real time, during which `advanceUntil` could play the whole round.
+    const hasActed = () => factsOf(instructor, 0).some(fact => fact.kind === 'acted' && fact.rule === null)
+    await expect.poll(() => site.clock.advance(TICK_MS).then(hasActed)).toBe(true)
+    await waitForBoard(tab, 'You are a candidate')
   })
 })
 

@@ -37,6 +37,8 @@ export class FlakyProxy {
         [browserSocket, serverSocket],
         [serverSocket, browserSocket],
       ] as const) {
+        // Nagle's algorithm would hold a small frame back for 40 ms.
+        from.setNoDelay()
         from.on('data', (part: Buffer) => proxy.#forward(connection, () => into.write(part)))
         from.on('error', () => {})
         from.on('close', () =>
