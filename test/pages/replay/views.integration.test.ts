@@ -11,7 +11,8 @@ import { playAnnotatedRound, QUESTION } from '../../e2e/replay/annotated-round.t
 import { replay } from '../../recordings.ts'
 import { expectOk, startRound } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
-import { analyse, sampleRound } from '../../shared/story/samples.ts'
+import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { analyse } from '../../shared/story/samples.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
@@ -25,7 +26,9 @@ describe('a replay with violations', () => {
   let recording: Recording
   let analysis: ReturnType<typeof analyse>
   beforeAll(() => {
-    recording = sampleRound(mission, 2, 'violation')
+    // Every test's page replays the whole round, so it is only long enough for a second cause.
+    const strategy = answerCarelessly(50)
+    recording = playDecisionCards(mission, { seed: 3, stage: 'unguided', strategy, untilMs: 45_000 })
     analysis = analyse(mission, recording)
   })
 

@@ -133,6 +133,13 @@ describe('the coach', () => {
 })
 
 describe('a network that blocks WebSockets', () => {
+  /** Unless its room is empty, a server that stops waits 15 s for the reservations that blocked pages never used. */
+  async function openClassAndLeaveLater() {
+    const created = await openClass(site)
+    closeLater(() => created.instructor.leave())
+    return created
+  }
+
   async function visitBlocked(mode: 'refused' | 'swallowed', path: string) {
     const proxy = await BlockingProxy.start(site.url, mode)
     closeLater(() => proxy.stop())
@@ -144,7 +151,7 @@ describe('a network that blocks WebSockets', () => {
   }
 
   test.each(['refused', 'swallowed'] as const)('%s: tells the student what to ask for, until it ends', async mode => {
-    const { code, instructor } = await openClass(site)
+    const { code, instructor } = await openClassAndLeaveLater()
     const { proxy, tab, hurryTo, hostname } = await visitBlocked(mode, `/play?code=${code}#name=Ada`)
     await hurryTo(commonText.blocked.title)
     expect(tab.texts('.blocked blockquote')).toEqual([commonText.blocked.request({ hostname })])
@@ -154,6 +161,7 @@ describe('a network that blocks WebSockets', () => {
     // When blocked again during a class, the page shows a banner over its current screen.
     proxy.socketMode = 'refused'
     proxy.dropSockets()
+    await hurryTo(commonText.blocked.short({ hostname }))
     await tab.find('.play-banner', commonText.blocked.short({ hostname }))
     proxy.socketMode = 'open'
     await tab.waitForNone('.play-banner')
@@ -161,9 +169,9 @@ describe('a network that blocks WebSockets', () => {
   })
 
   test('is also reported in the instructor view', async () => {
-    const { code, secret } = await openClass(site)
-    const { proxy, tab } = await visitBlocked('refused', `/instructor#${code}.${secret}`)
-    await tab.waitForText(commonText.blocked.ask.instructor)
+    const { code, secret } = await openClassAndLeaveLater()
+    const { proxy, tab, hurryTo } = await visitBlocked('refused', `/instructor#${code}.${secret}`)
+    await hurryTo(commonText.blocked.ask.instructor)
     proxy.socketMode = 'open'
     await tab.find('.frame-next', sessionText.next.puzzle)
   })
