@@ -200,6 +200,15 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     if (code === CLOSE_CODES.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
   }
 
+  /**
+   * Also cancels the reservations that no browser has used yet. Colyseus would otherwise keep the room until they
+   * expire, which takes longer than a shutdown may.
+   */
+  override disconnect(closeCode?: number): Promise<unknown> {
+    this['_reservedSeats'] = {}
+    return super.disconnect(closeCode)
+  }
+
   override async onDispose(): Promise<void> {
     this.#pendingChange = null
     if (this.#session !== null) await this.#classes?.unload(this.#session)
