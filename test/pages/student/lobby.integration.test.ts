@@ -133,13 +133,6 @@ describe('the coach', () => {
 })
 
 describe('a network that blocks WebSockets', () => {
-  /** Unless its room is empty, a server that stops waits 15 s for the reservations that blocked pages never used. */
-  async function openClassAndLeaveLater() {
-    const created = await openClass(site)
-    closeLater(() => created.instructor.leave())
-    return created
-  }
-
   async function visitBlocked(mode: 'refused' | 'swallowed', path: string) {
     const proxy = await BlockingProxy.start(site.url, mode)
     closeLater(() => proxy.stop())
@@ -151,7 +144,7 @@ describe('a network that blocks WebSockets', () => {
   }
 
   test.each(['refused', 'swallowed'] as const)('%s: tells the student what to ask for, until it ends', async mode => {
-    const { code, instructor } = await openClassAndLeaveLater()
+    const { code, instructor } = await openClass(site)
     const { proxy, tab, hurryTo, hostname } = await visitBlocked(mode, `/play?code=${code}#name=Ada`)
     await hurryTo(commonText.blocked.title)
     expect(tab.texts('.blocked blockquote')).toEqual([commonText.blocked.request({ hostname })])
@@ -169,7 +162,7 @@ describe('a network that blocks WebSockets', () => {
   })
 
   test('is also reported in the instructor view', async () => {
-    const { code, secret } = await openClassAndLeaveLater()
+    const { code, secret } = await openClass(site)
     const { proxy, tab, hurryTo } = await visitBlocked('refused', `/instructor#${code}.${secret}`)
     await hurryTo(commonText.blocked.ask.instructor)
     proxy.socketMode = 'open'
