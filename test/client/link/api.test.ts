@@ -17,6 +17,7 @@ import {
 } from '#client/link/storage/seats.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
+import { stubStorage } from './fake-browser.ts'
 
 describe('class code in the URL', () => {
   const codeFor = (search: string, hash = '', pathname = '/'): string => parseCodeFromUrl({ search, hash, pathname })
@@ -47,19 +48,7 @@ describe('class code in the URL', () => {
 })
 
 describe('stored seat', () => {
-  const storage = new Map<string, string>()
-  beforeEach(() => {
-    storage.clear()
-    vi.stubGlobal('localStorage', {
-      getItem: (key: string) => storage.get(key) ?? null,
-      setItem: (key: string, value: string) => {
-        storage.set(key, value)
-      },
-      removeItem: (key: string) => {
-        storage.delete(key)
-      },
-    })
-  })
+  beforeEach(stubStorage)
   afterEach(() => vi.unstubAllGlobals())
 
   test('is stored per class and can be deleted', () => {
@@ -71,7 +60,7 @@ describe('stored seat', () => {
 
   test('is null when the stored value is invalid', () => {
     for (const value of ['', '{', 'null', '[]', '{"name":7}', '"x"']) {
-      storage.set('netsplit-seat-ABC234', value)
+      localStorage.setItem('netsplit-seat-ABC234', value)
       expect(loadSeat('ABC234')).toBeNull()
     }
   })
@@ -114,7 +103,7 @@ describe('stored seat', () => {
     expect(loadTheme()).toBe('dark')
     saveTheme('light')
     expect(loadTheme()).toBe('light')
-    storage.set('netsplit-theme', 'javascript:')
+    localStorage.setItem('netsplit-theme', 'javascript:')
     expect(loadTheme()).toBe('dark')
   })
 })

@@ -2,12 +2,13 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { classifyFailure, connectToRoom, elapsedMsAt, remainingMsAt } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { DialError } from '#client/link/room/join-room.ts'
-import type { Dial, RoomSocket, RoomSocketEvents } from '#client/link/room/join-room.ts'
+import type { Dial } from '#client/link/room/join-room.ts'
 import { toLobbyView } from '#client/link/room/lobby-view.ts'
 import { createRequestQueue, PENDING_REQUESTS_MAX } from '#client/link/room/requests.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions, MessagesToServer } from '#shared/wire/messages.ts'
+import { FakeRoom } from './fake-room.ts'
 
 describe('request queue', () => {
   const act = (kind: string): Omit<MessagesToServer['act'], 'seq'> => ({ action: { kind } })
@@ -102,34 +103,6 @@ describe('join errors and close codes', () => {
     },
   )
 })
-
-/** An in-memory room that records joins and messages, and lets the test emit events. */
-class FakeRoom {
-  readonly sent: { type: string; message: unknown }[] = []
-  readonly joins: JoinOptions[] = []
-  events: RoomSocketEvents | null = null
-  closedByPage = 0
-  /** Errors for the next joins. Joins succeed when it is empty. */
-  readonly refusals: DialError[] = []
-  readonly dial: Dial = (_code, options, events) => {
-    this.joins.push(options)
-    const refusal = this.refusals.shift()
-    if (refusal !== undefined) return Promise.reject(refusal)
-    this.events = events
-    const wire: RoomSocket = {
-      send: (type, message) => {
-        this.sent.push({ type, message })
-      },
-      close: () => {
-        this.closedByPage++
-      },
-    }
-    return Promise.resolve(wire)
-  }
-  sentOfType(type: string): unknown[] {
-    return this.sent.filter(item => item.type === type).map(item => item.message)
-  }
-}
 
 describe('room connection', () => {
   let room: FakeRoom

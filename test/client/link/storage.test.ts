@@ -20,24 +20,9 @@ import { election } from '#shared/missions/election/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import { stubStorage } from './fake-browser.ts'
 
-const storage = new Map<string, string>()
-beforeEach(() => {
-  storage.clear()
-  vi.stubGlobal('localStorage', {
-    get length() {
-      return storage.size
-    },
-    key: (index: number) => [...storage.keys()][index] ?? null,
-    getItem: (key: string) => storage.get(key) ?? null,
-    setItem: (key: string, value: string) => {
-      storage.set(key, value)
-    },
-    removeItem: (key: string) => {
-      storage.delete(key)
-    },
-  })
-})
+beforeEach(stubStorage)
 afterEach(() => vi.unstubAllGlobals())
 
 interface RecordedRequest {
@@ -71,9 +56,12 @@ describe('stored work', () => {
   test('includes homework that an earlier version stored in one entry', () => {
     const homework = { name: '', round: null, attempts: ['code'], chosen: 'code', answers: { form: 'text' } }
     const key = homeworkStorageKey('ABC234', 'e1', 'ana')
-    storage.set('netsplit-homework-ABC234-e1', JSON.stringify(homework))
+    localStorage.setItem('netsplit-homework-ABC234-e1', JSON.stringify(homework))
     moveStoredHomework(homeworkStorageKey('ABC234', 'e1', null), key)
-    expect([readStoredHomework(key), storage.has('netsplit-homework-ABC234-e1')]).toMatchObject([homework, false])
+    expect([readStoredHomework(key), localStorage.getItem('netsplit-homework-ABC234-e1')]).toMatchObject([
+      homework,
+      null,
+    ])
   })
 })
 
@@ -93,7 +81,7 @@ describe('stored access keys', () => {
     saveSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
     saveSeat('XYZ788', { name: 'Ann', token: null })
     saveClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
-    storage.set('netsplit-theme', 'light')
+    localStorage.setItem('netsplit-theme', 'light')
     const authorization = getKeyHeaders()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
     expect(readBearerKeys(getKeyHeaders())).toEqual([
