@@ -3,10 +3,13 @@ import { signal } from '@preact/signals'
 import { guardedEffect } from '#client/link/page/report-errors.ts'
 import { withPrerequisites } from '#client/link/room/ordered-handlers.ts'
 import { missions } from '#shared/missions/index.ts'
+import { SeatView } from '#shared/seat/seat-view.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts as commonText } from '#text/common'
 import { texts as viewText } from '#text/instructor-view'
+import { texts as playText } from '#text/play'
 import { closeLater } from '../cleanup.ts'
+import { partial } from '../partial.ts'
 import { pressSpaceFor } from './instructor/steps.ts'
 import { setUpStories } from './student/story.ts'
 import { allowProblems } from '../screen-problems.ts'
@@ -59,6 +62,30 @@ describe('an error in a panel', { tags: 'slow' }, () => {
     await story.start()
     await story.a.find('.play-board-content > .panel-error')
     await story.fault('partition', { side: ['A'] })
+    await story.play(story.a, 'start-election')
+  })
+
+  test("in the mission's situations replaces only the decision card, until the student tries again", async () => {
+    allowProblems(/Error banner/)
+    const story = await briefStory({ missionId: 'election', names: ['Ada'] })
+    // A page has its own copy of the mission. Only the situations read this message, and the next step removes it.
+    const snapshot = vi.spyOn(SeatView.prototype, 'snapshot').mockImplementationOnce(function (this: SeatView) {
+      const intact = this.snapshot()
+      return { ...intact, self: { ...intact.self, inbox: [partial({ n: 0, from: 'nobody', handled: false })] } }
+    })
+    closeLater(() => snapshot.mockRestore())
+    const report = vi.spyOn(story.a, 'reportError').mockReturnValue()
+    await story.start()
+    await story.a.find('.play-dock-card > .panel-error')
+    await story.advance(2_000)
+    await story.a.find('.round-timer', /^0:02/)
+    await story.a.find('.live-board')
+    await story.a.click('button', playText.menu)
+    await story.a.findByText(playText.light)
+    expect([story.a.all('.panel-error').length, report.mock.calls.length]).toEqual([1, 1])
+    await story.fault('partition', { side: ['A'] })
+    await story.advance(10_000)
+    await story.a.click('button', commonText.panelError.retry, '.play-dock-card')
     await story.play(story.a, 'start-election')
   })
 })

@@ -18,7 +18,7 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { missionName } from '../../../localized/course.ts'
 import { nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { digitOf, readKey, shortcutOf } from '../../../model/read-key.ts'
-import type { DecisionCardView } from '../../../model/student/card-controller.ts'
+import type { DecisionCardController, DecisionCardView } from '../../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../../model/student/option-keys.ts'
 import { createPressGuard } from '../../../model/student/press-guard.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
@@ -140,6 +140,37 @@ const playerNames = ({ seating, isSolo }: StudentSession): BoardContext['names']
     (seating.value?.seats ?? []).flatMap(({ node, name }) => (isSolo || name === '' ? [] : [[node, name]])),
   )
 
+/** What the other panels see while the card has failed. It is not quiet, so nothing offers to skip ahead. */
+const FAILED_CARD: DecisionCardView = {
+  situation: null,
+  boardSituation: null,
+  prompt: null,
+  options: [],
+  form: null,
+  isRuleFolded: false,
+  feedback: null,
+  queue: [],
+  isQuiet: false,
+}
+
+/** Updates the card, which several panels need. This runs the mission's code outside their error boundaries. */
+function tryUpdateCard(
+  cards: DecisionCardController,
+  seat: SeatState,
+  isCrashed: boolean,
+): { card: DecisionCardView; failure?: { error: unknown } } {
+  try {
+    return { card: cards.update(seat, isCrashed) }
+  } catch (error) {
+    return { card: FAILED_CARD, failure: { error } }
+  }
+}
+
+/** Passes an error to the enclosing boundary. */
+function Rethrow({ error }: { error: unknown }): never {
+  throw error
+}
+
 /** Shows a round as one node sees it: the mission's board, and one decision at a time on the card below. */
 export function RoundScreen(props: RoundProps) {
   // The key discards the state of all components together with their round.
@@ -152,12 +183,12 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const seat = { ...lastStep, self: { ...lastStep.self, clockMs: student.clockMs() } }
   const { mission, level, self } = seat
   const isCrashed = student.crash.value !== null
-  const card = cards.update(seat, isCrashed)
+  const { card, failure } = tryUpdateCard(cards, seat, isCrashed)
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
   const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
   const bet = useBet(game, lobby, seat, {
-    isEnabled: !isReadOnly && !isCrashed && solo?.botLogs === undefined,
+    isEnabled: !isReadOnly && !isCrashed && failure === undefined && solo?.botLogs === undefined,
     isWaiting,
   })
 
@@ -212,6 +243,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   }
 
   function renderCard() {
+    if (failure !== undefined) return <Rethrow error={failure.error} />
     if (isCrashed) return <RestartPredictionCard game={game} seat={lastStep} hasKeys={hasKeys} />
     if (level === 'L3' && card.prompt === null)
       return (
