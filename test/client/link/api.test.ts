@@ -4,6 +4,10 @@ import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { inPageLanguage } from '#client/link/loader/page-files.ts'
 import { fetchClassSummary, createClass } from '#client/link/api/classes.ts'
+import { fetchJson } from '#client/link/api/http.ts'
+import { fetchRounds, isClassDeleted } from '#client/link/api/rounds.ts'
+import { createPieceWriter, gradeSubmission, retryWithBackoff } from '#client/link/api/work.ts'
+import { connectProjector } from '#client/link/room/projector-connection.ts'
 import {
   seatUrl,
   parseCodeFromUrl,
@@ -17,7 +21,7 @@ import {
 } from '#client/link/storage/seats.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
-import { stubStorage } from './fake-browser.ts'
+import { errorResponse, stubApi, stubPage, stubStorage } from './fake-browser.ts'
 
 describe('class code in the URL', () => {
   const codeFor = (search: string, hash = '', pathname = '/'): string => parseCodeFromUrl({ search, hash, pathname })
@@ -138,6 +142,30 @@ describe('HTTP API', () => {
     }
   })
 
+  test.each([
+    ['401', () => errorResponse(401), { needsKey: true }],
+    ['403', () => errorResponse(403), {}],
+    ['404', () => errorResponse(404), { isNotFound: true }],
+    ['429', () => errorResponse(429), { isTransient: true }],
+    ['500', () => errorResponse(500), { isTransient: true }],
+    ['erased names', () => errorResponse(410, 'names-erased'), { isErased: true }],
+    ['a merged seat', () => errorResponse(403, 'seat-merged'), { needsLink: true }],
+    ["a proxy's 404", () => Response.json({}, { status: 404 }), { isTransient: true }],
+  ])('classifies the failure for %s', async (_what, respond, flags) => {
+    stubApi(respond)
+    const failure = { ok: false, reason: expect.any(String) as string, isNotFound: false, ...flags }
+    expect(await fetchJson('/api', { timeoutMs: 1_000 })).toEqual(failure)
+  })
+
+  test.each([
+    [404, true, 'deleted'],
+    [403, false, 'silent'],
+    [503, false, 'silent'],
+  ])('after a %i considers a class deleted: %s', async (status, isDeleted, rounds) => {
+    stubApi(() => errorResponse(status))
+    expect([await isClassDeleted('ABC234'), await fetchRounds('ABC234', 'key')]).toEqual([isDeleted, rounds])
+  })
+
   test('returns the code and secret of a new class, or rejects with the reason', async () => {
     respondWith(201, { code: 'ABC234', secret: 's' })
     expect(await createClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
@@ -145,6 +173,68 @@ describe('HTTP API', () => {
     await expect(createClass('Day 1')).rejects.toThrow('Too many classes were opened')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
     await expect(createClass('Day 1')).rejects.toThrow('The server does not answer.')
+  })
+})
+
+describe('repeated requests', () => {
+  const access = { code: 'ABC234', key: 'token' }
+  const item = { kind: 'sheet', name: 'explain', occasion: 'r1' } as const
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }))
+  afterEach(() => void vi.useRealTimers())
+
+  test('back off to four seconds, and end after a minute', async () => {
+    const timesMs: number[] = []
+    void retryWithBackoff(async () => {
+      timesMs.push(performance.now())
+      return { ok: false, reason: '', isNotFound: false, isTransient: true }
+    })
+    await vi.advanceTimersByTimeAsync(120_000)
+    const gapsMs = timesMs.slice(1).map((atMs, index) => atMs - timesMs[index]!)
+    expect(Math.min(...gapsMs.slice(4))).toBeGreaterThanOrEqual(2_000)
+    expect(Math.max(...gapsMs)).toBeLessThanOrEqual(4_000)
+    expect(Math.abs(timesMs.at(-1)! - timesMs[0]! - 58_000)).toBeLessThanOrEqual(2_000)
+  })
+
+  test('deliver a grade after an outage, but do not repeat one that is refused', async () => {
+    const statuses = [503, 403]
+    const requests = stubApi(() => errorResponse(statuses.shift() ?? 500))
+    void gradeSubmission(access, { student: 'ana', item }, { of: 1, level: 'target', line: '' })
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(requests).toHaveLength(2)
+  })
+
+  test('resend a submission unchanged before the next write, and never resend a draft', async () => {
+    const responses = [errorResponse(503), { outcome: 'kept', piece: { revision: 4 } }]
+    const requests = stubApi(() => responses.shift() ?? errorResponse(503))
+    const writer = createPieceWriter(access, item, 3)
+    void writer.submit('final')
+    void writer.save('later')
+    await vi.advanceTimersByTimeAsync(60_000)
+    const submission = { content: 'final', submit: true, baseRevision: 3, count: 1 }
+    expect(requests.map(({ body }) => body)).toMatchObject([
+      submission,
+      submission,
+      { content: 'later', baseRevision: 4, count: 2 },
+    ])
+  })
+
+  test.each([
+    ['stop after a wrong key', [403], 'wrong', false],
+    ['stop once the class is deleted', [404, 401, 404], 'deleted', false],
+    ['go on while the class is only closed', [404, 401], 'gone', true],
+    ['go on through an outage', [503], 'lost', true],
+  ])('of the projector %s, and leave its last view', async (_what, statuses, state, isPolling) => {
+    stubPage()
+    const responses = [{ title: 'Day 1' }, ...statuses.map(status => errorResponse(status))]
+    stubApi(() => responses.shift() ?? errorResponse(statuses.at(-1)!))
+    const projector = connectProjector(access)
+    await vi.advanceTimersByTimeAsync(10_000)
+    expect([projector.state.value, projector.view.value, vi.getTimerCount() > 0]).toEqual([
+      state,
+      { title: 'Day 1' },
+      isPolling,
+    ])
+    projector.close()
   })
 })
 

@@ -1,4 +1,6 @@
-import type { Dial, DialError, RoomSocket, RoomSocketEvents } from '#client/link/room/join-room.ts'
+import { onTestFinished, vi } from 'vitest'
+import * as connection from '#client/link/room/connection.ts'
+import type { Dial, RoomSocket, RoomSocketEvents } from '#client/link/room/join-room.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 
 /** An in-memory room that records joins and messages, and lets the test emit events. */
@@ -8,7 +10,7 @@ export class FakeRoom {
   events: RoomSocketEvents | null = null
   closedByPage = 0
   /** Errors for the next joins. Joins succeed when it is empty. */
-  readonly refusals: DialError[] = []
+  readonly refusals: Error[] = []
   readonly dial: Dial = (_code, options, events) => {
     this.joins.push(options)
     const refusal = this.refusals.shift()
@@ -27,4 +29,17 @@ export class FakeRoom {
   sentOfType(type: string): unknown[] {
     return this.sent.filter(item => item.type === type).map(item => item.message)
   }
+}
+
+/** Returns a fake room that all connections of the current test join. */
+export function stubRoom(): FakeRoom {
+  const room = new FakeRoom()
+  const connect = connection.connectToRoom
+  const spy = vi.spyOn(connection, 'connectToRoom').mockImplementation((code, options, handlers) => {
+    const link = connect(code, options, handlers, room.dial)
+    onTestFinished(() => link.close())
+    return link
+  })
+  onTestFinished(() => spy.mockRestore())
+  return room
 }

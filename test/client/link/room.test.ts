@@ -1,13 +1,15 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { classifyFailure, connectToRoom, elapsedMsAt, remainingMsAt } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
-import { DialError } from '#client/link/room/join-room.ts'
+import { DialError, ProxyError } from '#client/link/room/join-room.ts'
 import type { Dial } from '#client/link/room/join-room.ts'
 import { toLobbyView } from '#client/link/room/lobby-view.ts'
 import { createRequestQueue, PENDING_REQUESTS_MAX } from '#client/link/room/requests.ts'
+import { describeReason, loadErrorText } from '#client/link/server-errors.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions, MessagesToServer } from '#shared/wire/messages.ts'
+import { texts } from '#text/common'
 import { FakeRoom } from './fake-room.ts'
 
 describe('request queue', () => {
@@ -61,6 +63,16 @@ describe('request queue', () => {
     expect(sent.at(-1)).toEqual({ action: { kind: 'become-leader' }, seq: 40 })
   })
 
+  test('never reuses the number of a request that the server has not received', () => {
+    const { sent, requests } = setup()
+    requests.onWelcome(1)
+    void requests.add('act', act('start-election'))
+    requests.onDisconnect()
+    void requests.add('act', act('become-leader'))
+    requests.onWelcome(1)
+    expect(sent).toMatchObject([{ seq: 1 }, { seq: 1 }, { seq: 2 }])
+  })
+
   test('refuses requests beyond the limit while disconnected', async () => {
     const { requests } = setup()
     for (let n = 0; n < PENDING_REQUESTS_MAX; n++) void requests.add('act', act('start-election'))
@@ -90,6 +102,11 @@ describe('join errors and close codes', () => {
     [JOIN_ERROR_CODES.full, 'full'],
     [JOIN_ERROR_CODES.badSecret, 'badSecret'],
     [JOIN_ERROR_CODES.malformed, 'malformed'],
+    [JOIN_ERROR_CODES.ended, 'ended'],
+    [JOIN_ERROR_CODES.alreadySeated, 'seated'],
+    [JOIN_ERROR_CODES.namesake, 'namesake'],
+    [JOIN_ERROR_CODES.storageRefused, 'storage'],
+    [CLOSE_CODES.unseated, 'full'],
   ])('%i is final: %s', (code, by) => {
     const refusal = classifyFailure(code, 'A sentence of the server.')
     expect(refusal?.by).toBe(by)
@@ -162,6 +179,68 @@ describe('room connection', () => {
     ])
     room.events?.message('ack', { seq: 1 })
     expect(await answer).toEqual({ ok: true })
+  })
+
+  test('sends no request on a new socket before its welcome', async () => {
+    const link = await connectStudent()
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
+    room.events?.closed(1006, '')
+    await waitUntilLive(link)
+    void link.request('play', {})
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 9 })
+    expect(room.sentOfType('play')).toEqual([{ seq: 9 }])
+  })
+
+  test('fails a request that the server or the simulation refuses, or that is pending when it closes', async () => {
+    const link = await connectStudent()
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
+    const results = Promise.all([1, 2, 3].map(() => link.request('play', {})))
+    room.events?.message('nack', { seq: 1, error: { code: 'too-many-messages' } })
+    room.events?.message('nack', { seq: 2, rejection: { code: 'message-gone' } })
+    await loadErrorText()
+    await advance()
+    link.close()
+    expect(await Promise.race([results, advance()])).toEqual(
+      [await describeReason({ code: 'too-many-messages' }), { code: 'message-gone' }, texts.link.left].map(reason => ({
+        ok: false,
+        reason,
+      })),
+    )
+  })
+
+  test('can reply to a message that arrives before the join has resolved', async () => {
+    const link = connectToRoom('ABC234', () => ({ role: 'student', name: 'Ann' }), {}, room.dial)
+    links.push(link)
+    void link.request('play', {})
+    room.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
+    await advance()
+    expect(room.sentOfType('play')).toEqual([{ seq: 1 }])
+  })
+
+  test('closes the socket of a join that succeeds after the page has left', async () => {
+    connectToRoom('ABC234', () => ({ role: 'student', name: 'Ann' }), {}, room.dial).close()
+    await advance()
+    expect([room.closedByPage, vi.getTimerCount()]).toEqual([1, 0])
+  })
+
+  test('counts its attempts anew after each restart of the server', async () => {
+    const link = await connectStudent()
+    for (let restart = 0; restart < 2; restart++) {
+      const joinCount = room.joins.length
+      for (let n = 0; n < 4; n++) room.refusals.push(new DialError('', 522))
+      room.events?.closed(1006, '')
+      await advance(300)
+      expect(room.joins.length).toBeGreaterThan(joinCount)
+      await waitUntilLive(link)
+    }
+  })
+
+  test("shows a proxy's error until a join succeeds", async () => {
+    room.refusals.push(new ProxyError('A proxy answers.'))
+    const link = await connectStudent()
+    expect(link.proxyError.value).toBe('A proxy answers.')
+    await waitUntilLive(link)
+    expect(link.proxyError.value).toBeNull()
   })
 
   test('backs off with jitter, up to three seconds', async () => {
@@ -415,7 +494,7 @@ describe('room connection', () => {
     })
   })
 
-  test('ignores messages from an abandoned connection', async () => {
+  test('ignores the events of an abandoned connection', async () => {
     const received: string[] = []
     const link = connectToRoom(
       'ABC234',
@@ -433,6 +512,7 @@ describe('room connection', () => {
     old?.closed(1006, '')
     await advance(5_000)
     old?.message('notice', { text: 'from the past', kind: 'info' })
+    old?.closed(CLOSE_CODES.replaced, '')
     room.events?.message('notice', { text: 'now', kind: 'info' })
     expect(received).toEqual(['now'])
   })
@@ -467,6 +547,14 @@ describe('round timer', () => {
       remainingMsAt(first, 1_000_000),
     ]).toEqual([71_500, 580_000, 0])
   })
+
+  test.each([{ paused: true }, { speed: 1 }, { round: 0 }, { phase: 'briefing' as const }])(
+    'does not count the time in which the lobby had %j',
+    earlier => {
+      const before = { ...toLobbyView(state(0), 1_000, null), ...earlier }
+      expect(elapsedMsAt(toLobbyView(state(0), 9_000, before), 9_000)).toBe(0)
+    },
+  )
 
   test('does not go back when another lobby field changes', () => {
     const first = toLobbyView(state(10_000), 1_000, null)

@@ -1,13 +1,32 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
 import { gzip, isGzip, gunzip } from '#client/link/storage/gzip.ts'
 import { draftSlot, studentDraftSlot } from '#client/link/storage/drafts.ts'
-import { homeworkStorageKey, moveStoredHomework, readStoredHomework } from '#client/pages/homework/storage.ts'
-import { findSavedClass, saveClass } from '#client/link/storage/saved-classes.ts'
+import {
+  homeworkStorageKey,
+  moveStoredHomework,
+  readStoredHomework,
+  writeStoredHomework,
+} from '#client/pages/homework/storage.ts'
+import {
+  findSavedClass,
+  hasTermData,
+  loadSavedClasses,
+  removeSavedClass,
+  saveClass,
+  termStorageKey,
+} from '#client/link/storage/saved-classes.ts'
 import { getKeyHeaders } from '#client/link/storage/key-headers.ts'
-import { saveSeat } from '#client/link/storage/seats.ts'
+import { handOverRecording, loadHandedOverRecording } from '#client/link/storage/hand-over.ts'
+import { listPreviousStudents, switchStudent } from '#client/link/storage/identities.ts'
+import { discardDraft, lessonDrafts, storeDraft } from '#client/link/storage/lesson-drafts.ts'
+import type { LessonDraft } from '#client/link/storage/lesson-drafts.ts'
+import { decodeFragment, encodeFragment } from '#client/link/storage/packed-fragment.ts'
+import { loadSeat, saveSeat } from '#client/link/storage/seats.ts'
+import { deleteClassWork, deleteStudentWork } from '#client/link/storage/student-data.ts'
+import { recoverSeat } from '#client/link/api/recover-seat.ts'
 import { listShares, createShare, revokeShare } from '#client/link/api/shares.ts'
 import { loadRecordingFile, loadRecordingById } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
@@ -20,7 +39,8 @@ import { election } from '#shared/missions/election/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { stubStorage } from './fake-browser.ts'
+import { partial } from '../../partial.ts'
+import { errorResponse, stubApi, stubPage, stubStorage } from './fake-browser.ts'
 
 beforeEach(stubStorage)
 afterEach(() => vi.unstubAllGlobals())
@@ -53,6 +73,72 @@ describe('stored work', () => {
     expect(studentDraftSlot('ABC234', 'listed', ['ana'], 'item').read()).toEqual({ text: 'mine' })
   })
 
+  test('of a merged record does not replace the current draft, and stays', () => {
+    draftSlot('ABC234', 'ana-item').write({ text: 'old' })
+    draftSlot('ABC234', 'listed-item').write({ text: 'current' })
+    expect(studentDraftSlot('ABC234', 'listed', ['ana'], 'item').read()).toEqual({ text: 'current' })
+    expect(draftSlot('ABC234', 'ana-item').read()).toEqual({ text: 'old' })
+  })
+
+  test('stays where it is if storage is too full to move it', () => {
+    draftSlot('ABC234', 'ana-item').write({ text: 'mine' })
+    writeStoredHomework('from', { round: 'saved' })
+    vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+      throw new Error('full')
+    })
+    studentDraftSlot('ABC234', 'listed', ['ana'], 'item')
+    moveStoredHomework('from', 'to')
+    expect([draftSlot('ABC234', 'ana-item').read(), readStoredHomework('from').round]).toEqual([
+      { text: 'mine' },
+      'saved',
+    ])
+  })
+
+  test('of two records is merged as unsent homework, and no differing answer is lost', () => {
+    writeStoredHomework('from', { round: 'saved', attempts: ['a', 'b'], answers: { one: 'old', two: 'only' } })
+    writeStoredHomework('to', { attempts: ['b'], chosen: 'b', answers: { one: 'new' }, isSent: true })
+    moveStoredHomework('from', 'to')
+    expect(readStoredHomework('to')).toMatchObject({
+      round: 'saved',
+      attempts: ['a', 'b'],
+      chosen: 'b',
+      answers: { one: 'new', two: 'only' },
+      isSent: false,
+    })
+    expect(readStoredHomework('from').answers['one']).toBe('old')
+  })
+
+  test('is deleted for one student or one class, and for no other', () => {
+    const others = ['netsplit-draft-XYZ789-ana-item', 'netsplit-seat-XYZ789', 'netsplit-term-ABC234']
+    const ofClass = [
+      'draft-ABC234-anabel-item',
+      'homework-ABC234-ben-e1',
+      'seat-ABC234',
+      'refused-ABC234',
+      'identities-ABC234',
+    ].map(key => `netsplit-${key}`)
+    for (const key of [
+      ...others,
+      ...ofClass,
+      'netsplit-draft-ABC234-ana-item',
+      'netsplit-homework-ABC234-ana-e1.round',
+    ])
+      localStorage.setItem(key, '1')
+    deleteStudentWork('ABC234', 'ana')
+    expect(Object.keys(localStorage)).toEqual([...others, ...ofClass])
+    deleteClassWork('ABC234')
+    expect(Object.keys(localStorage)).toEqual(others)
+  })
+
+  test("includes another tab's draft of a lesson after this tab has stored and discarded its own", () => {
+    const draftOf = (title: string) => partial<LessonDraft>({ base: { title } })
+    localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([draftOf('theirs')]))
+    onTestFinished(() => void (lessonDrafts.value = []))
+    storeDraft(draftOf('mine'))
+    discardDraft(draftOf('mine').base)
+    expect(lessonDrafts.value).toEqual([draftOf('theirs')])
+  })
+
   test('includes homework that an earlier version stored in one entry', () => {
     const homework = { name: '', round: null, attempts: ['code'], chosen: 'code', answers: { form: 'text' } }
     const key = homeworkStorageKey('ABC234', 'e1', 'ana')
@@ -75,6 +161,28 @@ describe('stored access keys', () => {
       title: 'A class',
       earlierSecrets: ['old'],
     })
+  })
+
+  test('retain their history and their saved link when the same key is saved again', () => {
+    for (const secret of ['first', 'second', 'third']) saveClass({ code: 'ABC234', secret, title: '' })
+    saveClass({ code: 'ABC234', secret: 'second', title: '', isLinkSaved: true })
+    saveClass({ code: 'ABC234', secret: 'second', title: 'Renamed' })
+    expect(loadSavedClasses()).toMatchObject([
+      { title: 'Renamed', isLinkSaved: true, earlierSecrets: ['third', 'first'] },
+    ])
+  })
+
+  test("are removed one class at a time, with that class's cached results", () => {
+    for (const code of ['ABC234', 'XYZ789']) {
+      saveClass({ code, secret: 'key', title: '' })
+      localStorage.setItem(termStorageKey(code), '{}')
+    }
+    removeSavedClass('ABC234')
+    expect([loadSavedClasses(), hasTermData('ABC234'), hasTermData('XYZ789')]).toMatchObject([
+      [{ code: 'XYZ789' }],
+      false,
+      true,
+    ])
   })
 
   test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
@@ -109,6 +217,76 @@ describe('stored access keys', () => {
     })
     expect(getKeyHeaders()).toEqual({})
   })
+})
+
+describe('signing in as another student', () => {
+  const ann = { name: 'Ann', token: 'ann.1' }
+  const ben = { name: 'Ben', token: 'ben.1' }
+  const ownWork = (isListed: boolean) => ({ isListed, student: { name: 'Ann 2' } })
+
+  test.each([
+    ['a typed name under the name that the server has', () => ownWork(false), ['Ann 2']],
+    ['a seat that the server does not know', () => errorResponse(403), ['Ann']],
+    ['no personal link', () => ownWork(true), []],
+    ['no personal link that was replaced', () => errorResponse(403, 'seat-link-replaced'), []],
+  ])('remembers %s', async (_what, respond, names) => {
+    saveSeat('ABC234', ann)
+    stubApi(respond)
+    await switchStudent('ABC234', ben)
+    expect([loadSeat('ABC234'), listPreviousStudents('ABC234').map(({ student }) => student.name)]).toEqual([
+      ben,
+      names,
+    ])
+  })
+
+  test('changes nothing while the server cannot say who is signed in', async () => {
+    saveSeat('ABC234', ann)
+    stubApi(() => errorResponse(503))
+    expect([await switchStudent('ABC234', ben), loadSeat('ABC234')]).toEqual([false, ann])
+  })
+
+  test('does not offer the current student as a previous one', async () => {
+    saveSeat('ABC234', ann)
+    stubApi(() => ownWork(false))
+    for (const seat of [ben, ann, { ...ann, token: 'ann.2' }]) await switchStudent('ABC234', seat)
+    expect(listPreviousStudents('ABC234').map(({ token }) => token)).toEqual([ben.token])
+  })
+})
+
+describe('a refused seat', () => {
+  test('is restored once the server refuses its successor and accepts it again', async () => {
+    stubApi(({ key }) => (key === 'second' ? {} : errorResponse(403)))
+    const results: boolean[] = []
+    for (const token of ['first', 'second', 'third']) {
+      saveSeat('ABC234', { name: `Ann ${token}`, token })
+      results.push(await recoverSeat('ABC234', token))
+    }
+    expect([results, loadSeat('ABC234')]).toEqual([[false, false, true], { name: 'Ann second', token: 'second' }])
+  })
+
+  test('does not replace a saved seat that the server has not refused', async () => {
+    stubApi(() => ({}))
+    saveSeat('ABC234', { name: 'Ann', token: 'first' })
+    await recoverSeat('ABC234', 'first')
+    saveSeat('ABC234', { name: 'Ben', token: 'second' })
+    expect([await recoverSeat('ABC234', 'from a link'), loadSeat('ABC234')?.token]).toEqual([false, 'second'])
+  })
+})
+
+test('a fragment that decompresses to more than 64 KiB is invalid', async () => {
+  const decode = async (length: number) =>
+    decodeFragment('#plan=', (await encodeFragment('#plan=', 'a'.repeat(length)))!)
+  expect([(await decode(65_536))?.length, await decode(65_537)]).toEqual([65_536, null])
+})
+
+test('a recording that is too large to hand over does not leave the previous one for the next tab', () => {
+  stubPage()
+  vi.stubGlobal('handedOverRecording', undefined)
+  handOverRecording('earlier')
+  vi.spyOn(sessionStorage, 'setItem').mockImplementation(() => {
+    throw new Error('full')
+  })
+  expect([handOverRecording('later'), loadHandedOverRecording()]).toEqual([false, null])
 })
 
 describe('recording info', () => {
