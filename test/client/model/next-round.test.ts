@@ -11,6 +11,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { partial } from '../../partial.ts'
 import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 /** Every mission followed by the next, and one followed by itself. */
@@ -97,6 +98,39 @@ describe('the instructor page', () => {
     const { handlers, round } = afterRound('paxos')
     handlers.instructorView!(messagesOf(1, 'paxos').instructorView)
     expect(round.value?.selectedStep.value).toBe(2)
+  })
+
+  test("ignores a node's state that was requested in the round before", () => {
+    const { lobbyRound, handlers, round } = afterRound('paxos')
+    const late = round.value!.inspectedNode.value!
+    lobbyRound.value = 2
+    handlers.instructorView!(messagesOf(2, 'paxos').instructorView)
+    handlers.looked!(late)
+    expect(round.value?.inspectedNode.value).toBeNull()
+  })
+
+  test("runs the clusters' clocks only while the round runs", () => {
+    const lobby = signal({ round: 1, phase: 'round' as LobbyView['phase'], paused: false, speed: 2 })
+    const tracker = createRoundTracker(() => lobby.value, vi.fn())
+    onTestFinished(tracker.start())
+    tracker.handlers.instructorView!(messagesOf(1, 'paxos').instructorView)
+    const { clock } = tracker.round.value!.classView.value!.clusters[0]!
+    const speeds = [{}, { paused: true }, { paused: false, phase: 'debrief' as const }].map(change => {
+      lobby.value = { ...lobby.value, ...change }
+      const nowMs = performance.now()
+      clock.sync(10_000, nowMs)
+      return Math.round((clock.at(nowMs + 1_000) - 10_000) / 1_000)
+    })
+    expect(speeds).toEqual([2, 0, 0])
+  })
+
+  test('requests a snapshot after a gap in the facts', () => {
+    const resync = vi.fn<() => void>()
+    const tracker = createRoundTracker(() => null, resync)
+    onTestFinished(tracker.start())
+    tracker.handlers.instructorView!(messagesOf(1, 'paxos').instructorView)
+    tracker.handlers.facts!({ cluster: 0, nowMs: 0, facts: [partial({ n: 5 })], badges: {} })
+    expect(resync).toHaveBeenCalledOnce()
   })
 
   test('shows no old clusters in the debrief of a round that it missed', () => {

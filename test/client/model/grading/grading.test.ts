@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { ApiResult } from '#client/link/api/http.ts'
 import { GradeOutbox } from '#client/model/grading/outbox.ts'
 import type { GradeApi } from '#client/model/grading/outbox.ts'
@@ -67,4 +67,54 @@ test('keeps typed feedback until the server has it, and then shows what another 
   await submit({ ok: true, value: { outcome: 'kept', piece: ada } })
   const changed = { ...ada, grade: { ...grade, line: 'Changed.', atMs: 1 } }
   expect([outbox.feedbackFor(changed), outbox.hasUnsavedInput()]).toEqual(['Changed.', false])
+})
+
+describe('GradeOutbox', () => {
+  const [ada, ben] = [submission('ada', 1), submission('ben', 2)]
+  const grade = { of: 2, level: 'target', line: 'Good.' } as const
+  const api = (outcome: GradeResult['outcome'], onRefresh = (): void => {}): GradeApi => ({
+    send: async piece => ({ ok: true, value: { outcome, piece } }),
+    refresh: async () => onRefresh(),
+  })
+
+  test('reports a grade that a resubmission has overtaken, until that student is graded again', async () => {
+    const outbox = new GradeOutbox()
+    await outbox.submit(api('changed'), ada, grade)
+    await outbox.submit(api('kept'), ben, grade)
+    expect([outbox.failed.value, outbox.hasUnsavedInput()]).toEqual([[{ submission: ada, reason: null }], true])
+    await outbox.submit(api('kept'), ada, grade)
+    expect(outbox.hasUnsavedInput()).toBe(false)
+  })
+
+  test('shows a grade as pending until the list has been refreshed', async () => {
+    const outbox = new GradeOutbox()
+    const seen: unknown[] = []
+    await outbox.submit(
+      api('kept', () => seen.push(outbox.withPendingGrade(ada).grade, outbox.hasUnsavedInput())),
+      ada,
+      grade,
+    )
+    expect(seen).toMatchObject([grade, true])
+  })
+
+  test.each(['Good. But why?', ''])(
+    'retains the feedback %j, typed while an earlier one is being saved',
+    async text => {
+      const outbox = new GradeOutbox()
+      outbox.setFeedback(ada, grade.line)
+      await outbox.submit(
+        api('kept', () => outbox.setFeedback(ada, text)),
+        ada,
+        grade,
+      )
+      expect(outbox.feedbackFor({ ...ada, grade: { ...grade, atMs: 1 } })).toBe(text)
+    },
+  )
+
+  test('retains typed feedback when its grade is removed', async () => {
+    const outbox = new GradeOutbox()
+    outbox.setFeedback(ada, grade.line)
+    await outbox.submit(api('kept'), ada, { ...grade, level: null })
+    expect(outbox.feedbackFor(ada)).toBe(grade.line)
+  })
 })

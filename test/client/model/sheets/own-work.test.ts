@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { isGradeCurrent, gradedSheets, sheetToDo } from '#client/model/sheets/own-work.ts'
+import { isGradeCurrent, gradedSheets, listHomework, listTakeHome, sheetToDo } from '#client/model/sheets/own-work.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
 import type { Grade, OwnPieceSummary } from '#shared/wire/work.ts'
+import { partial } from '../../../partial.ts'
 
 const submission = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
 const grade = (atMs: number): Grade => ({ level: 'target', line: '', of: 1, atMs })
@@ -19,6 +22,26 @@ describe("a student's work", () => {
     expect(toDo(piece('detector', 'r1'))).toBe('detector')
     expect(toDo(piece('detector', 'r2', { handed: null }))).toBe('detector')
     expect(toDo(piece('detector', 'r2'))).toBeNull()
+  })
+
+  test.each([
+    ['submitted homework until its deadline', submission, 0],
+    ['other homework for two more weeks', null, 14 * 86_400_000],
+  ])('lists %s', (_what, handed, lastMs) => {
+    const exercise = partial<Exercise>({ id: 'e1', mission: 'cap', dueAtMs: 0 })
+    const own = { exercises: [exercise], pieces: [piece('', '', { item: roundItemOf(exercise), handed })] }
+    expect([lastMs, lastMs + 1].map(nowMs => listHomework(own, nowMs).length)).toEqual([1, 0])
+  })
+
+  test('lists the latest take-home worksheets, and a submitted one only until the next round', () => {
+    const takeHome = [
+      { sheet: 'detector', round: 1 },
+      { sheet: 'stamps', round: 2 },
+      { sheet: 'explain', round: 2 },
+    ]
+    const listedIn = (round: number) =>
+      listTakeHome({ round, takeHome, pieces: [piece('stamps', 'r2')] }).map(({ sheet }) => sheet)
+    expect([2, 3].map(listedIn)).toEqual([['stamps', 'explain'], ['explain']])
   })
 
   test('lists grades newest first and skips unknown worksheets', () => {

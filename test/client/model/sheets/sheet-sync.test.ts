@@ -7,6 +7,7 @@ import { withDraft, withSubmission, toOwnPieceSummary, toOwnPiece, pieceOf, clas
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
+import { errorResponse, stubApi } from '../../link/fake-browser.ts'
 
 const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const workWith = (text: string): SheetWork => ({ ...createSheetWork('explain'), answers: { product: '', text } })
@@ -33,16 +34,23 @@ function fakeFetch(_path: string, { body }: { body: string }): Promise<Response>
   )
 }
 
-/** Simulates one browser's storage. */
-function fakeDraftSlot(canStore = true): DraftSlot {
+/** Simulates one browser's storage. Tabs that watch it learn of a write only at `notifyTabs`. */
+function fakeDraftSlot(canStore = true): DraftSlot & { notifyTabs(): void } {
   let stored = 'null'
+  const watchers = new Set<() => void>()
   return {
     read: () => JSON.parse(stored) as unknown,
     write(value) {
       if (canStore) stored = JSON.stringify(value)
       return canStore
     },
-    watch: () => () => undefined,
+    watch(onChange) {
+      watchers.add(onChange)
+      return () => watchers.delete(onChange)
+    },
+    notifyTabs() {
+      for (const onChange of watchers) onChange()
+    },
   }
 }
 
@@ -50,7 +58,10 @@ const open = (slot = fakeDraftSlot(), initialWork = createSheetWork('explain')):
   new SheetSync(initialWork, slot, {
     piece: toOwnPiece(server.piece),
     remote: {
-      fetch: () => Promise.resolve({ ok: true, value: toOwnPiece(server.piece) }),
+      fetch: async () =>
+        server.connection === 'up'
+          ? { ok: true, value: toOwnPiece(server.piece) }
+          : { ok: false, reason: 'No answer.', isNotFound: false, isTransient: true },
       writerFrom: base => createPieceWriter({ code: 'ABC234', key: 'token' }, item, base),
     },
   })
@@ -64,7 +75,7 @@ async function type(sync: SheetSync, text: string): Promise<void> {
 beforeEach(() => {
   server = { piece: pieceOf('ana', item, null), connection: 'up', writes: 0 }
   vi.stubGlobal('fetch', fakeFetch)
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
 })
 afterEach(() => {
   vi.useRealTimers()
@@ -173,6 +184,55 @@ describe('SheetSync', () => {
     expect([sync.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
   })
 
+  test('submits once after a double click', async () => {
+    const sync = open()
+    sync.change(workWith('one'))
+    await Promise.all([sync.submit(), sync.submit()])
+    expect(server.writes).toBe(1)
+  })
+
+  test('withdraws the failure of a submission that turns out to have arrived', async () => {
+    const sync = open()
+    sync.change(workWith('one'))
+    server.connection = 'mute'
+    void sync.submit()
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(sync.submitState.value).toBe('failed')
+    server.connection = 'up'
+    await sync.refresh()
+    expect(sync.submitState.value).toBe('idle')
+  })
+
+  test.each([false, true])(
+    'still reports a failure if the server has only a draft, in a resubmission: %s',
+    async isResubmission => {
+      const sync = open()
+      if (isResubmission) await sync.submit()
+      await type(sync, 'two')
+      stubApi(() => errorResponse(403))
+      await sync.submit()
+      await sync.refresh()
+      expect(sync.submitState.value).toBe('failed')
+    },
+  )
+
+  test('does not repeat a save that the server has refused', async () => {
+    const requests = stubApi(() => errorResponse(403))
+    await type(open(), 'refused')
+    await vi.advanceTimersByTimeAsync(RETRY_INTERVAL_MS)
+    expect(requests).toHaveLength(1)
+  })
+
+  test('repeats a refresh that failed during an outage', async () => {
+    const sync = open()
+    await type(open(), 'elsewhere')
+    server.connection = 'deaf'
+    await sync.refresh()
+    server.connection = 'up'
+    await vi.advanceTimersByTimeAsync(RETRY_INTERVAL_MS)
+    expect(sync.work.value).toEqual(workWith('elsewhere'))
+  })
+
   test('keeps the text on the page when the server comes back with older data', async () => {
     const sync = open()
     await type(sync, 'one')
@@ -219,6 +279,101 @@ describe('SheetSync', () => {
     slot.write({ work: { ...workWith('mine'), given: 7 }, baseRevision: 0, unacknowledged: [] })
     expect(openOffline().work.value).toEqual(createSheetWork('explain'))
   })
+})
+
+describe('SheetSync in two tabs', () => {
+  /** Returns a tab that has shown an edit of the typing tab. The save of that edit is not due. */
+  function openTabs() {
+    const slot = fakeDraftSlot()
+    const [typing, other] = [open(slot), open(slot)]
+    other.watchTabs()
+    typing.change(workWith('a'))
+    vi.clearAllTimers()
+    slot.notifyTabs()
+    return { slot, typing, other }
+  }
+
+  test("shows the other tab's draft, and does not send it", async () => {
+    const { other } = openTabs()
+    await other.save()
+    expect([other.work.value, server.writes]).toEqual([workWith('a'), 0])
+  })
+
+  test('sends that draft when the student turns to this tab', async () => {
+    const { other } = openTabs()
+    await other.resume()
+    await advance(other, SAVE_INTERVAL_MS)
+    expect(onServer()).toEqual(workWith('a'))
+  })
+
+  test('sends that draft when the other tab closes', async () => {
+    const { slot, typing, other } = openTabs()
+    typing.release()
+    slot.notifyTabs()
+    await advance(other, SAVE_INTERVAL_MS)
+    expect(onServer()).toEqual(workWith('a'))
+  })
+
+  test('follows the other tab to a saved version that it never saw as a draft', async () => {
+    const { slot, typing, other } = openTabs()
+    await type(typing, 'ab')
+    slot.notifyTabs()
+    await other.save()
+    expect([other.work.value, other.saveState.value]).toEqual([workWith('ab'), 'server'])
+  })
+
+  test('does not go back to an older draft that arrives late', async () => {
+    const { slot, typing } = openTabs()
+    const older = slot.read() as object
+    typing.change(workWith('ab'))
+    slot.write(older)
+    await typing.save()
+    expect(onServer()).toEqual(workWith('ab'))
+  })
+
+  test('overwrites its own earlier version, which another tab has saved, without a conflict', async () => {
+    const { typing } = openTabs()
+    await type(open(), 'a')
+    await type(typing, 'ab')
+    expect([typing.conflict.value, onServer()]).toEqual([null, workWith('ab')])
+  })
+
+  test('retains what the other tab types while a save is on its way', async () => {
+    const { slot, typing, other } = openTabs()
+    vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
+      other.change(workWith('ab'))
+      return fakeFetch(path, sent)
+    })
+    await typing.save()
+    expect([typing.work.value, slot.read()]).toMatchObject([workWith('ab'), { work: workWith('ab') }])
+  })
+
+  test('reports no conflict in the background, only once the student is back', async () => {
+    const { typing } = openTabs()
+    await type(open(), 'elsewhere')
+    await typing.pause()
+    expect(typing.conflict.value).toBeNull()
+    await typing.resume()
+    expect(typing.conflict.value).toEqual(workWith('elsewhere'))
+  })
+
+  test('neither loses nor resends its text in the background when the server has older data', async () => {
+    const { slot, typing } = openTabs()
+    await typing.save()
+    const backup = server.piece
+    await type(typing, 'ab')
+    await typing.pause()
+    server.piece = backup
+    await typing.refresh()
+    expect([typing.work.value, slot.read()]).toEqual([workWith('ab'), null])
+  })
+})
+
+test('a worksheet that was just assigned to take home opens as that assignment', () => {
+  const pieces = [toOwnPieceSummary(pieceOf('ana', item, null))]
+  const roundFor = (round: number) =>
+    defaultSheetRound('explain', { round: 3, pieces, takeHome: [{ sheet: 'explain', round }] }, [])
+  expect([3, 2].map(roundFor)).toEqual([3, 1])
 })
 
 test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {

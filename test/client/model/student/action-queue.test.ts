@@ -36,6 +36,22 @@ test('attributes a refusal by the node to the oldest action', () => {
   expect([rejected, queued()]).toEqual([[3], ['vote 4']])
 })
 
+test("adopts a paused node's queue, followed by the presses that the server does not have yet", async () => {
+  const { queue, vote } = setUp()
+  vote(3)
+  await Promise.resolve()
+  for (const message of [4, 5]) vote(message)
+  queue.handleOutcome({ waiting: [{ kind: 'grant-vote', message: 4 }] })
+  expect(queue.queuedActions().map(({ message }) => message)).toEqual([4, 5])
+})
+
+test('distinguishes the same action for different clients', () => {
+  const { queue, queued } = setUp()
+  for (const request of [1, 2]) queue.perform(`serve ${request}`, { kind: 'serve', request })
+  queue.handleOutcome({ kind: 'serve', request: 2 })
+  expect(queued()).toEqual([])
+})
+
 test("shows the server's refusal, and forgets the action", async () => {
   const { vote, queued, warnings } = setUp({ result: { ok: false, reason: 'That message is gone.' } })
   vote(4)

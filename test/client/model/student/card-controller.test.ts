@@ -164,6 +164,14 @@ describe('waiting', () => {
     expect(student.press('wait')).toMatchObject({ isQuiet: false, feedback: null })
   })
 
+  test("is restored from the node's queue after a reload", () => {
+    const [before, reloaded] = [seat(), seat()]
+    for (const student of [before, reloaded]) student.run(clientRequest(1))
+    before.press('wait')
+    reloaded.cards.handleOutcome({ waiting: before.sent })
+    expect(reloaded.card().isQuiet).toBe(true)
+  })
+
   test('lets the student skip ahead until shortly before the deadline', () => {
     const student = seat()
     const deadlineMs = student.run(clientRequest(1)).situation!.deadlineMs!
@@ -201,6 +209,25 @@ describe('a press', () => {
     student.cards.showNext()
     student.press('serve', CONFIRM_MS_MIN)
     expect(student.sent).toMatchObject([{ kind: 'warned' }, { kind: 'warned' }])
+  })
+
+  test.each([
+    ['is cancelled', (student: ReturnType<typeof seat>) => student.cards.cancel()],
+    ['came before a crash', (student: ReturnType<typeof seat>) => void student.card(true)],
+  ])('does not confirm a warning that %s', (_what, interrupt) => {
+    const student = seat()
+    student.run(clientRequest(1))
+    student.press('serve')
+    interrupt(student)
+    student.press('serve', CONFIRM_MS_MIN)
+    expect(student.sent.map(({ kind }) => kind)).not.toContain('serve')
+  })
+
+  test('gets no warning in the unguided stage, where that would give the answer away', () => {
+    const student = seatStudent(missions['election']!, 'L2', 'unguided')
+    student.run(clientRequest(1))
+    student.press('serve')
+    expect(student.sent).toEqual([{ kind: 'serve', request: 1 }])
   })
 
   test('gets no warning at L0', () => {

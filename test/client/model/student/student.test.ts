@@ -9,6 +9,8 @@ import type { Self } from '#shared/sim/model/types.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { REQUEST_OUTCOMES_MAX } from '#client/model/student/student-round.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
+import { partial } from '../../../partial.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {
@@ -230,6 +232,46 @@ describe('StudentModel', () => {
     expect(student.recording.value?.id).toBe('r1')
     student.handlers.self(snapshot({ round: 2, self: self(9_000) }))
     expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])
+  })
+
+  test('drops its question on a reconnect, because the server resends one that is still open', () => {
+    student.handlers.question({ question: partial<QuestionView>({ n: 1, open: true }) })
+    student.handlers.welcome({ token: 'secret', student: 's1', nextSeq: 1 })
+    expect(student.question.value).toBeNull()
+  })
+
+  test('retains nothing of its node when the student moves to another in the same round', () => {
+    student.handlers.self(snapshot())
+    student.handlers.metrics({ recent: { leaderless: 10 }, violations: 0 })
+    student.handlers.self(snapshot({ self: { ...self(20_000), id: 'B' } }))
+    expect(student.recentMetrics.value).toBeNull()
+  })
+
+  test('counts and lists a request once, however often a snapshot repeats it', () => {
+    const expired: VisibleFact = { kind: 'expired', atMs: 20_000, request: 1 }
+    student.handlers.self(snapshot())
+    step(20_000, [expired])
+    const tally = student.tally.value
+    student.handlers.self(snapshot({ visibleFacts: [expired], tally }))
+    expect([tally.gaveUp, student.tally.value.gaveUp, student.outcomes.value.length]).toEqual([1, 1, 1])
+  })
+
+  test('continues to time a pause, and restores the queued actions, from a snapshot', () => {
+    const queuedActions = [{ kind: 'start-election' }]
+    student.handlers.self(snapshot({ frozen: true, pause: { forMs: 7_000, queuedActions } }))
+    nowMs += 1_000
+    expect([student.pausedForMs(), outcomes]).toEqual([8_000, [{ waiting: queuedActions }]])
+  })
+
+  test('ends a pause and its animations with a crash, and runs again from the step of the restart', () => {
+    student.handlers.self(snapshot())
+    step(20_000, [{ kind: 'sent', atMs: 20_000, to: 'B', body: { kind: 'heartbeat' } }])
+    student.handlers.frozen({ frozen: true })
+    student.handlers.crashed({ restartInMs: 5_000 })
+    expect([student.isPaused.value, student.packets()]).toEqual([false, []])
+    step(25_000, [{ kind: 'restarted', atMs: 25_000 }])
+    nowMs += 100
+    expect([student.crash.value, student.clockMs()]).toEqual([null, 25_100])
   })
 
   test('passes on the seat token', () => {
