@@ -127,6 +127,17 @@ export function workContract(
     expect(await store.sizeOfWork('C')).toEqual({ bytes: 0, handedIn: 0 })
   })
 
+  contractTest('numbers merged histories of different lengths consecutively', async () => {
+    const store = await withClasses('C')
+    const archiveOf = (...texts: string[]) => texts.map(content => ({ bytes: 10, head: content, content }))
+    await store.putWork('C', 1, aPiece('ada'), 1, { archive: archiveOf('a', 'b') })
+    await store.putWork('C', 1, aPiece('ben'), 1, { archive: archiveOf('c') })
+    await store.putWork('C', 1, aPiece('ada', { version: 2 }), 1, { replaces: { student: 'ben', version: 1 } })
+    expect(await store.listHistory('C', 'ada', aPiece('ada').item)).toEqual(
+      ['a', 'b', 'c'].map((head, index) => ({ ordinal: index + 1, head })),
+    )
+  })
+
   contractTest('permanently deletes work along with its student, the names or the class', async () => {
     const store = await withClasses('C', 'D')
     for (const id of ['C', 'D'])

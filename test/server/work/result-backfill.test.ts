@@ -13,6 +13,7 @@ import { play } from '../../shared/analysis/scripted-students.ts'
 import { until } from '../harness/classroom.ts'
 import { TestClock } from '../harness/clock.ts'
 import { CODE, createTestSession, FakePage } from '../harness/session.ts'
+import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Plays until Ana has led without votes and a bot has replaced Ben. The backfill runs only when a test calls it. */
@@ -117,6 +118,39 @@ describe('ResultBackfill', () => {
     await store.closeClass(CODE, 1, 1)
     await backfill.fillAll()
     expect(await stored()).toMatchObject([SCORED])
+  })
+
+  test('does not take a round that starts while it lists the recordings for a finished one', async () => {
+    const { store, instructor, endAndLoseResult, backfill, stored } = await startClass()
+    const lost = await endAndLoseResult()
+    const listing = holdNext(store, 'listRecordings')
+    const pass = backfill.fillClass(CODE)
+    await listing.reached
+    await instructor.command({ kind: 'brief' })
+    await instructor.command({ kind: 'start', chaos: false })
+    listing.release()
+    await pass
+    expect(await stored()).toEqual([lost])
+  })
+
+  test('lets requests share a pass only until it has begun', async () => {
+    const store = memoryStore()
+    const backfill = new ResultBackfill(store, { score: async () => null })
+    const reading = holdNext(store, 'listResults')
+    const begun = backfill.fillClass(CODE)
+    await reading.reached
+    const passes = [begun, backfill.fillClass(CODE), backfill.fillClass(CODE)]
+    reading.release()
+    await Promise.all(passes)
+    expect(passes.map(pass => passes.indexOf(pass))).toEqual([0, 1, 1])
+  })
+
+  test('starts no replay once it is stopped', async () => {
+    const { endAndLoseResult, backfill } = await startClass()
+    await endAndLoseResult()
+    const pass = backfill.fillClass(CODE)
+    backfill.stop()
+    expect(await pass).toBe(0)
   })
 
   test('replays a damaged recording only once', async () => {

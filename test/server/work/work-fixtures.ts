@@ -2,6 +2,7 @@ import { vi } from 'vitest'
 import type { ApiResult } from '#client/link/api/http.ts'
 import { enrol } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { openClassAt } from '../harness/classroom.ts'
 import type { ClassKeys } from '../harness/stored-roster.ts'
@@ -9,6 +10,17 @@ import type { ClassKeys } from '../harness/stored-roster.ts'
 /** Helpers for testing work submission through the browser's own API functions. */
 
 export const ITEM: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r0' }
+
+export const EXERCISE: Exercise = {
+  id: 'e1',
+  mission: 'quorum-store',
+  level: 'L2',
+  nodes: 5,
+  minutes: 2,
+  seed: 7,
+  sheets: ['partition-table'],
+  dueAtMs: 1,
+}
 
 const realFetch = fetch
 
