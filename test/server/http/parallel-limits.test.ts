@@ -142,6 +142,33 @@ describe('parallel requests', { tags: 'slow' }, () => {
   })
 })
 
+describe('a network with one guess left', () => {
+  async function setUp() {
+    const send = newNetwork()
+    for (const length of [30, LIMIT - 31])
+      await send({ path: classPath('/recordings'), key: Array.from({ length }, newSecret).join() })
+    return send
+  }
+
+  test.each<[string, number, () => Request]>([
+    ['a code in a join', 404, () => ({ path: joinPath(newCode()), body: newcomer })],
+    ['a code in an enrolment', 404, () => ({ path: `/api/classes/${newCode()}/work/students`, body: { name: 'Eve' } })],
+    ['a key in a join', 403, () => ({ path: joinPath(), body: { role: 'instructor', secret: newSecret() } })],
+    ['a projector key', 403, () => ({ path: `/api/projector/${played.opened.code}`, key: played.tokens[0]! })],
+    ['a key for a recording, which needs none', 200, () => ({ path: recordingPath(''), key: newSecret() })],
+  ])('uses it up with %s', async (_what, status, guess) => {
+    const send = await setUp()
+    expect([await send(guess()), await send({ path: classPath() })]).toEqual([status, 429])
+  })
+
+  test('cannot go on guessing the key in joins, even if the class uses that network', async () => {
+    const send = await setUp()
+    await send({ path: classPath('/recordings'), key: played.opened.secret })
+    const guess = () => send({ path: joinPath(), body: { role: 'instructor', secret: newSecret() } })
+    expect([await guess(), await guess()]).toEqual([403, 429])
+  })
+})
+
 describe('an instructor key that is replaced after authentication', () => {
   // The other class is read with the key hash of `played`, while its stored hash differs, as after a replacement.
   async function withStaleKey(): Promise<{ code: string; key: string }> {

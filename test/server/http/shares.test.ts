@@ -39,6 +39,34 @@ const shares = async (id: string, key: string) =>
 const revoke = (id: string, shareId: string, key: string) =>
   httpRequest(server.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
 
+test('a question that was typed in a round reaches only members of the class and links with names', async () => {
+  const { opened, recordings, tokens } = await playedClass(server.url, 1, async (instructor, [student]) => {
+    await expectOk(instructor.command({ kind: 'ask', text: 'Is Zoe the leader?', options: ['Yes', 'No'] }))
+    student!.room.send('answer', { seq: 1, question: 1, option: 0, confidence: null })
+    await expectOk(student!.answer(1))
+  })
+  const [id] = recordings as [string]
+  const linkWith = async (names: boolean) =>
+    (await createShareLink(server.url, id, opened.secret, { names, days: 1 })).body.id
+  const requests = [
+    [id, tokens],
+    [await linkWith(true), []],
+    [id, []],
+    [id, [otherClass.opened.secret]],
+    [await linkWith(false), [opened.secret]],
+  ] as const
+  const responses = await Promise.all(
+    requests.map(([path, keys]) => httpRequest(server.url, `/api/recordings/${path}`, { keys })),
+  )
+  expect(responses.map(({ text }) => /Zoe|Question 1/.exec(text)?.[0])).toEqual([
+    'Zoe',
+    'Zoe',
+    'Question 1',
+    'Question 1',
+    'Question 1',
+  ])
+})
+
 describe('a share link', () => {
   test("serves the same text and facts as the recording's own id", async () => {
     const [id] = mainClass.recordings as [string]

@@ -1,10 +1,11 @@
 import { Protocol } from '@colyseus/core'
 import { Packr } from 'msgpackr'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES, LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
+import { ClassSession } from '#server/class/class-session.ts'
 import { CheckedSocket } from '#server/socket/checked-socket.ts'
 import { encodeFrame, encodeMessage, OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
-import { createTestClass, expectOk, openClassAt, startTestServer, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, openClassAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { closeLater } from '../../cleanup.ts'
@@ -57,6 +58,61 @@ describe('a message', () => {
     eve.write(Buffer.concat([ping, frame, ping]))
     await until('the close', () => eve.isClosed)
     expect([eve.closeCode, eve.count('pong')]).toEqual([CLOSE_CODES.flood, 1])
+  })
+})
+
+describe('a connection', () => {
+  test('is charged for the size of a lesson, until it is refused and then closed', async () => {
+    const { instructor } = await createTestClass(server.url, 0)
+    // The rate limit must not be refilled meanwhile.
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+    const command = { kind: 'session', text: 'x'.repeat(LESSON_MESSAGE_BYTES_MAX - 100) }
+    for (let seq = 1; seq <= 41; seq++) instructor.room.send('command', { seq, command })
+    await until('the last reply', () => instructor.closed ?? instructor.all('nack').length === 41)
+    const limited = instructor.all('nack').filter(nack => 'error' in nack && nack.error.code === 'too-many-messages')
+    expect([limited[0]?.seq, limited.length, instructor.closed?.code]).toEqual([16, 25, CLOSE_CODES.flood])
+  })
+
+  test('with more than a megabyte unread has to reconnect if it is a student', async () => {
+    const { instructor, students } = await createTestClass(server.url, 1)
+    vi.spyOn(CheckedSocket.prototype, 'bufferedAmount', 'get').mockReturnValue(1024 * 1024 + 1)
+    await expectOk(instructor.command({ kind: 'message', student: null, text: 'Hello' }))
+    expect((await until('the close', () => students[0]!.closed)).code).toBe(4010)
+  })
+
+  test.each(['ping', 'pong'] as const)('is terminated after a flood of %s frames', async kind => {
+    const eve = await joinRaw()
+    eve.answersPings = true
+    eve.write(Buffer.concat(Array.from({ length: 100 }, () => encodeFrame(OPCODE[kind], Buffer.of()))))
+    eve.send('ping', { n: 1 })
+    await until('the end or a reply', () => eve.ended || eve.count('pong') > 0)
+    expect(eve.count('pong')).toBe(0)
+  })
+
+  test('is warned if it replaces another that was still open', async () => {
+    const { opened, students } = await createTestClass(server.url, 1)
+    const { token } = await students[0]!.first('welcome')
+    const second = await joinAt(server.url, opened.code, { role: 'student', name: '', token })
+    expect(await second.first('notice')).toMatchObject({ reason: { code: 'other-seat-page-closed' } })
+  })
+
+  test('whose message hits a bug stays open, and the instructor is told', async () => {
+    const { instructor } = await createTestClass(server.url, 0)
+    vi.spyOn(ClassSession.prototype, 'receive').mockRejectedValueOnce(new Error('bug'))
+    instructor.room.send('ping', { n: 1 })
+    await expectOk(instructor.command({ kind: 'real-names', on: true }))
+    expect(instructor.all('notice')).toMatchObject([{ reason: { code: 'paused-by-bug' } }])
+  })
+})
+
+describe('an upgrade', () => {
+  test.each([
+    ['from another site', 'abcdefghi', 'http://evil.example', 403],
+    ['without a well-formed session id', 'short', undefined, 404],
+  ])('%s is refused before it reaches a room', async (_title, sessionId, origin, status) => {
+    const eve = await RawSocket.open(server.url, { processId: 'p', roomId: 'K7QX2M', sessionId }, origin)
+    sockets.push(eve)
+    expect(eve.status).toBe(status)
   })
 })
 

@@ -30,6 +30,7 @@ async function connectRaw(code: string, name: string, autoPong: boolean) {
   })
   const pingsMs: number[] = []
   socket.on('ping', () => pingsMs.push(Date.now()))
+  const joined = once(socket, 'message')
   const closed = once(socket, 'close')
   closeLater(() => socket.terminate())
   await once(socket, 'open')
@@ -38,7 +39,7 @@ async function connectRaw(code: string, name: string, autoPong: boolean) {
     socket.ping()
     await Promise.race([once(socket, 'pong'), closed])
   }
-  return { socket, pingsMs, flush }
+  return { socket, pingsMs, flush, joined, closed }
 }
 
 test('staggers pings, and terminates only a connection that never responds', async () => {
@@ -67,4 +68,23 @@ test('staggers pings, and terminates only a connection that never responds', asy
       `quarter ${quarter}`,
     ).toBeLessThan(CONNECTIONS / 2)
   }
+})
+
+test.each([
+  ['does not echo the nonce of a ping', false, 1006],
+  ['never acknowledges its join', true, 4010],
+])('ends a connection that %s within ten seconds', async (_title, autoPong, closeCode) => {
+  server = await startHeldServer()
+  const { code } = await openClassAt(server.url)
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  closeLater(() => vi.useRealTimers())
+  const { socket, flush, joined, closed } = await connectRaw(code, 'Eve', autoPong)
+  if (!autoPong) socket.on('ping', () => socket.pong('guessed'))
+  await joined
+  for (let second = 0; second < 10; second++) {
+    vi.advanceTimersByTime(1_000)
+    await flush()
+  }
+  socket.close(1000)
+  expect((await closed)[0]).toBe(closeCode)
 })

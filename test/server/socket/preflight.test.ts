@@ -6,6 +6,7 @@ import {
   CLOSE_CODE_BUSY,
   decodeProbeNumber,
   PREFLIGHT_PATH,
+  PREFLIGHT_RESERVATION,
   encodeProbe,
 } from '#shared/wire/preflight.ts'
 import { startTestServer, until } from '../harness/classroom.ts'
@@ -25,8 +26,8 @@ interface PreflightConnection {
   closeCode: number | null
 }
 
-function open(headers: { [name: string]: string } = {}): PreflightConnection {
-  const socket = new WebSocket(server.url.replace('http', 'ws') + PREFLIGHT_PATH, { headers })
+function open(headers: { [name: string]: string } = {}, path = PREFLIGHT_PATH): PreflightConnection {
+  const socket = new WebSocket(server.url.replace('http', 'ws') + path, { headers })
   const connection: PreflightConnection = { socket, replies: [], opened: false, closeCode: null }
   socket.binaryType = 'arraybuffer'
   socket.on('open', () => {
@@ -68,6 +69,17 @@ describe('a preflight connection', () => {
     misbehave(connection.socket)
     await until('the end', () => connection.closeCode)
     expect(connection.replies.length).toBeLessThan(25)
+  })
+
+  test('that imitates a join gets the state after its acknowledgement, and may send nothing more', async () => {
+    const { processId, roomId, sessionId } = PREFLIGHT_RESERVATION
+    const connection = open({}, `/${processId}/${roomId}?sessionId=${sessionId}`)
+    await until('the join', () => connection.replies.length === 1)
+    connection.socket.send('a')
+    await until('the state and a message', () => connection.replies.length === 3)
+    connection.socket.send('a')
+    connection.socket.close(1000)
+    expect(await until('the end', () => connection.closeCode)).toBe(1006)
   })
 
   test('is refused for other origins', async () => {
