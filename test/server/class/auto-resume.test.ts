@@ -206,6 +206,16 @@ describe('a round that a storage failure interrupted', () => {
     expect(state()).toBe('disk-recovered')
   })
 
+  test('stays paused if the instructor had paused it after an earlier failure', async () => {
+    const { command, failStore, state } = await startClass()
+    const recoverFirst = await failStore('storage-failed')
+    await recoverFirst()
+    await command({ kind: 'pause' })
+    const recover = await failStore('storage-failed')
+    await recover()
+    expect(state()).toBe('disk-recovered')
+  })
+
   test('stays paused under a question that was asked before the log had recovered', async () => {
     const { command, failStore, state } = await startClass()
     const recover = await failStore('storage-failed')

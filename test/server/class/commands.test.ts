@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { applyChange } from '#server/class/commands/apply-change.ts'
 import { CommandDeduplicator, faultIdSuffix, isAddedFault } from '#server/class/commands/command-deduplicator.ts'
+import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
@@ -259,5 +260,27 @@ describe('a lesson without commands', () => {
     await request(ada, { type: 'ping', body: { n: 1 } })
     await clock.settle()
     expect(ada.received.question?.at(-1)).toEqual({ question: null })
+  })
+})
+
+describe("a class's own fault plan", () => {
+  test('is sent only to instructors, without an update of the lobby', async () => {
+    const { session, instructor, ada, run } = await openSmallClass('briefing')
+    const changed = vi.spyOn(session.events, 'changed')
+    await run({ kind: 'plan', plan: planFor('A') })
+    expect([instructor.received.plan?.at(-1), ada.received.plan, changed.mock.calls]).toEqual([
+      { plan: planFor('A') },
+      undefined,
+      [],
+    ])
+  })
+
+  test.each([
+    [true, { name: 'own', seed: 7, steps: [{ type: 'crash' }] }],
+    [false, { steps: [] }],
+  ])("replaces the mission's, with its seed, only if faults are on (%s)", async (chaos, expected) => {
+    const { session, run } = await openSmallClass('briefing')
+    await run({ kind: 'plan', plan: { ...planFor('A'), seed: 7 } }, { kind: 'start', chaos })
+    expect(initialPlanOf(session.record.playing!)).toMatchObject(expected)
   })
 })

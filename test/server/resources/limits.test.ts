@@ -54,6 +54,18 @@ describe('the disk quota', () => {
     await restored.loadLog()
     expect(restored.quota.refusal).not.toBeNull()
   })
+
+  test('ends the round at the next write if the first attempt is not stored', async () => {
+    const { session, store, clock, run, logged } = await openSmallClass('round')
+    await run({ kind: 'pause' })
+    session.quota.count([recordOf({ t: 'closed', facts: 1e9 })])
+    holdNext(store, 'append').release(OVERLOADED)
+    session.quota.admit([])
+    await clock.settle()
+    expect(await logged('end')).toEqual([])
+    await run({ kind: 'bookmark' })
+    expect(await logged('end')).toHaveLength(1)
+  })
 })
 
 describe('the memory budget', () => {

@@ -137,6 +137,17 @@ describe('a round', () => {
     await end()
   })
 
+  test('leaves the results of a cluster that a bug has stopped to the backfill', async () => {
+    const { session, round, store, run, end } = await setUp()
+    const requestBackfill = vi.spyOn(session, 'requestBackfill')
+    vi.spyOn(round.clusters[0]!, 'advance').mockImplementation(() => {
+      throw new Error('bug')
+    })
+    await run({ kind: 'pause' })
+    await end()
+    expect([await store.listResults(CODE), requestBackfill.mock.calls.length]).toEqual([[], 1])
+  })
+
   test('is paused by a bug in an unawaited write', async () => {
     const { session, round, clock } = await setUp()
     session.failures.watchWrite(Promise.reject(new Error('bug')))
@@ -173,6 +184,32 @@ describe('a round', () => {
     await run({ kind: 'speed', speed: 0.5 })
     await clock.advance(3_000)
     expect(round.elapsedMs).toBe(1_500)
+  })
+
+  test('has its changed speed after a restart', async () => {
+    const { run, restart } = await setUp()
+    await run({ kind: 'speed', speed: 0.5 })
+    const restored = await restart()
+    await FakePage.instructor(restored)
+    await restored.roundLoader.loading
+    expect(restored.round?.speed).toBe(0.5)
+  })
+
+  test('that is unloaded just as it ends reaches its debrief only when it is reloaded', async () => {
+    const { session, store, clock, run } = await setUp()
+    await run({ kind: 'pause' })
+    const end = holdNext(store, 'append')
+    const ended = run({ kind: 'end' })
+    await end.reached
+    const closing = holdNext(store, 'append')
+    end.release()
+    await Promise.all([ended, closing.reached])
+    session.roundLoader.evict()
+    closing.release()
+    await clock.settle()
+    expect(session.record.phase).toBe('round')
+    session.roundLoader.check()
+    await expect.poll(() => session.record.summaries?.[0]?.stars, { interval: 1 }).toHaveLength(2)
   })
 
   test('logs a digest after a thousand facts', async () => {
