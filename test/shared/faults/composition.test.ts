@@ -359,3 +359,16 @@ describe('overlapping clock faults', () => {
     expect(clockSkewAfter([strobe, slow, quick], 302_200)).toBe(300)
   })
 })
+
+test('a loss across two partitions blames the same one, whichever began first', () => {
+  const blamed = [
+    ['p', 'q'],
+    ['q', 'p'],
+  ].map(ids => {
+    const { act, fault, factsOfKind } = createHarness()
+    for (const id of ids) fault(500, id, 'partition', { side: ['A'] }, null)
+    act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    return factsOfKind('fault-started').find(({ n }) => n === factsOfKind('lost')[0]?.because[0])?.fault
+  })
+  expect(blamed).toEqual(['p', 'p'])
+})

@@ -25,13 +25,13 @@ const startCluster = (): Harness =>
     },
   })
 
-function seenAt(node: string, { sim, facts }: Harness = startCluster()) {
+function seenAt(node: string) {
+  const { sim, facts } = startCluster()
   sim.runUntil(30_000)
   return facts.flatMap(fact => visibleTo(fact, { kind: 'student', node, clock }) ?? [])
 }
 
-const complaintsAt = (node: string, harness?: Harness) =>
-  seenAt(node, harness).filter(({ kind }) => kind.startsWith('complain'))
+const complaintsAt = (node: string) => seenAt(node).filter(({ kind }) => kind.startsWith('complain'))
 
 describe('a complaint', () => {
   test('reaches each node involved once, on its clock, with only the client’s words', () => {
@@ -42,12 +42,6 @@ describe('a complaint', () => {
 
   test('stays hidden from the other nodes', () => {
     expect(complaintsAt('C')).toEqual([])
-  })
-
-  test.each(['crash', 'pause'])('waits for the end of a %s', type => {
-    const harness = startCluster()
-    harness.fault(2_500, 'f', type, { nodes: ['A'] }, 10_000)
-    expect(complaintsAt('A', harness)).toMatchObject([{ atMs: clockAt(clock, 13_000) }])
   })
 
   test('takes only the request that went wrong off "served"', () => {

@@ -47,6 +47,25 @@ test('the diff of an insertion into a long log contains only the new entry', () 
   })
 })
 
+test.each([
+  ['repeats its last entry', [1, 1], [1, 1, 1]],
+  ['loses one of two equal entries', [1, 1], [1]],
+  ['changes in the middle', [1, 2, 3, 4], [1, 9, 4]],
+  ['is emptied', [1, 2], []],
+])('a diff and a snapshot both reproduce a log that %s', (_, before, now) => {
+  expect(applyDiskChange({ log: before }, diffDisk({ log: before }, { log: now }))).toEqual({ log: now })
+  expect(snapshotDisk({ log: now }, { log: before })).toEqual({ log: now })
+})
+
+test('a snapshot is unaffected by later writes to the disk', () => {
+  const disk = { vote: { term: 1 }, log: [{ n: 1 }], immutable: [1] }
+  const snapshot = snapshotDisk(disk, { log: [] }, ['immutable'])
+  disk.vote.term = 2
+  disk.log[0]!.n = 2
+  disk.immutable.push(2)
+  expect(snapshot).toEqual({ vote: { term: 1 }, log: [{ n: 1 }], immutable: [1] })
+})
+
 test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {

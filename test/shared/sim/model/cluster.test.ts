@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createWorld, validateSettings } from '#shared/sim/create-world.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Self } from '#shared/sim/model/types.ts'
 import { createHarness, probe, withOverrides } from '../probe.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -141,4 +142,47 @@ test("initial clock offsets stay within the mission's bound, and larger ones are
   expect(furthestMs).toBeGreaterThan(150)
   expect(furthestMs).toBeLessThanOrEqual(200)
   expect(validateSettings(mission, 1, { ...settingsAt(1), clockOffsetsMs: [0, -201, 0] })).toMatch(/at most 200 ms/)
+})
+
+describe('a change of a cluster-wide parameter', () => {
+  /** Every node's timer is due when its clock reads the parameter, which node A can raise by 1 s. */
+  function createCluster() {
+    const parameters = { dueMs: { label: '', min: 1, max: () => 99_000, defaultValue: () => 15_000 } }
+    const raise = {
+      fields: {},
+      label: () => '',
+      isOffered: () => true,
+      perform: ({ timings }: Self, _action: unknown, out: { choose(values: object): void }) =>
+        out.choose({ dueMs: Number(timings['dueMs']) + 1_000 }),
+    }
+    const timers = ({ timings }: Self) => ({ ring: timings['dueMs'] ?? null })
+    const mission = { setup: { parameters }, protocol: { actions: { raise }, timers } }
+    const harness = createHarness({ hasClients: true, mission })
+    return { ...harness, raise: (atMs: number) => harness.act(atMs, 0, { kind: 'raise' }) }
+  }
+
+  test('starts a new epoch only after the first client request', () => {
+    const { sim, raise } = createCluster()
+    const epochs = [500, 1_500].map(atMs => {
+      raise(atMs)
+      return sim.self(1).timings['epoch']
+    })
+    expect(epochs).toEqual([1, 2])
+  })
+
+  test('moves the timers of all nodes', () => {
+    const { sim, raise, factsOfKind } = createCluster()
+    raise(500)
+    sim.runUntil(10_000)
+    expect(factsOfKind('timer').map(({ node, atMs }) => `${node} ${atMs}`)).toEqual(['A 6000', 'B 6000', 'C 6000'])
+  })
+
+  test('applies to a crashed and a paused node, but neither observes it', () => {
+    const { sim, fault, raise, factsOfKind } = createCluster()
+    fault(100, 'c', 'crash', { nodes: ['B'] }, 1_000)
+    fault(100, 'p', 'pause', { nodes: ['C'] }, 1_000)
+    raise(500)
+    expect([1, 2].map(seat => sim.self(seat).timings['dueMs'])).toEqual([16_000, 16_000])
+    expect(factsOfKind('chosen').map(({ node }) => node)).toEqual(['A'])
+  })
 })

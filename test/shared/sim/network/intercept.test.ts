@@ -9,6 +9,7 @@ import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
 import { canDuplicate, findInFlight } from '#shared/sim/network/intercept.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { createHarness } from '../probe.ts'
 
 /** Tests the manual interception of a message in flight. */
 
@@ -84,6 +85,17 @@ describe('an intercepted message', () => {
     expect(copies.map(canDuplicate)).toEqual([false, false])
     for (const { packet } of copies) duplicate(packet.copy)
     expect(again.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
+  })
+
+  test.each([
+    ['is delayed by the time that the input gives', { how: 'hold', delayMs: 700 }, 1_800],
+    ['is not delayed by speeding it up when it is almost there', { how: 'hurry' }, 1_100],
+  ] as const)('%s', (_, interception, atMs) => {
+    const { sim, act, factsOfKind } = createHarness()
+    act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
+    sim.submit({ kind: 'catch', atMs: 1_050, message: 'A>B note x #1', copy: 0, ...interception })
+    sim.runUntil(60_000)
+    expect(factsOfKind('delivered')).toMatchObject([{ atMs }])
   })
 
   test('produces a fact that no node observes', () => {

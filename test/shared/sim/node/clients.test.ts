@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { REDIRECTS_MAX } from '#shared/sim/model/limits.ts'
+import { BACKLOG_MAX, CLIENT_HISTORY_MAX, PENDING_REQUESTS_MAX, REDIRECTS_MAX } from '#shared/sim/model/limits.ts'
 import type { ScriptContext, ScriptedRequest } from '#shared/sim/model/workload.ts'
 import { createHarness } from '../probe.ts'
-import type { Harness } from '../probe.ts'
+import type { Harness, MissionOverrides } from '../probe.ts'
 
 /**
  * The probe's client sends a request one second after the last one ended, and times out after 5 s. Once it has tried
@@ -240,6 +240,112 @@ test('a client with a schedule sends at its fixed times, and skips those at whic
   expect(requestTimes('student')).toEqual([2_500, 8_500])
 })
 
+describe('a client of node A that sends its first request at 1 s', () => {
+  const nodes = ['A']
+  const start = (workload: MissionOverrides['workload'] = {}, options: Parameters<typeof createHarness>[0] = {}) =>
+    createHarness({ hasClients: true, mission: { workload: { homeSeat: () => 0, ...workload } }, ...options })
+
+  test('does not take a late reply for the reply to its next request', () => {
+    const { sim, act, factsOfKind } = start({}, { syncMs: 6_000 })
+    act(2_000, 0, { kind: 'write', value: 5, to: 'B' })
+    act(2_000, 0, { kind: 'serve', request: 'c0/1' })
+    sim.runUntil(12_000)
+    expect(factsOfKind('expired').map(({ request }) => request)).toEqual(['c0/1', 'c0/2'])
+  })
+
+  test("has its deadline shown on the node's clock, also after a wait in the backlog", () => {
+    const { sim, fault } = start({}, { clockOffsetsMs: [700, 0, 0] })
+    fault(500, 'p', 'pause', { nodes }, 2_500)
+    sim.runUntil(3_000)
+    const { clockMs, requests } = sim.self(0)
+    expect(requests).toMatchObject([{ atMs: clockMs, deadlineAtMs: clockMs + 3_000 }])
+  })
+
+  test('gives up when the node crashes, if the mission lets it detect that', () => {
+    const { fault, factsOfKind } = start({ detectsCrashes: true })
+    fault(1_500, 'b', 'crash', { nodes: ['B'] }, 1_000)
+    fault(2_000, 'a', 'crash', { nodes }, 1_000)
+    expect(factsOfKind('expired')).toMatchObject([{ request: 'c0/1', atMs: 2_000, node: null }])
+  })
+
+  test('gets no second start fact when it is redirected to a paused node', () => {
+    const { sim, act, fault, factsOfKind } = start()
+    fault(500, 'p', 'pause', { nodes: ['B'] }, 2_500)
+    act(2_000, 0, { kind: 'pass', request: 'c0/1', to: 'B' })
+    sim.runUntil(3_000)
+    expect(factsOfKind('asked')).toEqual([])
+    expect(factsOfKind('requested')[1]).toMatchObject({ node: 'B', atMs: 3_000, hop: 1, because: [] })
+  })
+
+  test('is turned away if the node has too many pending requests', () => {
+    const { sim, factsOfKind } = start({ clientCount: () => PENDING_REQUESTS_MAX + 1 })
+    sim.runUntil(1_000)
+    expect([factsOfKind('requested').length, factsOfKind('unreachable').length]).toEqual([PENDING_REQUESTS_MAX, 1])
+  })
+
+  test('is turned away if the backlog is full', () => {
+    const { sim, act, fault, factsOfKind } = start()
+    fault(500, 'p', 'pause', { nodes }, 5_000)
+    for (let n = 0; n < BACKLOG_MAX; n++) act(600, 0, { kind: 'mark' })
+    sim.runUntil(1_000)
+    expect(factsOfKind('unreachable')).toMatchObject([{ request: 'c0/1', to: 'A', because: [] }])
+  })
+
+  test('sends the latest session that a reply gave it', () => {
+    const sessions: unknown[] = []
+    const given = [7, null, 8]
+    const { sim } = start(
+      {
+        sessionFrom: () => given.shift() ?? null,
+        operation: (_client, _n, _rng, session) => {
+          sessions.push(session)
+          return { kind: 'ask' }
+        },
+      },
+      { player: 'bot' },
+    )
+    sim.runUntil(4_000)
+    expect(sessions).toEqual([null, 7, 7, 8])
+  })
+
+  test('remembers only its latest requests', () => {
+    const { sim } = start({}, { player: 'bot' })
+    sim.runUntil((CLIENT_HISTORY_MAX + 1) * 1_000)
+    expect(sim.world.clients[0]?.history.map(({ n }) => n)).toEqual(
+      Array.from({ length: CLIENT_HISTORY_MAX }, (_, index) => index + 2),
+    )
+  })
+
+  describe('and finds its second reply to contradict the first', () => {
+    const findAnomaly: NonNullable<MissionOverrides['workload']>['findAnomaly'] = ([first, harmed]) =>
+      first?.n === 1 && harmed ? { code: 'differs', values: {}, invariant: 'some', harmed, evidence: [first] } : null
+
+    test.each(['crash', 'pause'])('complains once, and only after the end of a %s', type => {
+      const { sim, fault, factsOfKind } = start({ findAnomaly }, { player: 'bot' })
+      fault(2_500, 'f', type, { nodes }, 10_000)
+      sim.runUntil(20_000)
+      expect(factsOfKind('complaint-received')).toMatchObject([{ node: 'A', atMs: 13_000, wasServedHere: true }])
+    })
+
+    test('does not count as served if that request timed out', () => {
+      const { sim, factsOfKind } = start({ findAnomaly })
+      sim.runUntil(13_000)
+      expect(factsOfKind('complaint-received')).toMatchObject([{ wasServedHere: false }])
+    })
+  })
+})
+
+test.each([
+  ['crash', 'unreachable'],
+  ['pause', 'expired'],
+] as const)('a client leaves its preferred node after a %s has cost it one request', (type, failure) => {
+  const { sim, fault, factsOfKind } = createHarness({ hasClients: true, player: 'bot' })
+  sim.runUntil(5_500)
+  fault(5_500, 'f', type, { nodes: [factsOfKind('replied').at(-1)?.node ?? ''] }, 30_000)
+  sim.runUntil(30_000)
+  expect(factsOfKind(failure)).toHaveLength(1)
+})
+
 describe('a scripted client', () => {
   const operation = { kind: 'ask' }
 
@@ -280,6 +386,20 @@ describe('a scripted client', () => {
     harness.fault(3_500, 'c', 'crash', { nodes: ['C'] }, 10_000)
     harness.sim.runUntil(10_000)
     expect(reachable).toEqual(['BC', 'C', 'B'])
+  })
+
+  test.each([
+    ['A', 'B'],
+    ['B', 'A'],
+  ])('is told that B is out of reach if only the link from %s to %s is down', (from, to) => {
+    let reachable: readonly string[] = []
+    const harness = startScript(({ n, reachableFrom }) => {
+      reachable = reachableFrom('A')
+      return n === 1 ? { atMs: 2_000, node: 'A', operation } : null
+    })
+    harness.fault(1_000, 'p', 'one-way', { from: [from], to: [to] }, null)
+    harness.sim.runUntil(2_000)
+    expect(reachable).toEqual(['C'])
   })
 
   test('lets time pass when it retries a crashed node at once', () => {

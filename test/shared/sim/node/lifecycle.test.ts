@@ -7,6 +7,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import { createHarness, probe } from '../probe.ts'
+import type { Harness } from '../probe.ts'
 
 describe('a power failure', () => {
   test('loses unsynced writes and memory, and keeps synced writes', () => {
@@ -105,6 +106,32 @@ describe('a crash', () => {
       ['A', 3_500],
       ['B', 3_500],
     ])
+  })
+
+  test('that outlasts a pause leaves the node running after its restart', () => {
+    const { act, fault, factKindsAt } = createHarness()
+    fault(1_000, 'p', 'pause', { nodes: ['A'] }, 2_000)
+    fault(2_000, 'c', 'crash', { nodes: ['A'] }, 3_000)
+    act(6_000, 0, { kind: 'mark' })
+    expect(factKindsAt('A')).toEqual(['paused', 'crashed', 'restarted', 'acted'])
+  })
+
+  test('is recorded as the cause of losing the messages in the backlog', () => {
+    const { act, fault, factsOfKind } = createHarness()
+    fault(1_000, 'p', 'pause', { nodes: ['A'] }, 5_000)
+    act(1_200, 1, { kind: 'say', to: 'A', text: 'x' })
+    fault(2_000, 'c', 'crash', { nodes: ['A'] }, 1_000)
+    const because = [factsOfKind('fault-started')[1]?.n]
+    expect(factsOfKind('lost')).toMatchObject([{ message: 'B>A note x #1', reason: 'crashed', because }])
+  })
+
+  test('does not let an answer to a lost message go to a new one', () => {
+    const { act, fault, factsOfKind } = createHarness()
+    act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
+    fault(2_000, 'c', 'crash', { nodes: ['A'] }, 1_000)
+    act(4_000, 2, { kind: 'say', to: 'A', text: 'y' })
+    act(5_000, 0, { kind: 'answer', message: 'B>A note x #1' })
+    expect(factsOfKind('refused')).toMatchObject([{ reason: { code: 'message-gone' } }])
   })
 
   test('during a pause restarts the node paused, and it starts when the pause ends', () => {
@@ -238,6 +265,21 @@ describe('a seat change during a pause', () => {
     ])
   })
 
+  test.each([
+    ['the pause ends', null, [2_000, 3_500]],
+    ['the node crashes', 1_000, [2_500, 3_500]],
+  ])('is not applied again after a later pause if %s', (_, crashMs, expectedMs) => {
+    const { sim, act, fault, factsOfKind } = createHarness()
+    act(100, 0, { kind: 'wind', inMs: 100 })
+    fault(1_000, 'p', 'pause', { nodes: ['A'] }, 1_000)
+    sim.submit({ kind: 'level', atMs: 1_200, seat: 0, level: 'L1' })
+    if (crashMs !== null) fault(1_500, 'c', 'crash', { nodes: ['A'] }, crashMs)
+    act(3_000, 0, { kind: 'wind', inMs: 500 })
+    fault(4_000, 'q', 'pause', { nodes: ['A'] }, 1_000)
+    sim.runUntil(6_000)
+    expect(factsOfKind('acted').flatMap(({ rule, atMs }) => (rule === 'mark' ? atMs : []))).toEqual(expectedMs)
+  })
+
   test('has no effect if it is reverted before the node resumes', () => {
     const { sim, act, fault, factsOfKind } = createHarness()
     act(1_200, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -259,6 +301,54 @@ test('queued actions are refused when the node crashes', () => {
   expect(factsOfKind('refused')).toMatchObject([
     { node: 'A', atMs: 2_000, action: { kind: 'say' }, reason: { code: 'crashed' } },
   ])
+})
+
+describe('a slow node that is given three actions at 1 s', () => {
+  const nodes = ['A']
+
+  function actionTimesMs(disturb: (harness: Harness) => void): number[] {
+    const harness = createHarness()
+    harness.fault(500, 's', 'slow-node', { nodes, workMs: 1_000 }, null)
+    for (let n = 0; n < 3; n++) harness.act(1_000, 0, { kind: 'mark' })
+    disturb(harness)
+    harness.sim.runUntil(20_000)
+    return harness.factsOfKind('acted').map(({ atMs }) => atMs)
+  }
+
+  test.each<[string, (harness: Harness) => void, number[]]>([
+    ['performs them one at a time', () => {}, [2_000, 3_000, 4_000]],
+    [
+      'performs the rest at once when it is healed',
+      ({ sim }) => sim.submit({ kind: 'heal', atMs: 2_500, id: 's' }),
+      [2_000, 2_500, 2_500],
+    ],
+    [
+      'works at the pace of the slower of two faults',
+      ({ fault }) => fault(1_500, 't', 'slow-node', { nodes, workMs: 3_000 }, null),
+      [2_000, 5_000, 8_000],
+    ],
+    [
+      'begins an action anew after a pause',
+      ({ fault }) => fault(1_200, 'p', 'pause', { nodes }, 300),
+      [2_500, 3_500, 4_500],
+    ],
+    [
+      'stays paused when it is healed during a pause',
+      ({ sim, fault }) => {
+        fault(1_200, 'p', 'pause', { nodes }, 5_000)
+        sim.submit({ kind: 'heal', atMs: 2_500, id: 's' })
+      },
+      [6_200, 6_200, 6_200],
+    ],
+    [
+      'takes its full time for the start event and a new action after a short crash',
+      ({ act, fault }) => {
+        fault(1_200, 'c', 'crash', { nodes }, 300)
+        act(1_600, 0, { kind: 'mark' })
+      },
+      [3_500],
+    ],
+  ])('%s', (_, disturb, expectedMs) => expect(actionTimesMs(disturb)).toEqual(expectedMs))
 })
 
 test('a slow node that resumes handles its first backlog item before a missed timer', () => {

@@ -11,6 +11,7 @@ import type { PlayedBy } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
+import { createHarness } from '../probe.ts'
 
 const PERIOD_MS = 1_000
 const BOTS: PlayedBy[] = ['bot', 'bot', 'bot', 'bot', 'bot']
@@ -43,6 +44,19 @@ function holdersOf(...args: Parameters<typeof start>): string[] {
 }
 
 const shareOf = (items: readonly boolean[]): number => items.filter(Boolean).length / items.length
+
+test('a secret role passes to its next holder at the end of the period, even if both are down', () => {
+  const assign: SecretRoles['assign'] = ({ period }) => ({ [period === 1 ? 'A' : 'B']: 'spy' })
+  const { sim, fault } = createHarness({
+    mission: { setup: { secretRoles: { periodMs: PERIOD_MS, assign, adversaries: [] } } },
+  })
+  fault(500, 'c', 'crash', { nodes: ['A', 'B'] }, 5_000)
+  const holders = [PERIOD_MS - 1, PERIOD_MS].map(atMs => {
+    sim.runUntil(atMs)
+    return sim.ids.filter((_, seat) => 'secretRole' in sim.self(seat))
+  })
+  expect(holders).toEqual([['A'], ['B']])
+})
 
 describe('secret roles', { tags: 'slow' }, () => {
   test('are drawn at the start of each period, and only the holder has its role', () => {

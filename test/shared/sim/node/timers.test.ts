@@ -177,3 +177,25 @@ test('a timer set for a time before all remembered firings fires once', () => {
       .map(fact => [fact.atMs, fact.dueMs]),
   ).toEqual([[50_000, 5_000]])
 })
+
+test('a seat input keeps the misconception unless it names one or clears it', () => {
+  const { sim, act, factsOfKind } = createHarness({ beliefs: { 0: 'silent' } })
+  sim.submit({ kind: 'seat', atMs: 500, seat: 0, playedBy: 'bot' })
+  act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
+  sim.submit({ kind: 'seat', atMs: 2_000, seat: 0, playedBy: 'bot', belief: null })
+  expect(factsOfKind('acted').filter(({ rule }) => rule === 'answer')).toMatchObject([{ atMs: 2_000 }])
+})
+
+test('a bot leaves reserved messages, reserved requests and fired timers to the recorded inputs', () => {
+  const { sim, act, factsOfKind } = createHarness({ hasClients: true, mission: { workload: { homeSeat: () => 0 } } })
+  act(500, 0, { kind: 'wind', inMs: 100 })
+  for (const text of ['x', 'y']) act(1_000, 1, { kind: 'say', to: 'A', text })
+  sim.submit({ kind: 'seat', atMs: 2_000, seat: 0, playedBy: 'bot', leaves: ['B>A note x #1', 'c0/1'] })
+  expect(factsOfKind('acted').filter(({ rule }) => rule !== null)).toMatchObject([{ message: 'B>A note y #1' }])
+})
+
+test('timers that fire endlessly in one millisecond throw instead of hanging', () => {
+  let dueMs = 0
+  const timers = () => ({ ring: dueMs < 5_000 ? ++dueMs : null })
+  expect(() => createHarness({ mission: { protocol: { timers } } }).sim.runUntil(1)).toThrow('fire endlessly')
+})
