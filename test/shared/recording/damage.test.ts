@@ -95,6 +95,8 @@ describe('a damaged recording replays up to the damage and reports it', () => {
       input({ kind: 'seat', seat: 1, playedBy: 'bot', leaves: Array.from({ length: 20_001 }, () => '') }),
       'input.leaves',
     ],
+    ['an extension that adds no time', input({ kind: 'extend', toMs: 600_000 }), 'must extend the round'],
+    ['a digest of an earlier fact', { t: 'digest', fact: 0, digest: '0'.repeat(16) }, 'its digests run backwards'],
     ['luck that is no seed', input({ kind: 'luck', seed: -1 }), 'input.seed'],
     ['a seat below zero', input({ kind: 'level', seat: -1, level: 'L0' }), 'input.seat'],
     [
@@ -145,6 +147,11 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     expect(parsed.damage).toContain(expectedText)
     expect(parsed.damage).toContain(`Line ${last + 1} is damaged`)
     expect(parsed.recording.entries).toHaveLength(last - 1)
+  })
+
+  test('a watermark below an earlier one is no damage', () => {
+    const watermarks = [900, 500].map(toMs => line({ t: 'watermark', toMs }))
+    expect(parseRecording([lines[0], ...watermarks, ''].join('\n'))).toMatchObject({ ok: true, damage: null })
   })
 
   test('an entry after the `closed` entry', () => {
@@ -200,6 +207,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
       }),
       'settings.latency.medianMs',
     ],
+    ['another simulation version, whatever its fields', withHeader({ simVersion: 99, hello: 1 }), 'version 99'],
     ['an unknown field', withHeader({ hello: 1 }), 'hello'],
     ['a seed below zero', withHeader({ seed: -1 }), 'seed'],
   ])('%s', (_, invalidText, expectedText) => {

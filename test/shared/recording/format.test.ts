@@ -1,7 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { decodeRecording, encodeLine, encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
+import {
+  decodeRecording,
+  encodeLine,
+  encodeRecording,
+  plannedDurationMs,
+  recordingEndMs,
+} from '#shared/recording/format.ts'
 import type { DecodeResult } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -106,4 +112,17 @@ test('a recording ends at the latest time in any entry', () => {
     }),
   ).toBe(900)
   expect(recordingEndMs(recording)).toBe(600_000)
+})
+
+test('a recording ends with its `end` input, even if a watermark lies beyond it', () => {
+  const entries = [
+    { t: 'watermark', toMs: 900 },
+    { t: 'input', input: { kind: 'end', atMs: 700 } },
+  ] as const
+  expect(recordingEndMs({ entries })).toBe(700)
+})
+
+test('the planned length of a round is that of its longest extension', () => {
+  const entries = [720_000, 660_000].map(toMs => ({ t: 'input', input: { kind: 'extend', atMs: 5, toMs } }) as const)
+  expect([recording, { ...recording, entries }].map(plannedDurationMs)).toEqual([600_000, 720_000])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { parseOwnRecording } from '#shared/recording/header.ts'
+import { parseOutdatedRecording, parseOwnRecording } from '#shared/recording/header.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 
 const mission = missions['election']!
@@ -27,4 +27,14 @@ describe('parseOwnRecording', () => {
     const header = { ...recording.header, ...change }
     expect(parseOwnRecording(encodeRecording({ ...recording, header }), mission)).toBeNull()
   })
+})
+
+test.each([
+  [{ missionVersion: -1 }, true],
+  [{ simVersion: -1 }, true],
+  [{ missionId: 'paxos', missionVersion: -1 }, false],
+  [{}, false],
+])('parseOutdatedRecording reads a recording with %o: %s', (change, isRead) => {
+  const changed = { ...recording, header: { ...recording.header, ...change } }
+  expect(parseOutdatedRecording(encodeRecording(changed), mission)).toEqual(isRead ? changed : null)
 })

@@ -5,7 +5,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { replayIncrementally } from '#shared/recording/replay.ts'
+import { isVerified, replayIncrementally } from '#shared/recording/replay.ts'
 import { missions, missionOf } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -150,6 +150,14 @@ describe('a replay reports divergence', () => {
     )
   })
 })
+
+test.each([{ digestOk: false }, { digestsCompared: 0 }, { closed: false }])(
+  'a replay with %o is not verified',
+  flaw => {
+    const verified = { digestOk: true, digestsCompared: 1, closed: true }
+    expect([verified, { ...verified, ...flaw }].map(isVerified)).toEqual([true, false])
+  },
+)
 
 describe('the cursor', () => {
   test('returns the same state as a fresh run after any seek', () => {

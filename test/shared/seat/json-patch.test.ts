@@ -41,3 +41,12 @@ test('omits unchanged values, and treats undefined as absent', () => {
     { op: 'remove', path: '/gone' },
   ])
 })
+
+test.each<[string, object, object]>([
+  ['keys with a slash or a tilde', { 'a/b': 1, '~1': 1 }, { 'a/b': 2, '~1': 2 }],
+  ['a list that loses several entries', { list: [1, 2, 3, 4] }, { list: [9] }],
+  ['a list that gains several entries', { list: [1] }, { list: [1, 2, 3] }],
+  ['a list that becomes an object', { value: [1] }, { value: { 0: 1 } }],
+])('patches %s', (_, before, after) => {
+  expect(applyPatch(cloneJson(before), diffJson(before, after), true).newDocument).toEqual(after)
+})
