@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { MOVES_MAX, MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
+import { FACTS_MAX, hasRoomForMove, MOVES_MAX, MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { isVerified } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -48,3 +48,18 @@ test(
     expect(played.ok && isVerified(replay(played.outcome.recording))).toBe(true)
   },
 )
+
+test('an attempt takes another move only while it can still reach its end within the limits', () => {
+  expect(hasRoomForMove(MOVES_MAX - 1, FACTS_MAX / 2, 0)).toBe(true)
+  expect(hasRoomForMove(MOVES_MAX, 0, 0)).toBe(false)
+  expect(hasRoomForMove(0, FACTS_MAX - 100, 0)).toBe(false)
+  expect(hasRoomForMove(0, FACTS_MAX / 2, 6_000_000)).toBe(false)
+})
+
+test('a replay refuses a move that the page would have refused, and says which', () => {
+  const moves = [...movesAt([5]), { atMs: 6, action: { kind: 'fly' } }]
+  expect(runToCompletion(replayAttemptInSteps(task.mission, task.exercise, moves))).toEqual({
+    ok: false,
+    refusal: { code: 'impossible', move: 2, atMs: 6, reason: { code: 'unknown-action' } },
+  })
+})

@@ -38,3 +38,10 @@ test("a link carries the class's own grading scale", () => {
   expect(parseSiteLink(search)?.scale).toEqual(scale)
   expect(parseSiteLink(search.replace('_1.5_', '_9_'))).toBeNull()
 })
+
+test("a link carries the student's role and the thresholds of the scale", () => {
+  const points = { 'not-yet': 0, minimum: 1, target: 2, excellent: 3 }
+  const scale = { points, thresholds: { minimum: 40, target: 60, excellent: 80 } }
+  const { search } = new URL(formatSiteLink('https://example.org', taskOf('lease', { role: 'lock' }), '', scale))
+  expect(parseSiteLink(search)).toMatchObject({ scale, exercise: { role: 'lock' } })
+})

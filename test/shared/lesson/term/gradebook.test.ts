@@ -10,8 +10,18 @@ import {
 } from '#shared/lesson/term/gradebook/match.ts'
 import { LIST_ROWS_MAX, parseListFile } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { buildTermTable } from '#shared/lesson/term/table.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
-import { gradebookFor, PLATFORM_EXPORTS, POINTS, rosterOf, term } from './small-term.ts'
+import {
+  gradebookFor,
+  homework as homeworkItem,
+  PLATFORM_EXPORTS,
+  piece,
+  POINTS,
+  rosterOf,
+  term,
+  work,
+} from './small-term.ts'
 
 const peopleOf = (text: string): string[] => rosterOf(text).people.map(({ name, key }) => `${name}|${key}`)
 const typed = (name: string): RosterEntry => ({ id: name, name })
@@ -161,6 +171,18 @@ describe('matchStudents', () => {
     expect(match([listed('Ana Ruiz', 'Ana Ruiz'), listed('Ana Ruiz', 'Ana Ruiz #2')]).matched).toEqual([])
   })
 
+  test('does not match a short number under a short form of the name, or a name key under another spelling', () => {
+    expect(match([listed('Ana G', '1'), listed('Juergen Gross', 'Juergen Gross')]).matched).toEqual([])
+  })
+
+  test('suggests nobody for a verified student who has no work to export', () => {
+    expect(match([listed('Ana Ruiz', 'old@uni.example')], NAMES, []).suggested).toEqual([])
+  })
+
+  test('does not take one numbered name for a spelling of another', () => {
+    expect(match([typed('Student 1')], ['Student,2']).suggested).toEqual([[null, undefined, false]])
+  })
+
   test('gives a person only one student, the one with work', () => {
     const students = [listed('Ana Ruiz', '2'), listed('Ana R', 'p2@uni.example')]
     expect(match(students, NAMES, ['p2@uni.example']).matched).toEqual(['Ana R=p2@uni.example'])
@@ -202,6 +224,20 @@ describe('suggestMerges', () => {
 })
 
 describe('findCodeOwner', () => {
+  test('attributes a code to the holder of its pass, whatever name it states', () => {
+    const students = [typed('Ana'), typed('Bo')]
+    const ownerOf = (pass: number) => findCodeOwner({ name: 'Ana', pass }, students, { Ana: [1], Bo: [2, 3] })
+    expect([3, 4].map(ownerOf)).toMatchObject([{ is: 'seat', student: { id: 'Bo' } }, { is: 'namesake' }])
+  })
+
+  test('offers a student whose name only looks the same, and a distinct name for a new student', () => {
+    expect(findCodeOwner({ name: 'lan', pass: null }, [typed('Ian')], {})).toEqual({
+      is: 'namesake',
+      students: [typed('Ian')],
+      freeName: 'lan 2',
+    })
+  })
+
   test('offers every student whom the name fits, the exact ones first', () => {
     const students = [typed('Ana Ruíz'), listed('Ana Ruiz', 'a'), listed('Ana Ruiz', 'b'), typed('Bo')]
     expect(findCodeOwner({ name: 'Ana Ruiz', pass: null }, students, {})).toMatchObject({
@@ -234,6 +270,18 @@ describe('gradebookCsv', () => {
       '#008,#zoe,0,,#',
       '',
     ])
+  })
+
+  test('has no column for an item that nobody has a grade for', () => {
+    const ungraded = buildTermTable({ ...work, pieces: [piece('jose', homeworkItem, null)] }, [])
+    expect(gradebookFor('canvas', ungraded)).not.toContain(homework)
+  })
+
+  test('gives no point for a round that the student missed', () => {
+    const roster = rosterOf('Name,Mail\nJan,j@uni.example')
+    const matches = matchByKey([{ id: 'jan', name: 'Jan', listKey: 'j@uni.example' }], roster.people)
+    const csv = gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => 'Item', roundsTitle: 'Rounds' })
+    expect(csv).toContain('Jan,j@uni.example,-,-,0\r\n')
   })
 
   test('makes headings unique and safe', () => {

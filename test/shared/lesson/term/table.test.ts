@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '#shared/export/spreadsheet-text.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
@@ -6,13 +7,16 @@ import type { TermTable } from '#shared/lesson/term/csv.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { qualityPercentOf, hasTrustedCounts } from '#shared/lesson/homework/result.ts'
 import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import { latenessOf } from '#shared/lesson/term/items.ts'
 import { parsePoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
+import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import { INITIAL_RESULT } from '../../analysis/results.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import {
@@ -162,6 +166,93 @@ describe('the term table', () => {
   test('parses points with a decimal point or comma', () => {
     expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => parsePoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
     for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(parsePoints(wrong)).toBeNull()
+  })
+})
+
+describe("a student's results over several seats or rounds", () => {
+  type Seat = Partial<RoundMetrics['seats'][number]>
+
+  /** Returns a round in which the first student had all these seats. */
+  function roundIn(seats: Seat[], result: RoundMetrics['result'] = INITIAL_RESULT): SeatedRound {
+    const metrics = {
+      level: 'L1',
+      result,
+      seats: seats.map(seat => ({ node: 'A', played: 100, moves: null, ...seat })),
+    } as const
+    const cluster = { id: 'r', name: 'Heron', seats: seats.map(() => 'jose'), stars: 1, metrics }
+    return { round: 1, mission: 'election', clusters: [cluster] }
+  }
+  const rowOf = (...rounds: SeatedRound[]) => buildTermTable(work, rounds).rows[0]!
+  const rated = (percent: number | null, right: number, wrong = 0, late = 0): Seat => ({
+    percent,
+    moves: { right, wrong, late },
+  })
+
+  test.each<[string, Seat[], number | null]>([
+    ['is rounded down, so that a wrong answer never gives 100%', [rated(100, 300), rated(90, 9, 1)], 99],
+    ['is weighted by the answers that were in time', [rated(100, 3), rated(0, 0, 1, 6)], 75],
+    ['is 0, not missing, if all answers were late', [rated(0, 0, 0, 2)], 0],
+    ['leaves out a round without decisions', [rated(80, 4, 1), rated(null, 0)], 80],
+    ['is missing if there were no decisions', [rated(null, 0)], null],
+    ['includes a round of version 1.0', [rated(100, 4), { moves: { right: 2, wrong: 0, late: 0, missed: 2 } }], 75],
+  ])('have a decision quality that %s', (_, seats, quality) => {
+    expect(summarizeStudent(rowOf(...seats.map(seat => roundIn([seat]))), POINTS).quality).toBe(quality)
+  })
+
+  test('have no decision quality while a round is pending', () => {
+    const pending = roundsWith(undefined).slice(0, 1)
+    expect(summarizeStudent(rowOf(roundIn([rated(100, 1)]), ...pending), POINTS).quality).toBeNull()
+  })
+
+  test('never exceed the whole round, and have the own stars of the seat played longest', () => {
+    const round = roundIn([
+      { played: 34, stars: 3 },
+      { played: 67, stars: 2 },
+    ])
+    expect(rowOf(round).participations).toMatchObject([{ played: 100, ownStars: 2 }])
+  })
+
+  test("have the stars of the class's summary only if the round is unscored", () => {
+    expect(rowOf(roundIn([{}], null), roundIn([{}])).participations).toMatchObject([{ stars: 1 }, { stars: 3 }])
+  })
+})
+
+describe('submitted work', () => {
+  test('is listed by round, then by the first submission for each homework, with its items together', () => {
+    const items = ['r2', 'r10', 'hb', 'hb', 'ha'].map((occasion, n) => ({ ...sheet, name: `sheet ${n}`, occasion }))
+    const timesMs = [5, 4, 1, 3, 2]
+    const pieces = items.map((item, n) => piece('zoe', item, null, '', timesMs[n])).toReversed()
+    expect(buildTermTable({ ...work, pieces }, []).items).toEqual(items)
+  })
+
+  test('keeps its points after a resubmission, and has their mean rounded to two decimals', () => {
+    const pieces = (['minimum', 'excellent', 'excellent'] as const).map(level => {
+      const graded = piece('zoe', sheet, level)
+      return { ...graded, submission: { ...graded.submission, n: 2 } }
+    })
+    expect(summarizeStudent({ ...term.rows[0]!, pieces }, POINTS)).toMatchObject({ pointsSum: 26, pointsMean: 8.67 })
+  })
+
+  test.each([
+    ['student', 1, 'late'],
+    ['instructor', 0, 'in-time'],
+    ['instructor', 1, null],
+  ] as const)('on a worksheet that the %s handed in %i ms after the due date is %s', (by, afterMs, lateness) => {
+    const handed = piece('zoe', { ...sheet, occasion: homework.occasion }, null, '', exercises[0]!.dueAtMs + afterMs)
+    expect(latenessOf({ ...handed, submission: { ...handed.submission, by } }, exercises)).toBe(lateness)
+  })
+
+  test.each([
+    [1, 100, 'not-yet'],
+    [2, 100, 'excellent'],
+    [0, null, 'not-yet'],
+  ] as const)('on a round with %i stars and a quality of %s is graded %s', (stars, quality, level) => {
+    const result = { ...INITIAL_RESULT, scoredBy: 'answers', stars } as const
+    expect(gradeLevelOf({ quality, result }, DEFAULT_THRESHOLDS)).toBe(level)
+  })
+
+  test('is recounted if it was counted by the first rules, or by none that it names', () => {
+    expect([{ counting: 1 }, {}, null].filter(found => hasTrustedCounts({ found }))).toEqual([])
   })
 })
 
