@@ -44,6 +44,11 @@ describe('a mission with two bot-only nodes', () => {
     expect(validateSettings(truetime, 1, settings)).toBe('Students can play only the first 5 nodes of truetime.')
   })
 
+  test('refuses a recording in which a student acts at one', () => {
+    const input = { kind: 'act', atMs: 0, seat: 5, action: { kind: 'any' } }
+    expect(createEntryValidator(missionOf(header), header)({ t: 'input', input })).toContain('only the first 5 nodes')
+  })
+
   test('refuses a recording in which a student takes one over', () => {
     const input = { kind: 'seat', atMs: 0, seat: 6, playedBy: 'student' }
     expect(createEntryValidator(missionOf(header), header)({ t: 'input', input })).toContain('only the first 5 nodes')

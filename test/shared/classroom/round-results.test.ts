@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { HISTORY_LENGTH_MAX } from '#shared/classroom/history.ts'
-import { previousResults, withResults } from '#shared/classroom/round-results.ts'
+import { previousResults, summariesOf, withResults } from '#shared/classroom/round-results.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../analysis/results.ts'
 
@@ -50,6 +50,23 @@ describe('previousResults', () => {
     expect(previousResults(afterRounds({}, changes))).toBeNull()
   })
 
+  test('compares rounds with the same parameters in another order', () => {
+    const rounds = [
+      { readQuorum: 1, writeQuorum: 5 },
+      { writeQuorum: 5, readQuorum: 1 },
+    ].map(chosen => ({ setup: { ...setup, chosen } }))
+    expect(previousResults(afterRounds(...rounds))?.round).toBe(1)
+  })
+
+  test('compares an unguided round with the guided one of its own mission', () => {
+    const rounds = [
+      { ...setup, stage: 'guided', level: 'L3' },
+      { ...setup, stage: 'guided', missionId: 'cap' },
+      { ...setup, stage: 'unguided' },
+    ] as const
+    expect(previousResults(afterRounds(...rounds.map(changed => ({ setup: changed }))))?.round).toBe(1)
+  })
+
   test('compares the same schedule on other nodes, but not another schedule', () => {
     expect(previousResults(afterRounds(partitionOf('A'), partitionOf('B')))?.round).toBe(1)
     expect(previousResults(afterRounds(partitionOf('A'), partitionOf('A', 90_000)))).toBeNull()
@@ -63,4 +80,20 @@ test('withResults retains only two rounds with the same conditions', () => {
 test('withResults retains the summaries of the latest rounds, whatever their conditions', () => {
   const { summaries = [] } = afterRounds(...Array.from({ length: HISTORY_LENGTH_MAX + 1 }, () => ({})))
   expect([summaries.length, summaries[0]?.round]).toEqual([HISTORY_LENGTH_MAX, 2])
+})
+
+test('withResults stores nothing of a practice round, and numbers later rounds without it', () => {
+  const record = { ...afterRounds({}), practiceRounds: [2, 4] }
+  const finished = [2, 3].reduce(
+    (before: ClassRecord, round) =>
+      withResults({ ...before, playing: { ...record.playing!, round } }, record.results![0]!.clusters),
+    record,
+  )
+  expect(summariesOf(finished).map(({ round }) => round)).toEqual([1, 2])
+})
+
+test('withResults keeps the history of a record that has results but no summaries', () => {
+  const { summaries: _none, ...old } = afterRounds({})
+  const finished = withResults({ ...old, playing: { ...old.playing!, round: 2 } }, old.results![0]!.clusters)
+  expect(summariesOf(finished).map(({ round }) => round)).toEqual([1, 2])
 })

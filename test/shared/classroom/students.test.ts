@@ -1,10 +1,32 @@
 import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
+import { nameFields } from '#shared/classroom/distinct-name.ts'
+import { LISTED_STUDENTS_MAX, STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
+import { studentsToSeat } from '#shared/classroom/seats.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
-import { mergeStudents, nameInGame, removeStudent, renameStudent, toRoster } from '#shared/classroom/students.ts'
+import {
+  addToClassList,
+  addToRoster,
+  claimOf,
+  cleanClassListInSteps,
+  isBarredFromWork,
+  mergeStudents,
+  nameInGame,
+  removeStudent,
+  renameStudent,
+  setListClosed,
+  toRoster,
+} from '#shared/classroom/students.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { validTokensOf, withCurrentLink } from '#shared/classroom/tokens.ts'
+import {
+  renewAllLinks,
+  validTokensOf,
+  withCurrentLink,
+  withMergedTokens,
+  withRenewedLink,
+} from '#shared/classroom/tokens.ts'
 import { firstMission } from '#shared/missions/index.ts'
 
 const student = (id: string, fields: Partial<Student> = {}): Student => ({ id, name: id, tokenHash: id, ...fields })
@@ -25,6 +47,12 @@ const record: ClassRecord = {
   seatings: [{ round: 2, clusters: [['otter', null, 'fox']] }],
   earlierSeatings: { students: ['ana', 'otter'], rounds: [{ round: 1, clusters: [[-1, 1, -1]] }] },
 }
+
+const withStudents = (...students: Student[]): ClassRecord => ({ ...record, students })
+const typedStudents = (count: number): Student[] =>
+  Array.from({ length: count }, (_, n) => student(`t${n}`, { skeletonHashes: [] }))
+const listedStudents = (count: number): Student[] =>
+  Array.from({ length: count }, (_, n) => student(`l${n}`, { listKey: `k${n}`, skeletonHashes: [] }))
 
 describe('mergeStudents', () => {
   const merged = unwrap(mergeStudents(record, 'otter', 'ana'))
@@ -58,6 +86,15 @@ describe('mergeStudents', () => {
 
   test('rejects merging a listed student into a typed name', () => {
     expect(mergeStudents(record, 'ana', 'otter')).toMatchObject({ reason: { code: 'merge-into-unverified' } })
+  })
+
+  test('rejects merging a student with a personal link into one without', () => {
+    const linked = withStudents(student('otter', { isLinkUsed: false }), student('fox'))
+    expect(mergeStudents(linked, 'otter', 'fox')).toMatchObject({ reason: { code: 'merge-into-unverified' } })
+  })
+
+  test('drops a claim that would point at its own student', () => {
+    expect(unwrap(mergeStudents(record, 'otter', 'fox')).students[1]).not.toHaveProperty('claims')
   })
 
   test('rejects an unknown student, and a student with themselves', () => {
@@ -102,4 +139,112 @@ test('a long listed name is shortened in the game, and renaming to that short fo
   expect(nameInGame(name)).toBe('María de los Ángele…')
   const renamed = unwrap(renameStudent(record, 'ana', name))
   expect(unwrap(renameStudent(renamed, 'ana', nameInGame(name))).students[0]?.name).toBe(name)
+})
+
+describe('tokens', () => {
+  const hashesOf = (entry: Student): string[] => validTokensOf(entry).map(({ tokenHash }) => tokenHash)
+  const linkOf = ({ id, renewals = 0 }: Student): string => `${id} link ${renewals}`
+  const ana = student('ana', { listKey: 'a1', otherTokens: [{ id: 'ana', tokenHash: 'earlier' }] })
+
+  test('of both records stay valid when typed names are merged', () => {
+    expect(hashesOf(withMergedTokens(student('otter'), student('fox')))).toEqual(['fox', 'otter'])
+  })
+
+  test("of many merged records do not displace a student's own", () => {
+    const merged = typedStudents(30).reduce(withMergedTokens, ana)
+    expect([hashesOf(merged), merged.otherTokens?.length]).toEqual([['earlier', 'ana'], 20])
+  })
+
+  test('all become invalid at each renewal of the link', () => {
+    const renewed = withRenewedLink(ana, linkOf)
+    expect([renewed, withRenewedLink(renewed, linkOf)].map(hashesOf)).toEqual([['ana link 1'], ['ana link 2']])
+  })
+
+  test('stay valid beside the current link, which is added once', () => {
+    const current = withCurrentLink(ana, linkOf)
+    expect(hashesOf(withCurrentLink(current, linkOf))).toEqual(['earlier', 'ana', 'ana link 0'])
+  })
+
+  test('of typed names stay valid when all links are renewed', () => {
+    expect(renewAllLinks(record, linkOf).students.flatMap(hashesOf)).toEqual(['ana link 1', 'otter', 'fox'])
+  })
+
+  test('are not part of the roster that instructors see', () => {
+    expect(toRoster(withStudents(ana), new Set())).toEqual([
+      { id: 'ana', name: 'ana', listKey: 'a1', isLinkUsed: true },
+    ])
+  })
+})
+
+describe('a closed class list', () => {
+  const closed = unwrap(setListClosed(withStudents(student('early')), true))
+  const joined = unwrap(addToRoster(closed, 'guest', 'Guest', 'hash', { joinedBy: 'game' }))
+  const guest = joined.students[1]!
+
+  test('refuses a new name for work', () => {
+    expect(addToRoster(closed, 'x', 'X', 'hash', { joinedBy: 'work' })).toMatchObject({
+      reason: { code: 'list-closed' },
+    })
+  })
+
+  test('bars from work those who joined a game since it was closed, until it is opened', () => {
+    const areBarred = (isClosed: boolean) => unwrap(setListClosed(joined, isClosed)).students.map(isBarredFromWork)
+    expect([areBarred(true), areBarred(false)]).toEqual([
+      [false, true],
+      [false, false],
+    ])
+  })
+
+  test('does not bar a guest whom an instructor has confirmed by a merge', () => {
+    expect(isBarredFromWork(withMergedTokens(guest, student('fox')))).toBe(false)
+  })
+})
+
+describe('claimOf somebody who types "Ian"', () => {
+  const [typed, lookAlike] = [student('typed', { name: 'Ian' }), student('look-alike', { name: 'lan' })]
+
+  test.each<[string, Student[], string[], object]>([
+    ['prefers the equal name to a look-alike', [lookAlike, typed], [], { claims: 'typed' }],
+    [
+      'prefers a listed student to an equal name',
+      [typed, { ...lookAlike, listKey: 'k' }],
+      [],
+      { claims: 'look-alike' },
+    ],
+    ['is empty if the student is connected', [typed], ['typed'], {}],
+    ['is empty if several students fit', [typed, { ...typed, id: 'other' }], [], {}],
+  ])('%s', (_, students, connected, claim) => {
+    expect(claimOf(withStudents(...students), 'Ian', new Set(connected))).toEqual(claim)
+  })
+})
+
+describe('the class list', () => {
+  const addPerson = (students: Student[], key: string) =>
+    addToClassList(withStudents(...students), new Map([[key, nameFields('Ana')]]), () => student('new'), 0)
+
+  test('has a limit of its own, within which a known key can still be renamed', () => {
+    const full = listedStudents(LISTED_STUDENTS_MAX)
+    expect(addPerson(full, 'other')).toMatchObject({ reason: { code: 'list-too-long' } })
+    expect(unwrap(addPerson(full, 'k0')).students[0]).toMatchObject({ id: 'l0', name: 'Ana', tokenHash: 'l0' })
+    expect(addPerson([...full.slice(1), ...typedStudents(TYPED_NAMES_MAX)], 'other').ok).toBe(true)
+  })
+
+  test('does not count towards the limit of typed names', () => {
+    const isAdded = (count: number) =>
+      addToRoster(withStudents(...listedStudents(5), ...typedStudents(count)), 'x', 'X', 'hash').ok
+    expect([TYPED_NAMES_MAX - 1, TYPED_NAMES_MAX].map(isAdded)).toEqual([true, false])
+  })
+
+  test('may repeat a row, but is rejected at the row that gives a key another name', () => {
+    const people = ['Ana', ' Ana ', 'Bo'].map(name => ({ key: 'k', name }))
+    expect(runToCompletion(cleanClassListInSteps(people))).toMatchObject({
+      reason: { code: 'duplicate-list-key', row: 3 },
+    })
+  })
+
+  test('is seated before the latest typed names if too many are connected', () => {
+    const students = [...typedStudents(STUDENTS_MAX), ...listedStudents(1)]
+    const ids = students.map(({ id }) => id)
+    expect(studentsToSeat(withStudents(...students), new Set(ids))).toEqual(ids.toSpliced(STUDENTS_MAX - 1, 1))
+  })
 })

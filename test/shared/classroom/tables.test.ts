@@ -5,6 +5,7 @@ import type { ClassChange, ClassRecord, SeatedCluster } from '#shared/classroom/
 import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { CLUSTERS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { chooseTable, moveStudent, seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { clearExpiredTables, TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
 import { groupBy } from '#shared/consistency/group-by.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../sample-sizes.ts'
@@ -94,6 +95,19 @@ describe('formClusters', { tags: 'slow' }, () => {
   })
 })
 
+/** Each letter is a student, and a dash a bot. */
+test.each([
+  ['splits a large table evenly', 'abcdef', ['abcd'], [], ['abe', 'cdf']],
+  ['adds a cluster for a table that fits nowhere', 'abcdef', ['ab', 'cd', 'ef'], [], ['ab-', 'cd-', 'ef-']],
+  ['moves a student to where most of their table sits', 'abcde', ['ace'], ['abd', 'c-e'], ['-bd', 'cae']],
+  ['drops a cluster that a table has left empty', 'abc', ['abc'], ['ab-', 'c--'], ['abc']],
+])('formClusters %s', (_, students, tables, before, expected) => {
+  const numbers = new Map(tables.flatMap((ids, number) => [...ids].map(id => [id, number] as const)))
+  const earlier = before.map(name => ({ name, seats: [...name].map(id => (id === '-' ? null : id)) }))
+  const clusters = formClusters([...students], 3, earlier, numbers)
+  expect(clusters?.map(({ seats }) => seats.map(id => id ?? '-').join(''))).toEqual(expected)
+})
+
 describe('tables in a class', () => {
   const unwrap = (change: ClassChange): ClassRecord => {
     if (!change.ok) throw new Error(change.reason.code)
@@ -141,6 +155,31 @@ describe('tables in a class', () => {
   test('seats a latecomer at their table, although another cluster is emptier', () => {
     const round = play(brief(sit(lobbyOf(7), 1, 's0', 's1', 's2', 's3', 's6'), 6))
     expect(seatOf(unwrap(takeSeat(round, 's6')), 's6')?.cluster).toBe(seatOf(round, 's0')?.cluster)
+  })
+
+  test('adds a cluster for a latecomer during a briefing, but not during a round', () => {
+    const briefing = brief(lobbyOf(6), 5)
+    expect([briefing, play(briefing)].map(record => seatOf(unwrap(takeSeat(record, 's5')), 's5'))).toEqual([
+      { cluster: 1, seat: 0 },
+      null,
+    ])
+  })
+
+  test('keeps the table of a student who is moved within their cluster', () => {
+    const briefing = brief(sit(lobbyOf(5), 1, 's0', 's1'))
+    expect(tablesOf(unwrap(moveStudent(briefing, 's0', { cluster: 0, seat: 1 }))).size).toBe(2)
+  })
+
+  test('does not let a student without a seat displace another', () => {
+    expect(moveStudent(brief(lobbyOf(6), 5), 's5', { cluster: 0, seat: 0 })).toMatchObject({
+      reason: { code: 'no-seat-to-swap' },
+    })
+  })
+
+  test('forgets a table number at the end of its lifetime', () => {
+    const record = sit(lobbyOf(1), 1, 's0')
+    expect(clearExpiredTables(record, TABLE_LIFETIME_MS - 1)).toBe(record)
+    expect(tablesOf(clearExpiredTables(record, TABLE_LIFETIME_MS)).size).toBe(0)
   })
 
   test('refuses a change during a round and its debrief', () => {
