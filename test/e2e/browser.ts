@@ -40,7 +40,7 @@ const SHORT_LIVED_FLAGS = [
   '--disable-3d-apis',
   '--js-flags=--no-opt --no-maglev --max-lazy --min-semi-space-size=16 --single-threaded-gc --no-memory-reducer',
   // Each list replaces Playwright's own, whose entries are repeated here from `CDPScreenshotNewSurface` and
-  // `AvoidUnnecessaryBeforeUnloadCheckSync` onwards.
+  // `AvoidUnnecessaryBeforeUnloadCheckSync` onwards. Unlike Playwright's, they leave storage partitioned by site.
   '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
   `--disable-features=${[
     'RenderDocument',
@@ -52,7 +52,6 @@ const SHORT_LIVED_FLAGS = [
     'NetworkTimeServiceQuerying',
     'OptimizationHints',
     'PaintHolding',
-    'ThirdPartyStoragePartitioning',
   ].join()}`,
 ]
 

@@ -6,18 +6,16 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import express from 'express'
 import type { RequestHandler } from 'express'
-import { chromium } from 'playwright-core'
 import type { Locator, Page } from 'playwright-core'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { buildSite } from '#server/tools/build-site.ts'
 import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { closeLater, temporaryFolder } from '../cleanup.ts'
-import { browserPath, isMissing } from '../needs.ts'
+import { isMissing } from '../needs.ts'
 import { taskOf } from '../shared/lesson/homework/solved.ts'
-import { browsers, findBrowser } from '../tools/browsers.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
-import { answerClient, followTour, pressPartition } from './demo/steps.ts'
+import { answerClient, viewOf } from './demo/steps.ts'
 import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
@@ -66,8 +64,8 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
   }
 
   /** Opens a URL as a first visitor. By default the site is not stored, so every request reaches the host. */
-  async function visit(url: string, serviceWorkers: 'allow' | 'block' = 'block', browser = app.browser): Promise<Page> {
-    const context = await newContext(browser, { serviceWorkers })
+  async function visit(url: string, serviceWorkers: 'allow' | 'block' = 'block'): Promise<Page> {
+    const context = await newContext(app.browser, { serviceWorkers })
     closeLater(() => context.close())
     const page = await context.newPage()
     await page.goto(url)
@@ -170,14 +168,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const platform = await startHost((_request, response) => {
         response.send(`<iframe src="${url}/solo.html?mission=heartbeat&seed=7" width="1300" height="700"></iframe>`)
       })
-      // This list replaces Playwright's own, which switches off the partitioning of storage.
-      const args = ['--disable-gpu', '--disable-3d-apis', '--disable-features=HttpsUpgrades,OptimizationHints']
-      const browser = await chromium.launch({
-        executablePath: findBrowser(browsers.headless) ?? browserPath('chromium'),
-        args,
-      })
-      closeLater(() => browser.close())
-      const page = await visit('about:blank', 'block', browser)
+      const page = await visit('about:blank')
       if (storage === 'blocked')
         await page.addInitScript(() => Object.defineProperty(window, 'sessionStorage', { value: null }))
       await page.goto(platform.url.replace('127.0.0.1', 'localhost'))
@@ -365,8 +356,8 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await page.goto(site)
       await page.getByRole('link', { name: 'Watch a demo class' }).click()
       await answerClient(page)
-      await followTour(page, 'Be the instructor')
-      await pressPartition(page)
+      await viewOf(page, 'instructor').locator('.stage-container canvas').waitFor()
+      await viewOf(page, 'projector').locator('.projector-timer').waitFor()
       await press(page, 'Open a class')
       await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
 

@@ -81,8 +81,9 @@ describe.skipIf(isMissing('chromium'))('what the browser stores', () => {
     await openSheet(typing, code)
     let idleWriteCount = 0
     idle.on('request', request => void (idleWriteCount += Number(request.method() === 'PUT')))
-    const text = Array.from({ length: 40 }, (_, n) => `word${n}`).join(' ')
-    await fieldOf(typing).pressSequentially(text, { delay: 30 })
+    const text = Array.from({ length: 12 }, (_, n) => `word${n}`).join(' ')
+    // The typing outlasts several saves.
+    await fieldOf(typing).pressSequentially(text, { delay: 120 })
     await Promise.all([waitForSaved(typing), waitForSaved(idle)])
     expect([await fieldOf(typing).inputValue(), await fieldOf(idle).inputValue()]).toEqual([text, text])
     expect(idleWriteCount).toBe(0)

@@ -32,6 +32,8 @@ const SCRIPTED_STUDENTS = 7
 const ROUND_MS = 100_000
 /** How often Ana looks at her card. A bot would stand in after 30 s. */
 const LOOK_INTERVAL_MS = 25_000
+/** The browser draws without a GPU, so its cost grows with the window. */
+const SMALL_LAPTOP = { width: 1024, height: 600 }
 const TERM_MS_MAX = 20 * 60_000
 
 interface Term {
@@ -191,6 +193,7 @@ describe.skipIf(isMissing('headless'))('a messy class', () => {
     await ana.getByText('meet your node').waitFor()
     const instructor = await visit(browser, `${url}/instructor#${opened.code}.${opened.secret}`)
     const projector = await visit(browser, `${url}/projector#${opened.code}.${opened.secret}`)
+    for (const page of [instructor, projector, ana]) await page.setViewportSize(SMALL_LAPTOP)
     const scripted = await joinMessyClass(url, opened, clock, SCRIPTED_STUDENTS)
     const term = { clock, scripted, instructor, projector, ana, countUnanswered }
     const loadTimes = () =>
