@@ -144,8 +144,8 @@ function scrollToMiddle(part: Part): void {
 }
 
 /**
- * Reports a part that lies under another element for which `hides` holds, even after scrolling to it. It does not scroll
- * back, since the next part is usually nearby.
+ * Reports a part that lies under another element for which `hides` holds, even after scrolling to it. It does not
+ * scroll back, since the next part is usually nearby.
  */
 function findCover(part: Part, overlays: string, hides: (other: Element) => boolean): string[] {
   const { element } = part
