@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
+import type { MockInstance } from 'vitest'
 import { signal } from '@preact/signals'
 import { guardedEffect } from '#client/link/page/report-errors.ts'
 import { withPrerequisites } from '#client/link/room/ordered-handlers.ts'
@@ -16,6 +17,11 @@ import { allowProblems } from '../screen-problems.ts'
 
 describe('an error in a panel', { tags: 'slow' }, () => {
   const { briefStory } = setUpStories()
+  let logError: MockInstance<typeof console.error>
+  beforeEach(() => {
+    logError = vi.spyOn(console, 'error').mockReturnValue()
+    closeLater(() => logError.mockRestore())
+  })
 
   /** Opens the instructor view of a round whose badges have no text. */
   async function breakStage() {
@@ -31,9 +37,14 @@ describe('an error in a panel', { tags: 'slow' }, () => {
     return { story, view, badge, report }
   }
 
-  test('is reported at each attempt, and leaves the other panels and the main button working', async () => {
+  test('is logged at first, without the banner that would cover the top bar', async () => {
+    const { report } = await breakStage()
+    expect(String(logError.mock.calls)).toContain('planted')
+    expect(report).not.toHaveBeenCalled()
+  })
+
+  test('is reported if a retry fails, and leaves the other panels and the main button working', async () => {
     const { view, report } = await breakStage()
-    report.mockClear()
     await view.click('button', commonText.panelError.retry, '.round-centre')
     await view.find('.round-centre > .panel-error')
     expect(String(report.mock.calls)).toContain('planted')
@@ -74,7 +85,6 @@ describe('an error in a panel', { tags: 'slow' }, () => {
       return { ...intact, self: { ...intact.self, inbox: [partial({ n: 0, from: 'nobody', handled: false })] } }
     })
     closeLater(() => snapshot.mockRestore())
-    const report = vi.spyOn(story.a, 'reportError').mockReturnValue()
     await story.start()
     await story.a.find('.play-dock-card > .panel-error')
     await story.advance(2_000)
@@ -82,7 +92,7 @@ describe('an error in a panel', { tags: 'slow' }, () => {
     await story.a.find('.live-board')
     await story.a.click('button', playText.menu)
     await story.a.findByText(playText.light)
-    expect([story.a.all('.panel-error').length, report.mock.calls.length]).toEqual([1, 1])
+    expect([story.a.all('.panel-error').length, logError.mock.calls.length]).toEqual([1, 1])
     await story.fault('partition', { side: ['A'] })
     await story.advance(10_000)
     await story.a.click('button', commonText.panelError.retry, '.play-dock-card')
