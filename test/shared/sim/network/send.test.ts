@@ -118,6 +118,16 @@ describe('loss, duplication and latency', () => {
     expect(none).toEqual(both.map(([original]) => [original]))
   })
 
+  test('a mission that corrupts a message in place does not change what was sent', () => {
+    const harness = createHarness({
+      mission: { protocol: { corrupt: message => Object.assign(message, { text: 'corrupted' }) } },
+    })
+    harness.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
+    sendMany(harness, 1)
+    expect(harness.factsOfKind('sent')).toMatchObject([{ body: { text: 'x' } }])
+    expect(harness.factsOfKind('delivered')).toMatchObject([{ body: { text: 'corrupted' } }])
+  })
+
   test('removing one duplication fault does not change how other copies are corrupted', () => {
     const corruptedBodies = (...ids: string[]): string[] => {
       const harness = createHarness({
