@@ -1,9 +1,9 @@
 // Runs the `netsplit` commands that the documents show, each document in an empty directory.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
+import { temporaryFolder } from '../cleanup.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { codeBlocks, documentAt, documents } from './documents.ts'
 import { parseSimRequest } from '../server/cli/parse-sim-request.ts'
@@ -23,7 +23,7 @@ const isSearch = (command: string): boolean => command.includes('--seeds')
 
 let folder = ''
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'netsplit-docs-'))
+  folder = temporaryFolder('docs')
   // The documents tell the reader to save these examples under these names.
   writeFileSync(join(folder, 'plan.json'), plan)
   writeFileSync(join(folder, 'history.edn'), history)
@@ -31,7 +31,6 @@ beforeEach(async () => {
   vi.stubEnv('DATABASE_URL', '')
   vi.stubEnv('NETSPLIT_DATA', join(folder, 'data'))
   await (await openSqliteStore({ folder: join(folder, 'data') })).close()
-  return () => rmSync(folder, { recursive: true, force: true })
 })
 
 test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(

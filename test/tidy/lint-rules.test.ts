@@ -1,11 +1,11 @@
 // Runs the real linter, with the real configuration, on a temporary tree of files that break or follow its rules.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, test } from 'vitest'
 import config from '../../oxlint.config.ts'
+import { temporaryFolder } from '../cleanup.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
 
 type Case = [directory: string, code: string, rule: string | null]
@@ -84,14 +84,13 @@ const reported = (path: string): string[] =>
     .map(({ severity, code }) => `${severity} ${/\((.*)\)/.exec(code)?.[1]}`)
 
 beforeAll(() => {
-  const root = mkdtempSync(join(tmpdir(), 'netsplit-lint-'))
+  const root = temporaryFolder('lint')
   for (const [path, text] of Object.entries(tree)) {
     mkdirSync(dirname(join(root, path)), { recursive: true })
     writeFileSync(join(root, path), text)
   }
   const oxlint = join(REPO_ROOT, 'node_modules/oxlint/bin/oxlint')
   const { stdout } = spawnSync(process.execPath, [oxlint, '--format=json'], { cwd: root, encoding: 'utf8' })
-  rmSync(root, { recursive: true })
   diagnostics = (JSON.parse(stdout) as { diagnostics: typeof diagnostics }).diagnostics
 })
 
