@@ -1,8 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { texts as playText } from '#text/play'
 import { texts } from '#text/replay'
 import { texts as sequenceText } from '#text/sequence'
@@ -20,6 +22,26 @@ import { waitForDebrief } from '../student/steps.ts'
 import { chooseFile, openReplay, openTool, showView, visitAsInstructor } from './steps.ts'
 
 const site = setUpSite()
+
+test("Explore offers a crashed node's disk as JSON, and shows none of its field names as text", async () => {
+  const recording = recordHeadlessRound(missions['election']!, {
+    seed: 1,
+    nodes: 3,
+    durationMs: 10_000,
+    rules: 'good',
+    chaos: {
+      format: PLAN_FORMAT,
+      title: 'A crash',
+      missionId: null,
+      seed: null,
+      steps: [{ do: 'fault', id: 'down', atMs: 1_000, type: 'crash', params: { nodes: ['A'] }, durationMs: 8_000 }],
+    },
+  })
+  const tab = await openReplay(site, recording, '#t=5000')
+  await showView(tab, 'explore')
+  await tab.user.click(await tab.find('.node-state summary', texts.node.disk))
+  expect(JSON.parse((await tab.find('.node-state [open] pre')).textContent)).toHaveProperty('votedFor')
+})
 
 describe('a replay with violations', () => {
   const mission = missions['quorum-store']!

@@ -1,5 +1,4 @@
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { formatBody } from '#shared/describe/facts.ts'
 import type { ClusterState } from '#shared/recording/cursor.ts'
 import type { Level, NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PeerView } from '#shared/sim/model/view/screen.ts'
@@ -43,14 +42,17 @@ export function NodeStatePanel({
   )
 }
 
-/** Shows a crashed node's disk, which is all that survives. */
+/** Offers a crashed node's disk as JSON. The mission's state panel needs the memory, which is gone. */
 function DiskState({ self }: { self: Self }) {
   return (
     <>
       <p>{texts.crashed}</p>
-      <p class="quiet">
-        <Icon name="disk" sizePx={14} label={common.onDisk} /> {formatBody({ kind: texts.node.disk, ...self.disk })}
-      </p>
+      <details>
+        <summary>{texts.node.disk}</summary>
+        <pre class="mono" tabIndex={0}>
+          {JSON.stringify(self.disk, null, 2)}
+        </pre>
+      </details>
     </>
   )
 }
