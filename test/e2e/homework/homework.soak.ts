@@ -53,6 +53,8 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     const codeAs = (name: string, attempt = solution): string => encodeSolution(task, { ...attempt, name, pass: null })
     const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
     await pasteCodes(instructor, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
+    // On a busy machine, forty replays take longer than one wait may.
+    for (const index of others.keys()) await instructor.getByText('Imported.').nth(index).waitFor()
     await instructor.getByText('Imported: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
     await press(instructor, 'It is somebody else')
     await instructor.getByText('Imported: 40.').waitFor()

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
@@ -18,9 +19,9 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
     const times = new Map<string, number>()
     // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
     for (;;) {
-      // A server limits how many classes one address opens.
+      // A server limits how many classes one address opens. The last server outlives this test, and so must its folder.
       await app.served.stop()
-      app.served = await startTestServer({ clock, dist })
+      app.served = await startTestServer({ clock, dist, folder: join(app.folder, `${fault}-${times.size}`) })
       const paths: string[] = []
       let spoiled: string | undefined
       const roundMs = await visitThroughProxy(app, {
