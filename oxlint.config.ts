@@ -11,22 +11,23 @@ const LAYERS: Record<string, string[][]> = {
     ['lesson'],
     ['puzzles'],
     ['missions'],
-    ['story'],
-    ['report', 'debrief'],
-    ['wire', 'shrink', 'export'],
-    ['analysis', 'fork'],
+    ['review'],
+    ['wire', 'export'],
+    ['analysis'],
     ['recording'],
     ['seat'],
     ['classroom', 'describe'],
     ['chaos'],
     ['invariants'],
-    ['consistency', 'faults', 'lab'],
+    ['consistency', 'faults'],
     ['sim'],
-    ['i18n'],
+    ['i18n', 'util'],
   ],
+  'shared/review': [['story'], ['report', 'debrief']],
   'shared/sim': [['.'], ['node'], ['network'], ['engine'], ['model']],
   client: [
     ['pages'],
+    ['screens'],
     ['solo'],
     ['components'],
     ['model'],
@@ -39,7 +40,7 @@ const LAYERS: Record<string, string[][]> = {
 }
 
 /** Directories that must compute the same result in every JavaScript engine: no packages, clock, randomness or I/O. */
-const PURE = ['sim', 'faults', 'consistency', 'invariants', 'missions', 'i18n'].map(layer => `shared/${layer}`)
+const PURE = ['sim', 'faults', 'consistency', 'invariants', 'missions', 'i18n', 'util'].map(layer => `shared/${layer}`)
 const IMPURE_GLOBALS = 'Date setTimeout setInterval setImmediate queueMicrotask performance process fetch crypto'
 /** `Math.random`, and the functions whose last bit differs between engines. */
 const IMPURE_MATH =

@@ -8,7 +8,7 @@ import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
-import { OUTSIDE_HISTORIES } from './test/shared/consistency/parse/outside.ts'
+import { OUTSIDE_HISTORIES } from './test/server/cli/checker/parse/outside.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
 import { WAIT_MS } from './test/tools/wait-limit.ts'
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import which from 'which'
-import { outsideFolder } from './shared/consistency/parse/outside.ts'
+import { outsideFolder } from './server/cli/checker/parse/outside.ts'
 import { browsers, findBrowser } from './tools/browsers.ts'
 import { findPgBouncer, findPostgres } from './tools/postgres.ts'
 

@@ -1,6 +1,6 @@
 // The words around a chosen cause, which say so if it did not really happen.
 
-import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
+import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { texts } from '#text/projector'
 

@@ -2,10 +2,10 @@
 // stories. Any other cluster is fetched and analysed only when its story is asked for.
 
 import type { StorySubject } from '#shared/classroom/session/slides.ts'
-import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
-import type { AnalysedRound, ChosenCause } from '#shared/debrief/cause/choose.ts'
-import { classStoriesInSteps, storyFramesInSteps } from '#shared/story/class-stories.ts'
-import type { StoryFrame } from '#shared/story/class-stories.ts'
+import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
+import type { AnalysedRound, ChosenCause } from '#shared/review/debrief/cause/choose.ts'
+import { classStoriesInSteps, storyFramesInSteps } from '#shared/review/story/class-stories.ts'
+import type { StoryFrame } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { fetchRecordings } from '../link/api/recordings.ts'
 import { LONG_SLICE_MS, runInSlices } from './what-if/run-in-slices.ts'

@@ -15,7 +15,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import { hashText } from '#shared/sim/engine/hash.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
-import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
+import { watchBotLogs } from '#shared/review/debrief/bot-logs.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
 /** A peer and the id of its misconception. */

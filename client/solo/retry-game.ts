@@ -2,8 +2,8 @@
 
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { isRetrySound } from '#shared/debrief/retry.ts'
-import type { RetryScript } from '#shared/debrief/retry.ts'
+import { isRetrySound } from '#shared/review/debrief/retry.ts'
+import type { RetryScript } from '#shared/review/debrief/retry.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/student-debrief'

@@ -1,9 +1,9 @@
 // A worker that counts the safe futures of a round's forks. It sends one response for each sample, in order.
 
-import { countSafeFutures } from '#shared/story/safe-futures.ts'
-import type { FutureSample } from '#shared/story/safe-futures.ts'
-import { forkOriginOf } from '#shared/fork/run.ts'
-import type { PlayedRound } from '#shared/fork/run.ts'
+import { countSafeFutures } from '#shared/review/story/safe-futures.ts'
+import type { FutureSample } from '#shared/review/story/safe-futures.ts'
+import { forkOriginOf } from '#shared/recording/fork/run.ts'
+import type { PlayedRound } from '#shared/recording/fork/run.ts'
 import { loadRecordedMission } from '#shared/puzzles/recorded-mission.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 

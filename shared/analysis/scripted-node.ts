@@ -4,7 +4,7 @@
 import { clusterInfoOf } from '../sim/create-world.ts'
 import { ALWAYS_MIN_RNG } from '../sim/engine/rng.ts'
 import { fail } from '../sim/model/assert.ts'
-import { cloneJson } from '../sim/model/json.ts'
+import { cloneJson } from '../util/json.ts'
 import type { Effects, Mission } from '../sim/model/mission.ts'
 import { triggerOf } from '../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, NodeId, Self } from '../sim/model/types.ts'

@@ -1,7 +1,7 @@
 // Distributes students over clusters. Neighbours, who entered the same table number, are placed first and together.
 // Everybody else fills the remaining seats evenly. Students keep their seats unless a table needs them to move.
 
-import { groupBy } from '../consistency/group-by.ts'
+import { groupBy } from '../util/group-by.ts'
 import type { SeatedCluster } from './class-record.ts'
 import { CLUSTER_NAMES } from './cluster-names.ts'
 import { CLUSTERS_MAX } from './limits.ts'

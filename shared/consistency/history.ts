@@ -1,4 +1,4 @@
-import type { Json } from '../sim/model/json.ts'
+import type { Json } from '../util/json.ts'
 
 /**
  * The outcome of an operation. `ok`: it completed. `fail`: it certainly had no effect. `info`: it is indeterminate, and
@@ -40,3 +40,6 @@ export interface History {
   model: { type: string; init: Json }
   operations: readonly Operation[]
 }
+
+/** The value of a history file's `format` member. */
+export const HISTORY_FORMAT = 'history/1'

@@ -1,20 +1,4 @@
-import type { Json } from '../sim/model/json.ts'
-
-/** Returns whether two JSON values are deeply equal, ignoring the order of object keys. */
-export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
-  if (a === b) return true
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((item: Json, index) => sameJson(item, b[index] as Json))
-  if (Array.isArray(b)) return false
-  const left = a as { readonly [key: string]: Json | undefined }
-  const right = b as { readonly [key: string]: Json | undefined }
-  const keys = Object.keys(left)
-  return (
-    keys.length === Object.keys(right).length &&
-    keys.every(key => Object.hasOwn(right, key) && sameJson(left[key], right[key]))
-  )
-}
+import type { Json } from '../util/json.ts'
 
 const mix = (hash: number, word: number): number => {
   const product = Math.imul(hash ^ word, 0x9e3779b1)

@@ -1,6 +1,6 @@
 // Writes Extensible Data Notation that Clojure's `clojure.edn/read-string` can read.
 
-import type { Json } from '../sim/model/json.ts'
+import type { Json } from '../util/json.ts'
 import { terminalSafeJson } from './format.ts'
 
 /** Names that every EDN reader accepts as keywords. */

@@ -1,5 +1,5 @@
 import { texts } from '#text/export-errors'
-import { sameJson } from '../consistency/json.ts'
+import { sameJson } from '../util/json.ts'
 import { models } from '../consistency/models/index.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { HistorySpec, Workload } from '../sim/model/workload.ts'

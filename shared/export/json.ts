@@ -1,5 +1,5 @@
 import type { Operation } from '../consistency/history.ts'
-import { HISTORY_FORMAT } from '../consistency/parse/history-json.ts'
+import { HISTORY_FORMAT } from '../consistency/history.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { faultEventOf } from './fault-events.ts'
 import { arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'

@@ -3,7 +3,7 @@
 import { texts } from '#text/puzzles/kit'
 import { RoundTrace } from '../analysis/round-trace.ts'
 import type { TracedMessage } from '../analysis/round-trace.ts'
-import { clamp } from '../missions/kit/arithmetic.ts'
+import { clamp } from '../util/arithmetic.ts'
 import { createHeader } from '../recording/header.ts'
 import { fail } from '../sim/model/assert.ts'
 import { requestIdOf } from '../sim/model/clients.ts'
@@ -21,7 +21,7 @@ import type {
   TimerRun,
 } from '../sim/model/view/sequence.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { drawScene, faultIdOf } from '../story/diagram.ts'
+import { drawScene, faultIdOf } from '../review/story/diagram.ts'
 import { PUZZLE_SEED, latencyBetween } from './game.ts'
 import type { Game } from './game.ts'
 import { encodeMove, isNodeMove } from './moves.ts'

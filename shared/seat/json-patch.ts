@@ -1,5 +1,5 @@
 import type { Operation } from 'fast-json-patch'
-import type { Json } from '../sim/model/json.ts'
+import type { Json } from '../util/json.ts'
 
 type JsonObject = { readonly [key: string]: Json | undefined }
 const isContainer = (value: Json | undefined): value is Json & object => typeof value === 'object' && value !== null

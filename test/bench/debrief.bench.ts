@@ -3,7 +3,7 @@
 
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../shared/debrief/planted-mistake.ts'
+import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../shared/review/debrief/planted-mistake.ts'
 import type { Metric } from './baseline.ts'
 import { lessonStageOf, parsePlayCommand, report } from './command.ts'
 

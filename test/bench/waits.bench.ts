@@ -2,8 +2,8 @@
 // the what-if curve, and a recording of the term table. The last two use a round of five scripted students.
 
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
-import { createFutureRunner } from '#shared/fork/futures.ts'
-import { forkOriginOf } from '#shared/fork/run.ts'
+import { createFutureRunner } from '#shared/recording/fork/futures.ts'
+import { forkOriginOf } from '#shared/recording/fork/run.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

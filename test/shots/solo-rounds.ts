@@ -1,15 +1,15 @@
 // Simulated rounds that the solo page can resume, for tours that need a particular moment.
 
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
+import { replayWithObservers } from '#shared/review/debrief/observed-replay.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { playWithStudents } from '../shared/debrief/students.ts'
-import type { StudentSetup } from '../shared/debrief/students.ts'
+import { playWithStudents } from '../shared/review/debrief/students.ts'
+import type { StudentSetup } from '../shared/review/debrief/students.ts'
 
 /** Plays a round with the seat and the head start that the solo page gives to its player. */
 export function playSoloRound(mission: Mission, setup: Omit<StudentSetup, 'seats' | 'turn'>) {

@@ -6,7 +6,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { StoryStep } from '#shared/sim/model/view/story.ts'
 import { inLanguage } from '../in-language.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
-import { sampleStory } from '../shared/story/samples.ts'
+import { sampleStory } from '../shared/review/story/samples.ts'
 import { openStoryPage } from './open-story-page.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
 

@@ -31,7 +31,7 @@ const cases: Case[] = [
   ['shared/faults', `import '#text/faults'`, IMPORT],
   ['shared/recording', `import 'node:fs'`, IMPORT],
   ['shared/recording', `import '#server/store/types.ts'`, IMPORT],
-  ['shared/analysis', `import '#shared/fork/run.ts'`, IMPORT],
+  ['shared/analysis', `import '#shared/recording/fork/run.ts'`, IMPORT],
   ['client/model', `import '#server/main.ts'`, IMPORT],
   ['server/store', `import '../../shared/wire/work.ts'`, IMPORT],
   ['server/store', `import '../class/context.ts'`, IMPORT],

@@ -1,5 +1,5 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { compareDesignsInSteps } from '#shared/debrief/counterfactual.ts'
+import { compareDesignsInSteps } from '#shared/review/debrief/counterfactual.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/common'
 import { useLoaded } from '../hooks/use-loaded.ts'

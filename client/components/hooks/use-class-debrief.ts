@@ -2,8 +2,8 @@
 // recordings or they are being analysed.
 
 import type { StorySubject } from '#shared/classroom/session/slides.ts'
-import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
-import type { StoryFrame } from '#shared/story/class-stories.ts'
+import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
+import type { StoryFrame } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClassDebrief, ClassRecordings } from '../../model/class-debrief.ts'
 import { useLoaded } from './use-loaded.ts'

@@ -2,7 +2,7 @@
 // closing question and its answer.
 
 import type { Recording } from '#shared/recording/format.ts'
-import { findEndingsInSteps, countVerdicts } from '#shared/debrief/ending.ts'
+import { findEndingsInSteps, countVerdicts } from '#shared/review/debrief/ending.ts'
 import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'

@@ -2,7 +2,7 @@
 // slider on each fault. They are transparent, so the figure beneath is the only drawing.
 
 import { useRef, useState } from 'preact/hooks'
-import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
 import { durationOf, isNodeMove } from '#shared/puzzles/moves.ts'
 import type { MessageTool, NodeMove, NodeTool } from '#shared/puzzles/moves.ts'
 import { startTimesOf } from '#shared/puzzles/run.ts'

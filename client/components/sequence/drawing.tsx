@@ -1,7 +1,7 @@
 // Draws a sequence diagram that has been laid out. All lines are painted before all labels, so no line hides a text.
 
 import { useId } from 'preact/hooks'
-import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import type { DiagramView, LaneMark, MessageArrow } from '#shared/sim/model/view/sequence.ts'

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
-import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { DiagramView } from '#shared/sim/model/view/sequence.ts'
 import { texts } from '#text/sequence'

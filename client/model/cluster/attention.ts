@@ -1,6 +1,6 @@
 import { firstViolationOf, isUnsafe } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'

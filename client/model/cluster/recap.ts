@@ -1,16 +1,16 @@
 // Turns the moments of a recap into clips for the stage. Each clip runs at the round's own speed, so that messages can
 // be followed, and the time between clips is skipped.
 
-import type { Debrief } from '#shared/debrief/debrief.ts'
-import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
-import { selectRecapMoments } from '#shared/story/recap.ts'
-import type { RecapMoment } from '#shared/story/recap.ts'
+import type { Debrief } from '#shared/review/debrief/debrief.ts'
+import { replayWithObservers } from '#shared/review/debrief/observed-replay.ts'
+import { selectRecapMoments } from '#shared/review/story/recap.ts'
+import type { RecapMoment } from '#shared/review/story/recap.ts'
 import { recordingEndMs } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { BoardContext } from '#shared/sim/model/view/play.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import type { Steps, TracedRun } from '#shared/story/diagram.ts'
+import type { Steps, TracedRun } from '#shared/review/story/diagram.ts'
 import { texts } from '#text/recap'
 import type { StageScene } from '../../stage/scene.ts'
 import { createClusterObserver } from './observer.ts'

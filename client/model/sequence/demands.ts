@@ -1,7 +1,7 @@
 // What the items of a sequence diagram demand of its time axis. Simulated time is in whole ms, so the fractions of one
 // are free to give a width to what takes no time, such as a request that is answered at once.
 
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Lane, LaneState, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { MARK_RADIUS, messageWidths, paddedWidth, requestWidths } from './geometry.ts'

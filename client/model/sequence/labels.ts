@@ -1,7 +1,7 @@
 // Places the labels of a sequence diagram, one after the other. Each takes the free position that is nearest to what it
 // names and hides the fewest lines. A label without a free position is left out, so labels never overlap.
 
-import { clamp } from '#shared/missions/kit/arithmetic.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import { LABEL_HEIGHT, PADDING, boxAround, centerOf, crosses, grow, overlaps } from './geometry.ts'
 import type { Segment } from './geometry.ts'

@@ -1,7 +1,7 @@
 // Turns a sequence diagram into geometry, at the largest scale at which its labels fit. The layout does not depend on
 // how much of the diagram is uncovered, so the figure stays still from step to step.
 
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'

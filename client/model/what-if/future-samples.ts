@@ -3,10 +3,10 @@
 // A press that was right in the round can be wrong in a future with other timing, and would then cause a violation that
 // no student is to blame for. So a future repeats only the students' mistakes, and correct bots make their other moves.
 
-import type { ForkChange } from '#shared/fork/change.ts'
-import type { FutureSample } from '#shared/story/safe-futures.ts'
+import type { ForkChange } from '#shared/recording/fork/change.ts'
+import type { FutureSample } from '#shared/review/story/safe-futures.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import type { RoundStory } from '#shared/story/story.ts'
+import type { RoundStory } from '#shared/review/story/story.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 
 export const FUTURE_COUNT = 50

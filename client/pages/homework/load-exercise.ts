@@ -19,7 +19,7 @@ import { isStaticSite } from '../../link/page/paths.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { findSeatToken } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
-import { preloadRecap } from '../play/debrief/load-recap.ts'
+import { preloadRecap } from '../../screens/debrief/load-recap.ts'
 import { texts } from '#text/homework'
 
 /** A student's entry on the class roster, with its access token. */
@@ -123,7 +123,7 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
     for (const font of document.fonts) font.load().catch(() => undefined)
     await Promise.all([
       import('../../stage/board/mount-board.ts'),
-      import('../play/coach/coach.tsx'),
+      import('../../screens/coach/coach.tsx'),
       mission.debrief.counterfactual?.load(),
       preloadRecap(),
     ])

@@ -1,5 +1,5 @@
 import '../../style/index.css'
-import '../play/style/index.css'
+import '../../screens/style/index.css'
 import '../solo/solo.css'
 import './homework.css'
 import { parseClassCode } from '#shared/classroom/class-code.ts'

@@ -3,8 +3,8 @@ import {
   measureTimeouts,
   heartbeatTimelines,
   LESSON_LAB_SETTINGS,
-} from '#shared/lab/heartbeat.ts'
-import type { TimeoutMeasurement, LabSettings, HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
+} from '#shared/lesson/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings, HeartbeatTimeline } from '#shared/lesson/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
 /** Bounds on the number of simulated runs behind the charts. Small enough to recompute while a slider is dragged. */

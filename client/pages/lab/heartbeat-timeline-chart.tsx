@@ -1,4 +1,4 @@
-import type { HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
+import type { HeartbeatTimeline } from '#shared/lesson/lab/heartbeat.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { texts } from '#text/lab'
 

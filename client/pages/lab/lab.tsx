@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks'
-import { LESSON_LAB_SETTINGS } from '#shared/lab/heartbeat.ts'
-import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
+import { LESSON_LAB_SETTINGS } from '#shared/lesson/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings } from '#shared/lesson/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
 import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'

@@ -1,5 +1,5 @@
 import '../../style/index.css'
-import './style/index.css'
+import '../../screens/style/index.css'
 import { parseCodeFromUrl, loadSeat, loadTheme, parseSeatHash } from '../../link/storage/seats.ts'
 import { joinClass } from '../../model/student/student-session.ts'
 import { PlayPage } from './play-page.tsx'

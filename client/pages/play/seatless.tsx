@@ -4,10 +4,10 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { texts as joinTexts } from '#text/join'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { CoachButton } from './coach/use-coach.tsx'
-import type { CoachControl } from './coach/use-coach.tsx'
+import { CoachButton } from '../../screens/coach/use-coach.tsx'
+import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { usePreloadStage } from './lobby.tsx'
-import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
+import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
 const noClearings = [] as const

@@ -1,6 +1,6 @@
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { QuestionWithKeys } from './round/question.tsx'
+import { QuestionWithKeys } from '../../screens/round/question.tsx'
 
 /** Shows the class's question outside a round. A prediction about a puzzle comes with its diagram. */
 export function StandaloneQuestion({ game }: { game: StudentSession }) {

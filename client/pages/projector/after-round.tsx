@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import type { ResultSlide } from '#shared/classroom/session/slides.ts'
-import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
+import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'

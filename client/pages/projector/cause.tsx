@@ -1,7 +1,7 @@
 // The cause that the class discusses: three pictures with a ballot, and then the same pictures with the evidence.
 
-import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
-import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
+import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
+import { CAUSE_BOARD } from '#shared/review/debrief/cause/picture.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { Icon } from '../../components/icon.tsx'

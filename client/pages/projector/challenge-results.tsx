@@ -1,6 +1,6 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as projectorTexts } from '#text/projector'
 import { texts } from '#text/stages'

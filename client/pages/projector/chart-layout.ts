@@ -4,7 +4,7 @@
 // Lengths are in the units of the chart's view box.
 
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
 import { isLargeClass } from './layout.ts'
 import type { Point } from './layout.ts'

@@ -1,5 +1,5 @@
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -2,7 +2,7 @@
 // same faults act on the same nodes. If that needs too many pictures, as when every cluster's leader has crashed, they
 // also share one if only the names of the nodes differ, and that picture names no node.
 
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
 import type { PublicFault } from '#shared/seat/visibility.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'

@@ -1,4 +1,4 @@
-import type { StoryFrame } from '#shared/story/class-stories.ts'
+import type { StoryFrame } from '#shared/review/story/class-stories.ts'
 import { texts } from '#text/projector'
 import { StoryStepView } from '../../components/sequence/story-step.tsx'
 import { SourceLabel } from './cause.tsx'

@@ -1,5 +1,5 @@
 import { formatClock } from '#shared/i18n/format.ts'
-import type { Report, ReportedCause, ReportedViolation } from '#shared/report/report.ts'
+import type { Report, ReportedCause, ReportedViolation } from '#shared/review/report/report.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { CauseChain, Consequences } from '../../components/cause.tsx'
 import { ViolationItem } from '../../components/index.ts'

@@ -1,5 +1,5 @@
-import { formatMetricValue } from '#shared/report/metric-rows.ts'
-import type { RequestMetrics } from '#shared/report/report.ts'
+import { formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import type { RequestMetrics } from '#shared/review/report/report.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
 import { texts } from '#text/report'
 

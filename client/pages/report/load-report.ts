@@ -1,5 +1,5 @@
-import { buildReportInSteps } from '#shared/report/index.ts'
-import type { ReportWithViewerInfo } from '#shared/report/names.ts'
+import { buildReportInSteps } from '#shared/review/report/index.ts'
+import type { ReportWithViewerInfo } from '#shared/review/report/names.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'

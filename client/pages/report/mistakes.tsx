@@ -1,6 +1,6 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
-import { isStudentViewer, visibleSeats } from '#shared/report/names.ts'
+import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import { texts } from '#text/report'
 import { pathTo } from '../../link/page/paths.ts'

@@ -1,5 +1,5 @@
-import { seatMetricRows } from '#shared/report/metric-rows.ts'
-import type { VisibleSeat } from '#shared/report/names.ts'
+import { seatMetricRows } from '#shared/review/report/metric-rows.ts'
+import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'

@@ -1,5 +1,5 @@
 import '../../style/index.css'
-import '../play/style/index.css'
+import '../../screens/style/index.css'
 import './solo.css'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
@@ -13,4 +13,4 @@ document.title = texts.pageTitle
 mount(<SoloPage defaultMission={await loadInitialMission()} />)
 // Preload everything a round needs during setup, so that the page then works offline.
 loadRoundModule().catch(() => undefined)
-void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../play/coach/coach.tsx')]))
+void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]))

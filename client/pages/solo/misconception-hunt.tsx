@@ -2,11 +2,11 @@ import { useState } from 'preact/hooks'
 import { texts } from '#text/solo'
 import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { CLUES_MIN, listHideableMisconceptions } from '../../solo/hidden-misconception.ts'
-import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
+import type { BotLogEntry } from '#shared/review/debrief/bot-logs.ts'
 import type { HiddenMisconception } from '../../solo/hidden-misconception.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import type { SoloControls } from '../play/round/round.tsx'
+import type { SoloControls } from '../../screens/round/round.tsx'
 
 function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   return (

@@ -16,8 +16,8 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { missionName } from '../../localized/course.ts'
 import { texts } from '#text/solo'
-import { DebriefFrame } from '../play/debrief/debrief-frame.tsx'
-import { StudentDebrief } from '../play/debrief/student-debrief.tsx'
+import { DebriefFrame } from '../../screens/debrief/debrief-frame.tsx'
+import { StudentDebrief } from '../../screens/debrief/student-debrief.tsx'
 import { MisconceptionHunt } from './misconception-hunt.tsx'
 
 export interface SoloDebriefProps {

@@ -6,8 +6,8 @@ import {
   measureTimeouts,
   LESSON_LAB_SETTINGS,
   validateLabSettings,
-} from '#shared/lab/heartbeat.ts'
-import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
+} from '#shared/lesson/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings } from '#shared/lesson/lab/heartbeat.ts'
 import { formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { integerOption } from '../options.ts'

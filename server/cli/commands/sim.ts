@@ -1,7 +1,7 @@
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { playHeadlessRound, recordInputs, roundStartOf } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { watchRequests } from '#shared/report/requests.ts'
+import { watchRequests } from '#shared/review/report/requests.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { CommandDefinition } from '../definition.ts'

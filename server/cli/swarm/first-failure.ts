@@ -1,6 +1,6 @@
 import type { Piscina } from 'piscina'
 import { describeViolation } from '#shared/describe/facts.ts'
-import type { RunSize } from '#shared/shrink/shrink.ts'
+import type { RunSize } from '../shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { shrinkOnWorker } from './jobs.ts'
 import type { ShrinkLimits } from './worker.ts'

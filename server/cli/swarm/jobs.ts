@@ -2,7 +2,7 @@
 // pool stays usable.
 
 import { Piscina } from 'piscina'
-import type { ShrinkResult } from '#shared/shrink/shrink.ts'
+import type { ShrinkResult } from '../shrink/shrink.ts'
 import type { RunSummary } from './tally.ts'
 import type { PlayJob, ShrinkJob } from './worker.ts'
 

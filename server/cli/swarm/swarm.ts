@@ -1,5 +1,5 @@
 import type { Piscina } from 'piscina'
-import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
+import { SHRINK_RUNS_MAX } from '../shrink/shrink.ts'
 import { createWorkerPool, playOnWorker } from './jobs.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'

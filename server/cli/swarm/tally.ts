@@ -1,5 +1,5 @@
-import { findFailure } from '#shared/shrink/failure.ts'
-import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
+import { findFailure } from '../shrink/failure.ts'
+import type { Failure, RunSpec } from '../shrink/failure.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { resultOf, watchService } from '#shared/analysis/stars.ts'

@@ -2,9 +2,9 @@
 
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import type { Failure } from '#shared/shrink/failure.ts'
-import { shrink } from '#shared/shrink/shrink.ts'
-import type { ShrinkResult } from '#shared/shrink/shrink.ts'
+import type { Failure } from '../shrink/failure.ts'
+import { shrink } from '../shrink/shrink.ts'
+import type { ShrinkResult } from '../shrink/shrink.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { runAndSummarize } from './tally.ts'
 import type { RunSummary } from './tally.ts'

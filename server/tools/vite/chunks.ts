@@ -22,7 +22,7 @@ interface ChunkGroup {
 }
 
 const PLAY_PAGE = 'client/pages/play/main.tsx'
-const DEBRIEF = 'client/pages/play/debrief/in-class.tsx'
+const DEBRIEF = 'client/screens/debrief/in-class.tsx'
 const MISSIONS = readdirSync(join(top, 'shared/missions'))
   .map(name => `shared/missions/${name}/index.ts`)
   .filter(file => existsSync(join(top, file)))

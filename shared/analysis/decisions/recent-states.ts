@@ -4,7 +4,7 @@
 import { snapshotDisk } from '../../sim/engine/disk.ts'
 import type { Disk } from '../../sim/engine/disk.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import { cloneJson } from '../../sim/model/json.ts'
+import { cloneJson } from '../../util/json.ts'
 import { GRACE_MS } from '../../sim/model/limits.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'

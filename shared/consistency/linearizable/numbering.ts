@@ -1,5 +1,6 @@
-import type { Json } from '../../sim/model/json.ts'
-import { hashOf, sameJson } from '../json.ts'
+import type { Json } from '../../util/json.ts'
+import { hashOf } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 
 /**
  * Assigns consecutive numbers from 0 to distinct JSON values, in insertion order. Takes constant time per value.

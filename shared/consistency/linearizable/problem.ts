@@ -1,5 +1,5 @@
 import { finalizeHash, mix } from '../../sim/engine/hash.ts'
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 

@@ -6,9 +6,9 @@
 // can without them. Removal never violates `before`, so each proof only has to consider the model. An operation cannot
 // help one that must precede it.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
-import { sameJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model } from '../model.ts'
 import { mayReturnPrevious } from '../models/previous-value.ts'
 import { hasElement } from '../models/set.ts'

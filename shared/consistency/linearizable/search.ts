@@ -3,7 +3,7 @@
 // The problem is NP-complete (Gibbons and Korach, 1997): the search is exponential in the number of concurrent
 // operations at worst, but linear in the length of most histories.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { StepMeter } from '../verdict.ts'

@@ -1,4 +1,4 @@
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { PairTable, UNSET } from './pair-table.ts'

@@ -2,9 +2,9 @@
 // the position where the remaining suffix starts. Each supported model has a function that lists the possible states at
 // a cut.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
-import { sameJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { ViolationOutcome, RelaxationRules } from './relax.ts'
 import { relaxSelected } from './relax.ts'
 import { buildablePrefixes } from './explain/string-prefixes.ts'

@@ -1,5 +1,6 @@
-import type { Json } from '../../sim/model/json.ts'
-import { hashOf, sameJson, formatJson } from '../json.ts'
+import type { Json } from '../../util/json.ts'
+import { hashOf, formatJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import type { Operation } from '../history.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'

@@ -1,4 +1,4 @@
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import { hashOf, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { unknownOperationError, validateNoResult } from './validation.ts'

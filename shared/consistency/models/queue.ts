@@ -1,6 +1,7 @@
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
-import { hashOf, jsonKey, sameJson, formatJson } from '../json.ts'
+import { hashOf, jsonKey, formatJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind, Span } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 

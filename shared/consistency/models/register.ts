@@ -1,5 +1,6 @@
 import type { Operation } from '../history.ts'
-import { hashOf, sameJson, formatJson } from '../json.ts'
+import { hashOf, formatJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 import { formatPreviousValue } from './previous-value.ts'

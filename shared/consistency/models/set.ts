@@ -1,5 +1,6 @@
-import type { Json } from '../../sim/model/json.ts'
-import { compareJson, hashOf, jsonKey, sameJson, formatJson } from '../json.ts'
+import type { Json } from '../../util/json.ts'
+import { compareJson, hashOf, jsonKey, formatJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 

@@ -1,5 +1,6 @@
-import type { Json } from '../../sim/model/json.ts'
-import { compareJson, hashOf, sameJson } from '../json.ts'
+import type { Json } from '../../util/json.ts'
+import { compareJson, hashOf } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { describeQueueOperation, queue } from './queue.ts'
 

@@ -1,4 +1,4 @@
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 
 /** Formats names for an error message: `"read", "write" or "cas"`. */
 const formatAlternatives = (names: readonly string[]): string =>

@@ -1,4 +1,5 @@
-import { formatJson, hashOf, sameJson } from '../json.ts'
+import { formatJson, hashOf } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { describeAccess } from './register.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'

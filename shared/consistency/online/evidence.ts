@@ -1,4 +1,4 @@
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import { toIndeterminate } from '../linearizable/relax.ts'
 import { checkLinearizability } from '../linearizable/search.ts'

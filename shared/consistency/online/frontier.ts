@@ -4,10 +4,10 @@
 // waiting list. That happens only when no operation called before the response is still pending, so the configurations
 // never guess a result, and never include an operation that later fails.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Operation } from '../history.ts'
-import { sameJson } from '../json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { Model } from '../model.ts'
 import { retainOperation } from './retention.ts'
 import type { EquivalenceClass, Configuration, ObjectState, OnlineLimits, WaitingOperation } from './state.ts'

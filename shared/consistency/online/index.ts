@@ -10,7 +10,7 @@
 // exponential at worst.
 
 import { fail } from '../../sim/model/assert.ts'
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation, OperationStatus } from '../history.ts'
 import type { Model } from '../model.ts'
 import { collectEvidence } from './evidence.ts'

@@ -1,7 +1,7 @@
 // Maintains one linearization of the responses so far. Most responses fit it directly: a write at the end, and a read
 // at a point where its value was current. A search is needed only when a response does not fit.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { ObjectState, OrderEntry } from './state.ts'

@@ -1,6 +1,6 @@
 // A bounded window of each object's recent operations, retained for finding witnesses and for the offline search.
 
-import type { Json } from '../../sim/model/json.ts'
+import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { WindowStart, EquivalenceClass, ObjectState } from './state.ts'

@@ -1,4 +1,4 @@
-import { sameJson } from '../../consistency/json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'

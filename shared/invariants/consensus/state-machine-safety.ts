@@ -1,4 +1,4 @@
-import { sameJson } from '../../consistency/json.ts'
+import { sameJson } from '../../util/json.ts'
 import type { InvariantCheck, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'

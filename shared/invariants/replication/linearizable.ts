@@ -5,11 +5,10 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
-import { cloneJson } from '../../sim/model/json.ts'
+import { cloneJson, sameJson } from '../../util/json.ts'
 import type { Json, MissionTypes } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
 import type { Operation } from '../../consistency/history.ts'
-import { sameJson } from '../../consistency/json.ts'
 import { realTimeOrder } from '../../consistency/linearizable/order.ts'
 import { relax, relaxSelected } from '../../consistency/linearizable/relax.ts'
 import { checkLinearizability } from '../../consistency/linearizable/search.ts'

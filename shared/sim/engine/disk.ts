@@ -1,4 +1,4 @@
-import { cloneJson } from '../model/json.ts'
+import { cloneJson } from '../../util/json.ts'
 import type { Json } from '../model/types.ts'
 
 /** The contents of a node's disk: a few named parts. */

@@ -1,4 +1,4 @@
-import type { Json } from './json.ts'
+import type { Json } from '../../util/json.ts'
 
 /** A node's name: one letter, in seat order. The letters on packets (H, R, Y, N, K, ...) are a separate namespace. */
 export type NodeId = string

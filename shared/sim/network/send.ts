@@ -4,7 +4,7 @@ import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageSpec } from '../model/mission.ts'
 import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
-import { cloneJson } from '../model/json.ts'
+import { cloneJson } from '../../util/json.ts'
 import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
 import type { CopyOutcome } from './links.ts'
 import { sendRateLimited } from './rate-limit.ts'

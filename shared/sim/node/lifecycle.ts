@@ -1,4 +1,4 @@
-import { cloneJson } from '../model/json.ts'
+import { cloneJson } from '../../util/json.ts'
 import { dropExpiredRequests, expireRequest } from './clients.ts'
 import { runRulesOnFiredTimers, runRulesOnPending, emitRefusal } from './node.ts'
 import { dropPacket } from '../network/held-messages.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -6,7 +6,7 @@ import { StepMeter } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
 import { loadHistory } from '../../shared/consistency/load.ts'
 import { operationsOf, generateTraffic } from '../../shared/consistency/online/events.ts'
-import { outsideHistories } from '../../shared/consistency/parse/outside.ts'
+import { outsideHistories } from '../../server/cli/checker/parse/outside.ts'
 import { checkHistory, DEFAULT_STEP_BUDGET } from '../../shared/consistency/check-history.ts'
 
 /** A history and its expected verdict. */

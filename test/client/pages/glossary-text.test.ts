@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { splitByTerms } from '#client/pages/play/round/glossary-text.tsx'
+import { splitByTerms } from '#client/screens/round/glossary-text.tsx'
 
 describe('glossary terms', () => {
   const glossary = { term: 'T', vote: 'V', 'split vote': 'S' }

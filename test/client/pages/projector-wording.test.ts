@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeChosenCause } from '#client/localized/chosen-cause-text.ts'
 import { listParameters } from '#client/pages/projector/parameters.ts'
-import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
+import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playPacedClass } from '../../shared/analysis/paced-class.ts'

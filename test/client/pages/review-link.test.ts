@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { describeReviewLink } from '#client/pages/play/debrief/decision-review.tsx'
-import type { Review } from '#shared/debrief/reviews.ts'
+import { describeReviewLink } from '#client/screens/debrief/decision-review.tsx'
+import type { Review } from '#shared/review/debrief/reviews.ts'
 
 const reviewOf = (rank: Review['rank']) => ({ rank, atMs: 25_000 }) as Review
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../shared/debrief/students.ts'
+import { playWithStudents } from '../../shared/review/debrief/students.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 import { resumeRound } from '../student/steps.ts'

@@ -9,7 +9,7 @@ import { texts as debriefText } from '#text/student-debrief'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { until } from '../../server/harness/classroom.ts'
-import { playWithStudents } from '../../shared/debrief/students.ts'
+import { playWithStudents } from '../../shared/review/debrief/students.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import { playSoloRound } from '../../shots/solo-rounds.ts'
 import {

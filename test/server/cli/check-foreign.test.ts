@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { checks } from '#shared/consistency/index.ts'
+import { checks } from '#server/cli/checker/index.ts'
 import { netsplit } from './run.ts'
 import { temporaryFolder } from '../../cleanup.ts'
 

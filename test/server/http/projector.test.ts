@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { SHORTLIST_LENGTH } from '#shared/story/shortlist.ts'
+import { SHORTLIST_LENGTH } from '#shared/review/story/shortlist.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'

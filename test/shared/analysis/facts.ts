@@ -1,7 +1,7 @@
 // Hand-written facts, with only the fields that an example needs.
 import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { partial } from '../../partial.ts'
 

@@ -6,7 +6,7 @@ import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { CLUSTERS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { chooseTable, moveStudent, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { clearExpiredTables, TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 

@@ -1,5 +1,5 @@
 import type { History } from '#shared/consistency/history.ts'
-import { checks } from '#shared/consistency/index.ts'
+import { checks } from '#server/cli/checker/index.ts'
 import type { SearchBudget, Verdict } from '#shared/consistency/verdict.ts'
 
 /** A step budget that suffices for any history from a classroom game. */

@@ -1,5 +1,5 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import type { Random } from './random.ts'
 import { createRandom, referenceObjects } from './random.ts'
 

@@ -1,5 +1,5 @@
 import type { History, Operation, OperationStatus } from '#shared/consistency/history.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 
 /** Parses a `history/1` file without validation. Only for files that are known to be valid. */
 export function loadHistory(text: string): History {

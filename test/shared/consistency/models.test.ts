@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Model, ModelKind } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import { createRandom, referenceObjects } from './random.ts'
 
 // An unordered queue's results are not determined by its state, so `collections.test.ts` tests it instead.

@@ -1,5 +1,5 @@
 import type { History, Operation } from '#shared/consistency/history.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import { finalizeHash } from '#shared/sim/engine/hash.ts'
 
 /** A seeded generator of integers in [0, bound). */

@@ -1,6 +1,6 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 
 /**
  * The input for checking a witness's sentence against the whole history. The check parses the sentence, shares no code

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sameJson } from '#shared/consistency/json.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { faults } from '#shared/faults/index.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
 import * as shared from '#shared/invariants/index.ts'

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { sameJson } from '#shared/consistency/json.ts'
+import { sameJson, cloneJson } from '#shared/util/json.ts'
 import type { InvariantCheck, ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
 import type { RunFacts } from './scripted-run.ts'
 

@@ -4,7 +4,7 @@ import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
 import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
-import { sameJson } from '#shared/consistency/json.ts'
+import { sameJson } from '#shared/util/json.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
 /**

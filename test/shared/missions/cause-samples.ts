@@ -2,7 +2,7 @@
 
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
-import { isDiscussed, traceCause } from '#shared/debrief/cause/trace.ts'
+import { isDiscussed, traceCause } from '#shared/review/debrief/cause/trace.ts'
 import { createHeader } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -10,8 +10,8 @@ import { recordHeadlessRound, withStartPosition } from '#shared/recording/play-h
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { buildStoryInSteps } from '#shared/story/story.ts'
-import { analyse, sampleRound } from '../story/samples.ts'
+import { buildStoryInSteps } from '#shared/review/story/story.ts'
+import { analyse, sampleRound } from '../review/story/samples.ts'
 
 /** Returns the sentences of a round in which bots play by `rules`. */
 function sentencesOf(mission: Mission, rules: string, options: Partial<HeadlessOptions> = {}): string[] {

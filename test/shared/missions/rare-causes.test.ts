@@ -1,8 +1,8 @@
 // Causes that the contract test's rounds do not produce, because they need another help level or an idle class.
 
 import { describe, expect, test } from 'vitest'
-import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
+import { CAUSE_BOARD } from '#shared/review/debrief/cause/picture.ts'
+import { buildCauseSlide } from '#shared/review/debrief/cause/slide.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as capTexts } from '#text/missions/cap'

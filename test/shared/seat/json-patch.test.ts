@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { diffJson } from '#shared/seat/json-patch.ts'
 import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 
 test('an independent JSON Patch library turns `before` into `after` with the patch', { tags: 'slow' }, () => {
   const keys = fc.constantFrom('a', 'b', 'a/b', 'm~n', '', '0', 'constructor')

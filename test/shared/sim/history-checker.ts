@@ -2,7 +2,7 @@ import { adjustClock, clockAt, offsetAt, createClock } from '#shared/sim/engine/
 import type { Clock, World } from '#shared/sim/model/world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultParams, FaultRegistry, NodeEffect } from '#shared/sim/model/fault.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactNo, NodeId, RequestId, Settings, SimMs } from '#shared/sim/model/types.ts'
 

@@ -1,7 +1,7 @@
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
-import type { Report } from '#shared/report/report.ts'
+import type { Report } from '#shared/review/report/report.ts'
 import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'

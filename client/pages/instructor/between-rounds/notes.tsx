@@ -1,8 +1,8 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
-import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
-import type { CauseSlide } from '#shared/debrief/cause/slide.ts'
-import type { StoryFrame } from '#shared/story/class-stories.ts'
+import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
+import type { CauseSlide } from '#shared/review/debrief/cause/slide.ts'
+import type { StoryFrame } from '#shared/review/story/class-stories.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'

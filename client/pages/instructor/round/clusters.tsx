@@ -1,5 +1,5 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { groupBy } from '#shared/consistency/group-by.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'

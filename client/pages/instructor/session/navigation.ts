@@ -7,7 +7,7 @@ import { useLayoutEffect } from 'preact/hooks'
 import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
 import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
-import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
+import { causeVoteCommand, isVoteOn } from '#shared/review/debrief/cause/vote.ts'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import {
   cueAt,

@@ -11,7 +11,7 @@ import { texts } from '#text/puzzle-step'
 import { PuzzlePlayer } from '../../../components/puzzle/player.tsx'
 import { PuzzleScreen } from '../../../components/slides/puzzle.tsx'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { QuestionWithKeys } from '../round/question.tsx'
+import { QuestionWithKeys } from '../../../screens/round/question.tsx'
 import './puzzle.css'
 
 /** Lets the student attack the class's puzzle and its sequels, and reports a win of that puzzle to the server. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks'
 import { subjectsOf } from '#shared/analysis/involvement.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { arrowIdsOf, requestIdOf } from '#shared/story/diagram.ts'
+import { arrowIdsOf, requestIdOf } from '#shared/review/story/diagram.ts'
 import { texts as all } from '#text/replay'
 import { Button } from '../../../components/index.ts'
 import { SequenceFigure } from '../../../components/sequence/figure.tsx'

@@ -3,7 +3,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { replayStudentScreen } from '../../../model/replay/student-screen.ts'
 import type { CursorViewProps } from './use-cursor.ts'
 import { texts as all } from '#text/replay'
-import { ScaledScreen } from '../../play/round/scaled-screen.tsx'
+import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.eyes

@@ -1,5 +1,5 @@
 import { formatList, capitalize } from '../../../i18n/format.ts'
-import { groupBy } from '../../group-by.ts'
+import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector, AnomalyExplanation } from './detector.ts'

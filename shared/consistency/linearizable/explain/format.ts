@@ -1,4 +1,4 @@
-import type { Json } from '../../../sim/model/json.ts'
+import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
 import { formatList, formatClock } from '../../../i18n/format.ts'
 import { formatJson } from '../../json.ts'

@@ -1,10 +1,10 @@
 // Anomalies of mutexes, counters and queues.
 
 import { formatList, capitalize } from '../../../i18n/format.ts'
-import type { Json } from '../../../sim/model/json.ts'
-import { groupBy } from '../../group-by.ts'
+import type { Json } from '../../../util/json.ts'
+import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
-import { sameJson } from '../../json.ts'
+import { sameJson } from '../../../util/json.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'
 import { counterBounds } from '../relaxation-rules.ts'

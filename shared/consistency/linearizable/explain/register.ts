@@ -2,9 +2,9 @@
 // that the register held that value. A *writer* of a value is any operation that may have left it in the register.
 
 import { capitalize } from '../../../i18n/format.ts'
-import type { Json } from '../../../sim/model/json.ts'
+import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
-import { sameJson } from '../../json.ts'
+import { sameJson } from '../../../util/json.ts'
 import { ValueNumbering } from '../numbering.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'

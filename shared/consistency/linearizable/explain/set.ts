@@ -1,8 +1,8 @@
 // Anomalies of a grow-only set. A result can have thousands of elements, so explanations name only the relevant ones.
 
 import { capitalize } from '../../../i18n/format.ts'
-import type { Json } from '../../../sim/model/json.ts'
-import { groupBy } from '../../group-by.ts'
+import type { Json } from '../../../util/json.ts'
+import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
 import { jsonKey } from '../../json.ts'
 import { elementsOf, hasElement } from '../../models/set.ts'

@@ -1,5 +1,5 @@
 import { capitalize } from '../../../i18n/format.ts'
-import { sameJson } from '../../json.ts'
+import { sameJson } from '../../../util/json.ts'
 import { completedOperations } from './detector.ts'
 import type { AnomalyDetector } from './detector.ts'
 import { describeOperation, formatReturnTime } from './format.ts'

@@ -29,7 +29,7 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import type { ThreadItem } from '../protocol.ts'
 import { COIN_VALUE } from '../state.ts'

@@ -16,7 +16,7 @@ import {
   text,
   wedge,
 } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import { majority } from '../../kit/protocol.ts'
 import { hasClusterTimeout, isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'

@@ -15,7 +15,7 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { pennant } from './pennant.ts'
 

@@ -2,7 +2,7 @@
 
 import type { PlayText } from '#text/missions/election'
 import { messageOrOther } from '../../../i18n/message.ts'
-import { cloneJson } from '../../../sim/model/json.ts'
+import { cloneJson } from '../../../util/json.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'

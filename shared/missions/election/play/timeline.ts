@@ -18,7 +18,7 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,

@@ -2,7 +2,7 @@
 // into the ledger, which has a column for each client, or is confirmed as a duplicate.
 
 import type { PlayText } from '#text/missions/exactly-once'
-import { cloneJson } from '../../../sim/model/json.ts'
+import { cloneJson } from '../../../util/json.ts'
 import type { Board, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {

@@ -1,7 +1,7 @@
 // The debrief of one decision in `heartbeat`: the silence that the node saw, what caused it, and what to do.
 
 import type { DebriefText, PlayText } from '#text/missions/heartbeat'
-import { cloneJson } from '../../../sim/model/json.ts'
+import { cloneJson } from '../../../util/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'

@@ -5,7 +5,7 @@ import { formatSeconds } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
 import { mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
 
 /** The edges of a plot, whose width spans the latencies from 0 to the client's deadline. */

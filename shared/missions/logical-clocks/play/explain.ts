@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/logical-clocks'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
-import { cloneJson } from '../../../sim/model/json.ts'
+import { cloneJson } from '../../../util/json.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'

@@ -3,7 +3,7 @@
 
 import type { PlayText } from '#text/missions/logical-clocks'
 import type { Fact } from '../../../sim/model/facts.ts'
-import { cloneJson } from '../../../sim/model/json.ts'
+import { cloneJson } from '../../../util/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Chart } from '../../../sim/model/view/chart.ts'
 import type { LogicalClocksTypes } from '../state.ts'

@@ -19,7 +19,7 @@ import {
   tag,
   text,
 } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
 import type { VersionedValue } from '../state.ts'

@@ -16,7 +16,7 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
-import { clamp } from '../../kit/arithmetic.ts'
+import { clamp } from '../../../util/arithmetic.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { Key } from '../state.ts'

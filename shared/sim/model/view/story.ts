@@ -1,4 +1,4 @@
-// The story of a round, which `shared/story` computes from the recording, and what a mission supplies for it.
+// The story of a round, which `shared/review/story` computes from the recording, and what a mission supplies for it.
 
 import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { buildRecapInSteps } from '#client/model/cluster/recap.ts'
-import { openDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'

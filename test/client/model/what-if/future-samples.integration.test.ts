@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { futureSamplesOf } from '#client/model/what-if/future-samples.ts'
-import { countSafeFutures } from '#shared/story/safe-futures.ts'
-import { forkOriginOf } from '#shared/fork/run.ts'
+import { countSafeFutures } from '#shared/review/story/safe-futures.ts'
+import { forkOriginOf } from '#shared/recording/fork/run.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { replay } from '../../../recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
-import { analyse, sampleRound } from '../../../shared/story/samples.ts'
+import { analyse, sampleRound } from '../../../shared/review/story/samples.ts'
 
 const mission = missions['quorum-store']!
 const firstSamplesOf = (recording: Recording) =>

@@ -1,6 +1,6 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 
 /**
  * Decides linearizability by trying every order of all partitions together, without memoisation or pruning. An

@@ -1,6 +1,6 @@
 import type { Model } from '#shared/consistency/model.ts'
 import type { Operation } from '#shared/consistency/history.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'

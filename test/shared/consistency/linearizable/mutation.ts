@@ -1,12 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { temporaryFolder } from '../../../cleanup.ts'
 import { REPO_ROOT } from '../../../tools/repo-root.ts'
 
 /**
- * A source edit in a file of `shared/consistency`. `from` must occur exactly once, ignoring whitespace, and is replaced
- * by `to`.
+ * A source edit in a file of `shared/consistency` or `server/cli/checker`. `from` must occur exactly once, ignoring
+ * whitespace, and is replaced by `to`.
  */
 export interface Mutation {
   file: string
@@ -14,9 +14,11 @@ export interface Mutation {
   to: string
 }
 
-const SOURCES = join(REPO_ROOT, 'shared', 'consistency')
-/** Matches an import of values from a relative path. */
-const RELATIVE_IMPORT = /^((?:import|export) (?:\{[^}]*\}|\*(?: as \w+)?) from )'(\.[^']+)'/gm
+const SHARED = join(REPO_ROOT, 'shared', 'consistency')
+const STANDALONE = join(REPO_ROOT, 'server', 'cli', 'checker')
+const pathOf = (file: string): string => join(existsSync(join(SHARED, file)) ? SHARED : STANDALONE, file)
+/** Matches an import of values from a file of the project. */
+const PROJECT_IMPORT = /^((?:import|export) (?:\{[^}]*\}|\*(?: as \w+)?) from )'((?:\.|#shared\/)[^']+)'/gm
 
 /** Returns a pattern that matches `text` however it has been formatted. */
 const ignoringWhitespace = (text: string): RegExp =>
@@ -29,7 +31,7 @@ function mutate(text: string, { file, from, to }: Mutation): string {
 }
 
 /**
- * Imports `file` of `shared/consistency` with mutations, and passes the module to `use`. Only the mutated files and
+ * Imports a `file` of the checkers with mutations, and passes the module to `use`. Only the mutated files and
  * those that import them are copied. Throws unless each mutation matches exactly once in an imported file, so that a
  * test never runs against unchanged code.
  */
@@ -42,23 +44,24 @@ export async function withMutations<M, T>(
   /** The path from which each visited file is imported: its own, or that of its copy. */
   const paths = new Map<string, string>()
   function copyIfAffected(source: string): string {
-    if (paths.has(source) || !source.startsWith(SOURCES)) return paths.get(source) ?? source
-    const own = mutations.filter(mutation => join(SOURCES, mutation.file) === source)
+    if (paths.has(source) || ![SHARED, STANDALONE].some(root => source.startsWith(root)))
+      return paths.get(source) ?? source
+    const own = mutations.filter(mutation => pathOf(mutation.file) === source)
     let isAffected = own.length > 0
-    const text = own
-      .reduce(mutate, readFileSync(source, 'utf8'))
-      .replace(RELATIVE_IMPORT, (_all, clause, specifier) => {
-        const imported = copyIfAffected(join(dirname(source), specifier))
-        isAffected ||= imported.startsWith(folder)
-        return clause + JSON.stringify(pathToFileURL(imported).href)
-      })
+    const text = own.reduce(mutate, readFileSync(source, 'utf8')).replace(PROJECT_IMPORT, (_all, clause, specifier) => {
+      const imported = copyIfAffected(
+        specifier.startsWith('#') ? join(REPO_ROOT, specifier.slice(1)) : join(dirname(source), specifier),
+      )
+      isAffected ||= imported.startsWith(folder)
+      return clause + JSON.stringify(pathToFileURL(imported).href)
+    })
     const path = isAffected ? join(folder, `${paths.size}.ts`) : source
     if (isAffected) writeFileSync(path, text)
     paths.set(source, path)
     return path
   }
-  const entry = copyIfAffected(join(SOURCES, file))
-  const unused = mutations.find(mutation => !paths.has(join(SOURCES, mutation.file)))
+  const entry = copyIfAffected(pathOf(file))
+  const unused = mutations.find(mutation => !paths.has(pathOf(mutation.file)))
   if (unused !== undefined) throw new Error(`${file} does not import ${unused.file}`)
   return use((await import(/* @vite-ignore */ pathToFileURL(entry).href)) as M)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { checks } from '#shared/consistency/index.ts'
+import type { checks } from '#server/cli/checker/index.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'

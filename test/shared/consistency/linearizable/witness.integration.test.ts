@@ -9,7 +9,7 @@ import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-
 import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
-import { hasOrder } from '../orders/has-order.ts'
+import { hasOrder } from '../../../server/cli/checker/orders/has-order.ts'
 import { returningCounter } from '../random.ts'
 import { orders, randomPartition } from './partitions.ts'
 import type { Mutation } from './mutation.ts'

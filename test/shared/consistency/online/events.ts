@@ -3,7 +3,7 @@ import type { Model } from '#shared/consistency/model.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '#shared/consistency/online/index.ts'
 import type { EventOutcome } from '#shared/consistency/online/index.ts'
 import type { OnlineCheckerState } from '#shared/consistency/online/state.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import { createRandom } from '../random.ts'
 
 /** An event of a history: the call of an operation, its response, or the news that no response will arrive. */

@@ -1,6 +1,6 @@
 import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import type { HistoryEvent } from './events.ts'
 import { createRandom, referenceObjects } from '../random.ts'
 

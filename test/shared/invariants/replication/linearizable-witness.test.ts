@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { Json } from '#shared/sim/model/json.ts'
+import type { Json } from '#shared/util/json.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
 import type { HistoryEvent } from '../../consistency/online/events.ts'
 import { classRound, generateRound } from '../../consistency/online/rounds.ts'

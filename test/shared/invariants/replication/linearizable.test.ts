@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import type { HistorySpec } from '#shared/sim/model/workload.ts'

@@ -11,8 +11,8 @@ import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionOf } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../debrief/students.ts'
-import type { StudentSetup } from '../../debrief/students.ts'
+import { playWithStudents } from '../../review/debrief/students.ts'
+import type { StudentSetup } from '../../review/debrief/students.ts'
 import { replay } from '../../../recordings.ts'
 
 /** Solves homework as a student would. It plays the round without the homework module's own replay. */

@@ -2,8 +2,8 @@ import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { playWithStudents } from '../../debrief/students.ts'
-import type { StudentSetup } from '../../debrief/students.ts'
+import { playWithStudents } from '../../review/debrief/students.ts'
+import type { StudentSetup } from '../../review/debrief/students.ts'
 
 /**
  * Plays a round under the mission's fault plan, with bots unless `options` seats students. `rounds` has each node's

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { missionOf } from '#shared/missions/index.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { buildReport } from '#shared/report/index.ts'
-import { metricGroups, seatMetricRows } from '#shared/report/metric-rows.ts'
+import { buildReport } from '#shared/review/report/index.ts'
+import { metricGroups, seatMetricRows } from '#shared/review/report/metric-rows.ts'
 import { replay } from '../../../recordings.ts'
 
 test('a report of byzantine names no clients or requests', () => {

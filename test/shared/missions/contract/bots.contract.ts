@@ -3,7 +3,7 @@
 import { deepStrictEqual } from 'node:assert/strict'
 import { expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import type { Mission, Rule } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { MissionTypes, Seed, Self } from '#shared/sim/model/types.ts'

@@ -1,8 +1,8 @@
 // What every mission must provide to the class's debrief.
 
 import { describe, expect, test } from 'vitest'
-import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
-import { buildCauseSlide } from '#shared/debrief/cause/slide.ts'
+import { CAUSE_BOARD } from '#shared/review/debrief/cause/picture.ts'
+import { buildCauseSlide } from '#shared/review/debrief/cause/slide.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { memoize } from '../../../memoize.ts'

@@ -1,7 +1,7 @@
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { deepFreeze } from '../../../memoize.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/crdt/index.ts'
 import { tierOf } from '../../../missions.ts'
-import { botSentences } from '../../story/bot-sentences.ts'
+import { botSentences } from '../../review/story/bot-sentences.ts'
 
 describe('the story of a round', tierOf(mission), () => {
   test('shows the concurrent add and remove behind a lost update', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { buildReport } from '#shared/report/index.ts'
+import { buildReport } from '#shared/review/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/metrics.ts'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -15,7 +15,7 @@ import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts
 import { POLICY_RESULTS } from '#shared/missions/latency-budget/play/lesson.ts'
 import type { LatencyBudgetTypes } from '#shared/missions/latency-budget/state.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
-import { groundTruthOf } from '#shared/debrief/truth.ts'
+import { groundTruthOf } from '#shared/review/debrief/truth.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'

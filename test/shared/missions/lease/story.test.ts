@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { tierOf } from '../../../missions.ts'
-import { sampleRound } from '../../story/samples.ts'
-import { sentencesOf, stepsOf } from '../../story/sentences.ts'
+import { sampleRound } from '../../review/story/samples.ts'
+import { sentencesOf, stepsOf } from '../../review/story/sentences.ts'
 
 const mission = missions['lease']!
 

@@ -3,7 +3,7 @@ import { createProposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { PaxosTypes } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission, Rule } from '#shared/sim/model/mission.ts'
-import { playWithStudents } from '../../debrief/students.ts'
+import { playWithStudents } from '../../review/debrief/students.ts'
 
 /** Returns a rule that behaves like `wrong` at node A, and like `correct` at the other nodes. */
 const wrongAtA = (correct: Rule<PaxosTypes>, wrong: Pick<Rule<PaxosTypes>, 'when' | 'act'>): Rule<PaxosTypes> => ({

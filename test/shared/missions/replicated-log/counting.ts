@@ -2,7 +2,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { playWithStudents } from '../../debrief/students.ts'
+import { playWithStudents } from '../../review/debrief/students.ts'
 
 export const mission = missions['replicated-log']!
 

@@ -3,7 +3,7 @@ import { isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { tierOf } from '../../../missions.ts'
-import { playWithStudents } from '../../debrief/students.ts'
+import { playWithStudents } from '../../review/debrief/students.ts'
 import { answerCorrectly, playDecisionCards, runDecisionCards } from '../card-students.ts'
 import { computeDecisionQuality, isOptionAllowed } from '../../analysis/decisions.ts'
 

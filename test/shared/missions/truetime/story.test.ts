@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/truetime/index.ts'
 import { tierOf } from '../../../missions.ts'
-import { botSentences } from '../../story/bot-sentences.ts'
+import { botSentences } from '../../review/story/bot-sentences.ts'
 
 describe('the story of a round', tierOf(mission), () => {
   test('compares a low timestamp with that of the earlier write', () => {

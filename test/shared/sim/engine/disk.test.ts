@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyDiskChange, snapshotDisk, diffDisk, isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 

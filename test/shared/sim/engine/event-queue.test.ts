@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { cloneJson } from '#shared/sim/model/json.ts'
+import { cloneJson } from '#shared/util/json.ts'
 import { heapPop, heapPush } from '#shared/sim/engine/event-queue.ts'
 import type { HeapEntry } from '#shared/sim/engine/event-queue.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { failuresOf } from '../../../shrink/failing-runs.ts'
+import { failuresOf } from '../../../../server/cli/shrink/failing-runs.ts'
 import { createFileWorkerPool, searchMisconceptions } from './seed-search.ts'
 
 for (const [id, mission] of Object.entries(missions)) {

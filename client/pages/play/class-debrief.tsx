@@ -1,0 +1,138 @@
+import { useState } from 'preact/hooks'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { useConceptCardLinks } from '../../components/cards/use-card-links.ts'
+import { Button } from '../../components/controls.tsx'
+import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
+import { describeShortfall, Stars } from '../../components/stars.tsx'
+import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
+import { pathTo } from '../../link/page/paths.ts'
+import type { LobbyView } from '../../link/room/connection.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import { describeLoadState } from '../../model/load-state.ts'
+import { missionName } from '../../localized/course.ts'
+import { texts as playTexts } from '#text/play'
+import { texts } from '#text/student-debrief'
+import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds.tsx'
+import { StandaloneQuestion } from './standalone-question.tsx'
+import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
+import { DebriefPlaceholder } from '../../screens/debrief/debrief-frame.tsx'
+import { useDebriefModule } from '../../screens/debrief/load.ts'
+
+const QUESTIONS_MAX = 3
+
+const DiscussionQuestions = ({ mission }: { mission: Mission }) => (
+  <section>
+    <h3>{texts.inClass.questions}</h3>
+    <ol class="debrief-questions">
+      {mission.lesson.questions.slice(0, QUESTIONS_MAX).map(({ question }) => (
+        <li key={question}>{question}</li>
+      ))}
+    </ol>
+  </section>
+)
+
+/**
+ * The class page after a round. A question from the instructor takes the place of the debrief, until it is put aside.
+ */
+export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+  // The lobby and a round's messages arrive in either order.
+  const round = game.student.round.value.number === lobby.round ? game.student.round.value : null
+  const seat = round?.seat.value ?? null
+  const recording = round?.recording.value ?? null
+  const result = round?.result.value ?? null
+  const place = game.seating.value
+  const hasPlayed = seat !== null
+  // `lobby` names the next mission as soon as the instructor selects one.
+  const missionId = round?.missionId ?? lobby.missionId
+  const mission = getMissionIfLoaded(missionId)
+  // A page loaded after the round has no seat view, so it takes its node from the class state.
+  const node = hasPlayed ? seat.self.id : place?.node
+  const work = useOwnWork(game)
+  const cards = useConceptCardLinks()
+  const module = useDebriefModule()
+  const question = game.student.question.value
+  // A second vote has a new number, so it comes to the front again.
+  const [hiddenVote, setHiddenVote] = useState<number | null>(null)
+  const isQuestionHidden = question?.n === hiddenVote
+  const buttons =
+    question === null ? (
+      recording !== null && <OwnWorkButtons work={work} mission={missionId} />
+    ) : (
+      <Button onClick={() => setHiddenVote(isQuestionHidden ? null : question.n)}>
+        {isQuestionHidden ? texts.inClass.showQuestion : texts.inClass.showDebrief}
+      </Button>
+    )
+  const topBar = (
+    <PlayTopBar game={game} buttons={buttons}>
+      <h1>{mission && missionName(mission)}</h1>
+      <span>{playTexts.round({ n: lobby.roundNumber })}</span>
+      {place !== null && <span>{texts.inClass.youWere({ node: place.node, cluster: place.cluster })}</span>}
+    </PlayTopBar>
+  )
+  const extras = (
+    <>
+      {mission !== null && <DiscussionQuestions mission={mission} />}
+      {recording !== null && (
+        <>
+          <p>
+            <a href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)} target="_blank" rel="noopener">
+              {texts.inClass.report}
+            </a>
+          </p>
+          <ClassSheetLinks code={game.code} mission={missionId} />
+        </>
+      )}
+      {cards && <cards.MissionConceptCardLinks mission={missionId} />}
+      <OwnHomework work={work} />
+      {lobby.roundNumber > 1 && <OwnRounds game={game} beforeRound={lobby.roundNumber} />}
+    </>
+  )
+  const nextSteps = <p class="debrief-next-round">{texts.inClass.nextRound}</p>
+  const placeholder = (failure: string | null) => (
+    <DebriefPlaceholder topBar={topBar} failure={failure}>
+      {result !== null && (
+        <p>
+          <Stars stars={result.stars} /> {describeShortfall(result)}
+        </p>
+      )}
+      {extras}
+      {nextSteps}
+    </DebriefPlaceholder>
+  )
+  function renderScreen() {
+    if (question !== null && !isQuestionHidden)
+      return (
+        <div class="play">
+          {topBar}
+          <main class="question-page">
+            <StandaloneQuestion game={game} />
+          </main>
+        </div>
+      )
+    if (result === null && lobby.loadState !== '')
+      return placeholder(describeLoadState(lobby.loadState, lobby.simVersions))
+    if (node === undefined || (recording === null && !hasPlayed)) return placeholder(texts.over)
+    if (module === 'failed') return placeholder(texts.unavailable)
+    if (module === null || recording === null || mission === null) return placeholder(null)
+    const students = place?.seats.filter(({ student }) => student !== '') ?? []
+    return (
+      <module.RecordedDebrief
+        id={recording.id}
+        mission={mission}
+        node={node}
+        names={Object.fromEntries(students.map(student => [student.node, student.name]))}
+        topBar={topBar}
+        nextSteps={nextSteps}
+        extras={extras}
+        placeholder={placeholder}
+      />
+    )
+  }
+  return (
+    <>
+      {renderScreen()}
+      <DisconnectedBanner game={game} />
+    </>
+  )
+}

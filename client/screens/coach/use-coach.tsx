@@ -1,0 +1,86 @@
+import type { VNode } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { Button } from '../../components/controls.tsx'
+import { coachId, saveCoached, wasCoached } from '../../link/storage/coached.ts'
+import { texts } from '#text/coach'
+import type * as CoachModule from './coach.tsx'
+
+/**
+ * When the coach appears. `first-time` opens it by itself, unless this browser has finished or skipped it before.
+ * `on-request` waits for its button, and `never` closes it.
+ */
+type CoachMode = 'first-time' | 'on-request' | 'never'
+
+export interface CoachControl {
+  /** Replaces the page while the coach is open. */
+  screen: VNode | null
+  /** Opens the coach. Null if the mission has not loaded. */
+  open: (() => void) | null
+  /** Records that the student does not want the coach. */
+  skip: () => void
+  isRepeat: boolean
+  hasFailed: boolean
+}
+
+/** Loads the coach of a mission when it is needed. Without a role, a mission with roles is coached in its first one. */
+export function useCoach(mission: Mission | null, seatRole: string | undefined, mode: CoachMode): CoachControl {
+  const role = seatRole ?? Object.keys(mission?.lesson.roles ?? {})[0]
+  const id = mission === null ? null : coachId(mission.id, role)
+  const [requestedId, setRequestedId] = useState<string | null>(null)
+  // The browser may refuse to store that the coach was closed.
+  const [closedIds, setClosedIds] = useState<readonly string[]>([])
+  const [module, setModule] = useState<typeof CoachModule | 'failed' | null>(null)
+  const isRepeat = id !== null && (closedIds.includes(id) || wasCoached(id))
+  const isOpen = id !== null && mode !== 'never' && (requestedId === id || (mode === 'first-time' && !isRepeat))
+  useEffect(() => {
+    if (!isOpen) return setRequestedId(null)
+    // Do not chain `then` directly: Vite would move it inside its preload wrapper, whose rejection would be unhandled.
+    const loading = import('./coach.tsx')
+    loading.then(setModule, () => setModule('failed'))
+  }, [isOpen])
+
+  function close(): void {
+    if (id === null) return
+    saveCoached(id)
+    setClosedIds([...closedIds, id])
+    setRequestedId(null)
+  }
+
+  function renderScreen(): VNode | null {
+    if (!isOpen || mission === null || module === 'failed') return null
+    if (module === null)
+      return (
+        <div class="play-screen">
+          <p class="play-refused" role="status">
+            {texts.loading}
+          </p>
+        </div>
+      )
+    return <module.Coach key={id} mission={mission} role={role} onDone={close} />
+  }
+  return {
+    screen: renderScreen(),
+    open: id === null ? null : () => setRequestedId(id),
+    skip: close,
+    isRepeat,
+    hasFailed: module === 'failed',
+  }
+}
+
+/** Offers the coach to a student who waits in a class. */
+export function CoachButton({ coach, canSkip = false }: { coach: CoachControl; canSkip?: boolean }) {
+  const { open, skip, isRepeat, hasFailed } = coach
+  if (open === null) return null
+  return (
+    <div class="practise">
+      <Button kind={isRepeat ? 'plain' : 'primary'} icon="play" onClick={open}>
+        {isRepeat ? texts.openAgain : texts.open}
+      </Button>
+      {canSkip && <Button onClick={skip}>{texts.skip}</Button>}
+      <p role="status" class={hasFailed ? undefined : 'practise-note'}>
+        {hasFailed ? texts.notLoaded : texts.note}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,330 @@
+// The screens after a round, in a class, in solo practice and in homework. After the recap comes the outcome of a
+// challenge, or else the review of one of the student's decisions. A mistake can be tried again before its answer is
+// shown. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if there
+// are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
+
+import type { ComponentChildren } from 'preact'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import type { Debrief, RoundEvaluation } from '#shared/review/debrief/debrief.ts'
+import { createRetryScript } from '#shared/review/debrief/retry.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { BoardContext } from '#shared/sim/model/view/play.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { Button } from '../../components/controls.tsx'
+import { Dialog } from '../../components/dialog.tsx'
+import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
+import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
+import { OwnPositionSummary } from '../../components/position/closing.tsx'
+import { texts as common } from '#text/common'
+import { texts } from '#text/student-debrief'
+import { BetsScreen } from './bets-screen.tsx'
+import { ClosingCard } from './closing-card.tsx'
+import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
+import {
+  BrokenAssumption,
+  CauseByOthers,
+  chartOutcomeOf,
+  DecisionReview,
+  describeReviewLink,
+  MetricsReview,
+  PANELS,
+  RetryOffer,
+  RetryVerdict,
+} from './decision-review.tsx'
+import { IllustrationScreen } from './illustration.tsx'
+import { MoveList } from './move-list.tsx'
+import { hasSeen, markSeen } from './progress.ts'
+import { Recap } from './recap.tsx'
+import { ResultBand } from './result-band.tsx'
+import { Retry } from './retry.tsx'
+import { RoundDetails } from './round-details.tsx'
+import { ChallengeReview } from './challenge-review.tsx'
+import { texts as stageTexts } from '#text/stages'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+/** The replay starts while the card is still open. Any earlier, it could tell the story of the decision before. */
+const REPLAY_LEAD_IN_MS = 1
+/** Time slices can be long because the page is not interactive until the debrief is computed. */
+const DEBRIEF_SLICE_MS = 250
+/** Matches the screens on which `student-debrief.css` shows one panel at a time. */
+const ONE_PANEL_QUERY = '(max-width: 63.25em)'
+
+export interface StudentDebriefProps {
+  mission: Mission
+  recording: Recording
+  seat: number
+  /** The evaluation of a round that ran in this page. */
+  liveEvaluation?: RoundEvaluation
+  names: BoardContext['names']
+  /** The stars of the previous attempt with the same seed and faults. */
+  previousStars?: number | undefined
+  topBar: ComponentChildren
+  /** Stands at the bottom of the last screen. */
+  nextSteps: ComponentChildren
+  /** Starts a new round. If set, it is offered as soon as a challenge's goal is missed. */
+  onTryAgain?: (() => void) | undefined
+  /** Further links and lists, for the dialog with the details. */
+  extras: ComponentChildren
+  /** Opens the replay at the URL fragment `hash`. */
+  onReplay: (hash: string) => void
+}
+
+type Step = 'challenge' | 'review' | 'unmasking' | 'bets' | 'position' | 'illustration' | 'closing'
+
+function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
+  const { mission, recording, seat, names } = props
+  const { play } = mission
+  const [stepIndex, setStepIndex] = useState(0)
+  const [reviewIndex, setReviewIndex] = useState(0)
+  const [panelIndex, setPanelIndex] = useState(0)
+  const [overlay, setOverlay] = useState<'retry' | 'moves' | 'details' | null>(null)
+  const [isRetrySound, setRetrySound] = useState<boolean | null>(null)
+  const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
+  // The reviews come in order, so the answers that have been shown are those of the first few.
+  const [answerCount, setAnswerCount] = useState(() => (hasSeen('answer', recording) ? 1 : 0))
+  const recordings = useMemo(() => [recording], [recording])
+  const position = findStartPosition(mission, recording.header.settings.position)
+  const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
+  const size = isOnePanel ? COMPACT_BOARD : WIDE_BOARD
+  const illustrations = play.illustrate?.(size, recording.header.settings.position) ?? []
+  const { challenge } = debrief.result
+  const steps: Step[] = [
+    ...(challenge === undefined ? [] : (['challenge'] as const)),
+    ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
+    ...(play.unmask === undefined ? [] : (['unmasking'] as const)),
+    ...(position === undefined ? [] : (['position'] as const)),
+    ...illustrations.map(() => 'illustration' as const),
+    ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
+    'closing',
+  ]
+  const step = steps[stepIndex]
+  const illustration =
+    step === 'unmasking'
+      ? play.unmask?.(debrief.unmaskingFacts, { size, names, nodes: recording.header.nodes, ownNode: debrief.node })
+      : step === 'illustration'
+        ? illustrations[stepIndex - steps.indexOf(step)]
+        : undefined
+  const { reviews } = debrief
+  const review = reviews[reviewIndex]
+  const script = useMemo(() => (review === undefined ? null : createRetryScript(recording, seat, review)), [review])
+  const canRetry = step === 'review' && script !== null
+  const isAnswerHidden =
+    canRetry && review !== undefined && review.decision.mistake !== null && reviewIndex >= answerCount
+  const isReviewShown = step === 'review' && !isAnswerHidden
+  const nextReviewIndex = (reviewIndex + 1) % reviews.length
+  const otherReview = reviews.length > 1 ? reviews[nextReviewIndex] : undefined
+  // The focus starts on no button, so that a key that was meant for the round presses none.
+  const screenRef = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    scrollTo(0, 0)
+    if (overlay === null) screenRef.current?.focus({ preventScroll: true })
+  }, [stepIndex, overlay === 'retry', isAnswerHidden])
+
+  function showAnswer(): void {
+    setAnswerCount(Math.max(answerCount, reviewIndex + 1))
+    markSeen('answer', recording)
+  }
+
+  if (overlay === 'retry' && script !== null) {
+    const leave = (isSound: boolean | null): void => {
+      setRetrySound(isSound)
+      if (!isAnswerHidden) setSeenReviewIndex(reviewIndex)
+      if (isSound !== null) showAnswer()
+      setOverlay(null)
+    }
+    return <Retry mission={mission} recording={recording} seat={seat} script={script} onLeave={leave} />
+  }
+
+  function advance(): void {
+    const hasHiddenPanel = review !== undefined && panelIndex < PANELS.length - 1 && isOnePanel
+    if (step === 'review' && hasHiddenPanel) return setPanelIndex(panelIndex + 1)
+    setSeenReviewIndex(reviewIndex)
+    setStepIndex(stepIndex + 1)
+  }
+  function showOtherReview(): void {
+    setReviewIndex(nextReviewIndex)
+    setPanelIndex(0)
+    setRetrySound(null)
+  }
+  const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
+  const chartOutcome = chartOutcomeOf(mission, debrief)
+  const replayHash = `#decision=${debrief.node}.${Math.max(0, (review?.atMs ?? 0) - REPLAY_LEAD_IN_MS)}`
+  return (
+    <DebriefFrame topBar={props.topBar}>
+      <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
+        <ErrorBoundary resetKey={`${reviewIndex} ${isAnswerHidden}`}>
+          {step === 'review' && (
+            <ResultBand
+              mission={mission}
+              debrief={debrief}
+              reviewed={review?.decision.mistake ?? null}
+              previousStars={props.previousStars}
+            />
+          )}
+          {isAnswerHidden && (
+            <section class="debrief-story debrief-offer">
+              <RetryOffer mission={mission} review={review} names={names} />
+            </section>
+          )}
+          {isReviewShown && (
+            <section
+              key={reviewIndex}
+              class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}
+            >
+              {review === undefined ? (
+                <MetricsReview mission={mission} debrief={debrief} names={names} />
+              ) : (
+                <DecisionReview
+                  mission={mission}
+                  review={review}
+                  names={names}
+                  panelIndex={panelIndex}
+                  onSelectPanel={setPanelIndex}
+                />
+              )}
+              {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
+              {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
+              <BrokenAssumption
+                mission={mission}
+                causes={debrief.causes}
+                isReviewed={review?.rank === 'broken-assumption'}
+              />
+              {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
+            </section>
+          )}
+          {step === 'challenge' && challenge !== undefined && (
+            <>
+              <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
+              <ChallengeReview
+                mission={mission}
+                outcome={challenge}
+                finalSelf={debrief.level === 'L3' ? debrief.finalSelf : null}
+              />
+            </>
+          )}
+          {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
+          {step === 'position' && position !== undefined && (
+            <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
+          )}
+          {step === 'bets' && <BetsScreen bets={debrief.bets} />}
+          {step === 'closing' && <ClosingCard closing={play.closing} round={recording.header} />}
+        </ErrorBoundary>
+        <footer class="debrief-footer">
+          <div class="debrief-buttons">
+            {tryAgain !== undefined && (
+              <Button kind="primary" icon="again" onClick={tryAgain}>
+                {stageTexts.tryAgain}
+              </Button>
+            )}
+            {canRetry && (
+              <Button kind={isAnswerHidden ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
+                {texts.retry.start}
+              </Button>
+            )}
+            {step === 'closing' ? (
+              props.nextSteps
+            ) : (
+              <Button
+                kind={isAnswerHidden || tryAgain !== undefined ? 'plain' : 'primary'}
+                iconAfter="right"
+                onClick={isAnswerHidden ? showAnswer : advance}
+              >
+                {isAnswerHidden ? texts.offer.showAnswer : texts.continue}
+              </Button>
+            )}
+          </div>
+          <div class="debrief-links">
+            {stepIndex > 0 && (
+              <button type="button" onClick={() => setStepIndex(stepIndex - 1)}>
+                {texts.back}
+              </button>
+            )}
+            {isReviewShown && review !== undefined && otherReview !== undefined && (
+              <button type="button" class="debrief-other" onClick={showOtherReview}>
+                {describeReviewLink(review, otherReview)}
+              </button>
+            )}
+            {isReviewShown && debrief.result.scoredBy === 'answers' && debrief.decisions.length > 0 && (
+              <button type="button" aria-haspopup="dialog" onClick={() => setOverlay('moves')}>
+                {texts.moves.title}
+              </button>
+            )}
+            {!isAnswerHidden && (
+              <button type="button" class="debrief-more" aria-haspopup="dialog" onClick={() => setOverlay('details')}>
+                {texts.details.link}
+              </button>
+            )}
+            <Button icon="play" onClick={() => props.onReplay(replayHash)}>
+              {texts.replay}
+            </Button>
+          </div>
+        </footer>
+      </div>
+      {overlay === 'moves' && (
+        <Dialog
+          name="round-details"
+          title={texts.moves.title}
+          closeLabel={common.close}
+          onClose={() => setOverlay(null)}
+        >
+          <div class="debrief-details">
+            <MoveList mission={mission} decisions={debrief.decisions} />
+          </div>
+        </Dialog>
+      )}
+      {overlay === 'details' && (
+        <Dialog
+          name="round-details"
+          title={texts.details.title}
+          closeLabel={common.close}
+          onClose={() => setOverlay(null)}
+        >
+          <div class="debrief-details">
+            <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />
+            {props.extras}
+          </div>
+        </Dialog>
+      )}
+    </DebriefFrame>
+  )
+}
+
+/** Computes a seat's debrief from the recording, and shows it. */
+export function StudentDebrief(props: StudentDebriefProps) {
+  const { mission, recording, seat, liveEvaluation, topBar } = props
+  const [hasFailed, setFailed] = useState(false)
+  const opening = useTimeSliced(
+    () => openDebriefInSteps(mission, recording, seat, liveEvaluation),
+    [mission, recording, seat],
+    {
+      sliceMs: DEBRIEF_SLICE_MS,
+      onFailed: () => setFailed(true),
+    },
+  )
+  const whole = useTimeSliced(() => opening?.remainingSteps ?? null, [opening])
+  const [isRecapOver, setRecapOver] = useState(() => hasSeen('recap', recording))
+  useLayoutEffect(() => {
+    if (opening !== null) markSeen('recap', recording)
+  }, [opening])
+  if (opening !== null && !isRecapOver)
+    return (
+      <DebriefFrame topBar={topBar}>
+        <Recap
+          run={{ mission, recording, trace: opening.trace }}
+          debrief={opening.debrief}
+          names={props.names}
+          onDone={() => setRecapOver(true)}
+        />
+      </DebriefFrame>
+    )
+  if (opening !== null) return <DebriefScreens {...props} debrief={whole ?? opening.debrief} />
+  return (
+    <DebriefPlaceholder topBar={topBar} failure={hasFailed ? texts.unavailable : null}>
+      {props.extras}
+      <div class="debrief-buttons">{props.nextSteps}</div>
+    </DebriefPlaceholder>
+  )
+}

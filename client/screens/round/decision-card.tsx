@@ -1,0 +1,189 @@
+import type { ComponentChildren } from 'preact'
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeEvent } from '#shared/sim/model/types.ts'
+import { Announcer } from '../../components/announcer.tsx'
+import { Emphasis } from '../../components/emphasis.tsx'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { Icon } from '../../components/icon.tsx'
+import { PacketGlyph } from '../../components/stage/glyphs.tsx'
+import { announcementKey } from '../../model/announcement.ts'
+import { shortcutOf } from '../../model/read-key.ts'
+import { createPressGuard, PRESS_GUARD_MS } from '../../model/student/press-guard.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/play'
+
+/** A deadline has one pip per second, up to this many. */
+const PIPS_MAX = 40
+/** Longer facts, in characters, are set in smaller type so that the card keeps its size. */
+const LONG_FACTS_LENGTH = 64
+
+export interface DecisionButton {
+  id: string
+  label: string
+  note?: string | undefined
+  /**
+   * `spent` has been chosen, `crossed` has been ruled out by the coach, and neither can be pressed. `warned` needs a
+   * second press. Default: `rest`.
+   */
+  state?: 'rest' | 'spent' | 'crossed' | 'warned'
+  /** The key that presses it. Default: its position, counted from 1. */
+  shortcut?: string
+}
+
+export interface DecisionCardProps {
+  /** Identifies the subject. Presses are ignored for a moment after it or the ids of the options change. */
+  cardKey: string
+  /** A small picture before the facts, such as an `EventGlyph`. */
+  glyph?: ComponentChildren
+  facts: string
+  /** The situation's revision. Screen readers hear a changed duration in the facts only when this changes. */
+  revision?: string | undefined
+  rule?: string | undefined
+  /** Shows a button that reveals the rule, in place of the rule. */
+  isRuleFolded?: boolean
+  /**
+   * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), or a `remark`. Screen readers
+   * announce it unless it `isSilent`.
+   */
+  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string; isSilent?: boolean } | null
+  deadline?: { leftMs: number; totalMs: number } | null
+  options: readonly DecisionButton[]
+  onPress: (id: string) => void
+  /** Whether the number keys press the options. Default: true. */
+  hasKeys?: boolean
+  /** Takes the place of the options, for example a form. */
+  children?: ComponentChildren
+}
+
+/** Draws a client as a ticket. One that gave up has only a dashed outline. */
+export function ClientGlyph({ hasGivenUp = false }: { hasGivenUp?: boolean }) {
+  return (
+    <svg class={hasGivenUp ? 'client-glyph has-given-up' : 'client-glyph'} viewBox="0 0 38 26" aria-hidden="true">
+      <path d="M1 1h36v8a4 4 0 0 0 0 8v8H1v-8a4 4 0 0 0 0-8z" />
+      <path d="M19 5a4 4 0 1 1 0 8a4 4 0 1 1 0-8M11 22c0-10 16-10 16 0z" />
+    </svg>
+  )
+}
+
+/** Draws what a situation is about: a client, a message or a timer. */
+export function EventGlyph({ mission, event }: { mission: Mission; event: NodeEvent }) {
+  if (event.on === 'request') return <ClientGlyph />
+  const spec = event.on === 'message' ? mission.protocol.messages[event.message.body.kind] : undefined
+  return spec === undefined ? <Icon name="clock" sizePx={24} /> : <PacketGlyph family={spec.family} />
+}
+
+function DeadlinePips({ deadline }: { deadline: { leftMs: number; totalMs: number } | null }) {
+  const count = Math.min(PIPS_MAX, Math.max(1, Math.round((deadline?.totalMs ?? 0) / 1_000)))
+  const litCount = deadline === null ? 0 : Math.ceil((count * deadline.leftMs) / Math.max(1, deadline.totalMs))
+  return (
+    <div class="decision-pips" aria-hidden="true">
+      {Array.from({ length: count }, (_, index) => (
+        <i class={index < litCount ? 'is-lit' : undefined} />
+      ))}
+    </div>
+  )
+}
+
+// A choice gets no check mark, which would suggest that it was right.
+const FEEDBACK_ICONS = { alert: 'halt', done: 'chosen', remark: 'speech' } as const
+const STATE_ICONS = { spent: 'chosen', crossed: 'cross' } as const
+
+const isPressable = ({ state = 'rest' }: DecisionButton): boolean => state === 'rest' || state === 'warned'
+
+const keyOf = ({ shortcut }: DecisionButton, index: number): string => shortcut ?? String(index + 1)
+
+/** Returns a guard against presses that were meant for earlier buttons, and whether it lets presses through by now. */
+function usePressGuard(buttons: string) {
+  const guard = useMemo(createPressGuard, [])
+  const [readyButtons, setReadyButtons] = useState<string | null>(null)
+  useLayoutEffect(() => {
+    guard.show(buttons, performance.now())
+    setReadyButtons(null)
+    const timer = setTimeout(() => setReadyButtons(buttons), PRESS_GUARD_MS + 1)
+    return () => clearTimeout(timer)
+  }, [buttons])
+  return { guard, isReady: readyButtons === buttons }
+}
+
+/** Shows one decision: its deadline, the facts, one rule, and options that look alike. */
+export function DecisionCard(props: DecisionCardProps) {
+  const { cardKey, facts, rule, feedback = null, deadline = null, options, onPress, hasKeys = true } = props
+  const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)]))
+  const press = (option: DecisionButton, input: 'key' | 'touch'): void => {
+    if (guard.accepts(input, performance.now()) && isPressable(option)) onPress(option.id)
+  }
+  useShortcutKeys(event => {
+    const option = options.find((candidate, index) => keyOf(candidate, index) === shortcutOf(event))
+    if (!hasKeys || option === undefined) return
+    event.preventDefault()
+    press(option, 'key')
+  })
+  const [unfoldedKey, setUnfoldedKey] = useState<string | null>(null)
+  const isFolded = props.isRuleFolded === true && feedback === null && unfoldedKey !== cardKey
+  const visibleRule = isFolded ? '' : (rule ?? '')
+  const line = feedback?.text ?? rule ?? ''
+  return (
+    <section class="decision-card" aria-label={texts.decision} data-card={cardKey} data-ready={isReady || undefined}>
+      <DeadlinePips deadline={deadline} />
+      <div class="decision-head" key={cardKey}>
+        <span class="decision-glyph">{props.glyph}</span>
+        <h2 class={facts.length > LONG_FACTS_LENGTH ? 'is-long' : undefined}>
+          <Emphasis text={facts} />
+        </h2>
+        {deadline !== null && (
+          <span class="decision-due" role="timer">
+            <Icon name="delay" />
+            <b>{common.seconds.left({ ms: Math.max(0, deadline.leftMs) })}</b>
+          </span>
+        )}
+      </div>
+      <p class={`decision-rule is-${feedback?.kind ?? 'rule'}`}>
+        {line !== '' && (
+          <>
+            <Icon name={feedback === null ? 'book' : FEEDBACK_ICONS[feedback.kind]} sizePx={20} />
+            {isFolded ? (
+              <button type="button" class="decision-unfold" onClick={() => setUnfoldedKey(cardKey)}>
+                {texts.card.showRule}
+              </button>
+            ) : (
+              <span>
+                <Emphasis text={line} />
+              </span>
+            )}
+          </>
+        )}
+      </p>
+      {props.children || (
+        <div class="decision-options" data-count={options.length}>
+          {options.map((option, index) => {
+            const { state = 'rest' } = option
+            return (
+              <button
+                type="button"
+                class={`decision-option is-${state}`}
+                data-option={option.id}
+                aria-disabled={!isPressable(option) || undefined}
+                aria-keyshortcuts={hasKeys ? keyOf(option, index) : undefined}
+                onPointerDown={() => guard.beginTouch(performance.now())}
+                // A click that the keyboard or a screen reader made has no click count.
+                onClick={event => press(option, event.detail === 0 ? 'key' : 'touch')}
+              >
+                <span class="decision-key" aria-hidden="true">
+                  {state === 'spent' || state === 'crossed' ? <Icon name={STATE_ICONS[state]} /> : keyOf(option, index)}
+                </span>
+                <span class="decision-label">
+                  {option.label}
+                  {option.note !== undefined && <small>{option.note}</small>}
+                </span>
+              </button>
+            )
+          })}
+        </div>
+      )}
+      <Announcer subject={cardKey} text={facts} changeKey={announcementKey(facts, props.revision)} />
+      <Announcer text={feedback === null ? visibleRule : null} changeKey={visibleRule} />
+      <Announcer text={feedback === null || feedback.isSilent === true ? '' : feedback.text} />
+    </section>
+  )
+}

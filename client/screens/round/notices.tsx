@@ -1,0 +1,93 @@
+// The notices that appear over the board.
+
+import { useEffect, useState } from 'preact/hooks'
+import { Button } from '../../components/controls.tsx'
+import { Icon } from '../../components/icon.tsx'
+import type { LobbyView } from '../../link/room/connection.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import { texts } from '#text/play'
+
+/**
+ * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
+ */
+export function StandInNotice({ game }: { game: StudentSession }) {
+  return (
+    <div class="stand-in" role="status">
+      {game.isBotPlaying.value && (
+        <p>
+          <Icon name="bot" />
+          <span>
+            <b>{texts.standIn.title}</b>
+            {texts.standIn.how}
+          </span>
+          <Button onClick={game.resumeControl}>{texts.standIn.button}</Button>
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Shows a notice for long enough to read it. */
+export function Toast({ game }: { game: StudentSession }) {
+  const notice = game.student.notice.value
+  const [dismissedKey, setDismissedKey] = useState<number | null>(null)
+  useEffect(() => {
+    if (notice === null) return
+    const timer = setTimeout(() => setDismissedKey(notice.key), 2_500 + notice.text.length * 60)
+    return () => clearTimeout(timer)
+  }, [notice])
+  const isVisible = notice !== null && notice.key !== dismissedKey
+  return (
+    <p class={isVisible ? `toast is-${notice.kind}` : 'toast'} role="status">
+      {isVisible && notice.text}
+    </p>
+  )
+}
+
+/** Shows the instructor's announcement until it is dismissed. */
+export function Announcement({ game }: { game: StudentSession }) {
+  const { announcement } = game.student
+  return (
+    <div class="announcement" role="status">
+      {announcement.value !== null && (
+        <p>
+          <Icon name="people" />
+          <span>
+            <small>{texts.instructorMessage}</small>
+            {announcement.value.text}
+          </span>
+          <button
+            type="button"
+            class="sheet-close"
+            aria-label={texts.putAway}
+            onClick={() => {
+              announcement.value = null
+            }}
+          >
+            <Icon name="cross" />
+          </button>
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Says that the round is paused. `onResume` is set if the student can resume it. */
+export function PauseNotice({ lobby, onResume }: { lobby: LobbyView; onResume: (() => void) | undefined }) {
+  const isWaiting = lobby.pauseReason?.code === 'waiting-for-students'
+  const serverText = isWaiting ? texts.waitingForStudents : texts.stoppedItself
+  const instructorText = lobby.pauseReason === undefined ? texts.stopped : serverText
+  return (
+    <div class="pause-notice" role="status">
+      <p>
+        <Icon name="pause" />
+        <b>{onResume === undefined ? instructorText : texts.pausedSolo}</b>
+        {onResume !== undefined && (
+          <Button kind="light" icon="play" onClick={onResume}>
+            {texts.resume}
+          </Button>
+        )}
+      </p>
+    </div>
+  )
+}

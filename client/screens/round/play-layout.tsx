@@ -1,0 +1,79 @@
+import type { ComponentChildren } from 'preact'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { readableArea } from '../../stage/board/fit.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+export interface PlayLayoutProps {
+  /** The mission's title. Only the part before a colon is shown. */
+  title: string
+  goal?: string | undefined
+  /** The middle of the bar, such as the time. */
+  centre?: ComponentChildren
+  /** The buttons at the end of the bar. Give them the class `play-tool`. */
+  tools?: ComponentChildren
+  /** A row between the bar and the board. */
+  strip?: ComponentChildren
+  /** Fills the middle band. */
+  board: ComponentChildren
+  /** Positioned absolutely over the board. It never covers the bar or the dock. */
+  overlay?: ComponentChildren
+  /** Stands above the card, so that it never hides the board. */
+  remark?: ComponentChildren
+  /** Beside the card, or in a strip above it on a small or upright screen. */
+  left?: ComponentChildren
+  card: ComponentChildren
+  right?: ComponentChildren
+  /** Greys out the board and the dock. */
+  isFrozen?: boolean
+  /** Lets the card take the whole width of the dock, without `left` and `right`. */
+  isCardWide?: boolean
+}
+
+/** Lays out a play screen: the bar, the board, and the dock with the card, which is below or beside the board. */
+export function PlayLayout(props: PlayLayoutProps) {
+  const { title, goal, isFrozen = false, isCardWide = false } = props
+  const hasSides = !isCardWide && props.left !== undefined
+  return (
+    <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'} style={readableArea(COMPACT_BOARD)}>
+      <header class="play-bar">
+        <div class="play-bar-start">
+          <Wordmark />
+          <h1>{title.split(':')[0]}</h1>
+          {goal !== undefined && <p class="play-goal">{goal}</p>}
+        </div>
+        <div class="play-bar-centre">{props.centre}</div>
+        <div class="play-bar-tools">{props.tools}</div>
+      </header>
+      {props.strip !== undefined && (
+        <aside>
+          <ErrorBoundary>{props.strip}</ErrorBoundary>
+        </aside>
+      )}
+      <main class="play-main">
+        <div class="play-board">
+          <div class="play-board-content">
+            <ErrorBoundary>{props.board}</ErrorBoundary>
+          </div>
+          <ErrorBoundary>{props.overlay}</ErrorBoundary>
+        </div>
+        <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
+          {props.remark}
+          {hasSides && (
+            <div class="play-dock-left">
+              <ErrorBoundary>{props.left}</ErrorBoundary>
+            </div>
+          )}
+          <div class="play-dock-card">
+            <ErrorBoundary>{props.card}</ErrorBoundary>
+          </div>
+          {hasSides && (
+            <div class="play-dock-right">
+              <ErrorBoundary>{props.right}</ErrorBoundary>
+            </div>
+          )}
+        </div>
+      </main>
+    </div>
+  )
+}

@@ -1,0 +1,221 @@
+import { useRef, useState } from 'preact/hooks'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { RECENT_WINDOW_MS } from '#shared/analysis/recent-metrics.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
+import { Button, InlineSlider, SegmentedControl } from '../../components/controls.tsx'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { Icon } from '../../components/icon.tsx'
+import { ObjectiveVerdict } from '../../components/verdict.tsx'
+import { digitOf } from '../../model/read-key.ts'
+import { buildSliders, tunableScope, formatValueWithUnit } from '../../model/student/sliders.ts'
+import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
+import type { SeatState } from '../../model/student/student-types.ts'
+import { texts } from '#text/play'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import { HistoryTable } from './history-table.tsx'
+import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
+import { texts as stageTexts } from '#text/stages'
+
+/** Returns the student's task at help level L3, where the rules run automatically and the student tunes them. */
+function describeTask(mission: Mission, chartData: MetricsUpdate['chart']): { text: string; isMet: boolean } {
+  const { chart } = mission.view
+  if (chart !== undefined) return chart.task(chartData ?? chart.data(chart.init()))
+  const text =
+    tunableScope(mission) === 'nothing' ? texts.nothingToSet : texts.setNow({ minutes: RECENT_WINDOW_MS / 60_000 })
+  return { text, isMet: false }
+}
+
+interface PolicyCardProps {
+  game: StudentSession
+  seat: SeatState
+  hasKeys: boolean
+  /** Whether time has not started, so that the student can set the sliders first. */
+  isWaiting: boolean
+  /** Starts the time of a solo round. */
+  onStart: (() => void) | undefined
+  /** Runs a solo round to its end. It is offered in a challenge, and while the task of a mission's chart is met. */
+  onFinish: (() => void) | undefined
+}
+
+/** Takes the card's place at help level L3: sliders for the parameters, and the cluster's metrics. */
+export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }: PolicyCardProps) {
+  const { sliders, link, student } = game
+  const isDisconnected = link.state.value !== 'live'
+  const { mission, self } = seat
+  const [peer, setPeer] = useState(self.peers[0] ?? null)
+  const dials = buildSliders(mission, self, peer)
+  const isChallenge = seat.stage === 'challenge'
+  const task = isChallenge
+    ? { text: isWaiting ? stageTexts.setFirst : stageTexts.wholeRound, isMet: false }
+    : describeTask(mission, student.chart.value)
+  const standing = student.standing.value
+  const moveOn = (): void => {
+    sliders.flush()
+    if (isWaiting) onStart?.()
+    else onFinish?.()
+  }
+  const element = useRef<HTMLElement>(null)
+  useShortcutKeys(event => {
+    if (hasKeys) element.current?.querySelector<HTMLElement>(`[aria-keyshortcuts="${digitOf(event)}"]`)?.focus()
+  })
+  return (
+    <section class="policy" ref={element} aria-label={texts.numbers}>
+      <header>
+        <h2 class={task.isMet ? 'is-met' : undefined} aria-live="polite">
+          {task.isMet && <Icon name="check" />} {task.text}
+        </h2>
+        {tunableScope(mission) === 'peers too' && (
+          <SegmentedControl
+            label={texts.pickPeer}
+            options={self.peers.map(id => ({ value: id, label: id }))}
+            value={peer}
+            onChange={setPeer}
+          />
+        )}
+      </header>
+      {dials.length > 0 && (
+        <div class="dials">
+          {dials.map((dial, index) => {
+            const value = sliders.valueOf(dial)
+            const state = sliders.state(dial)
+            // A paused node's screen does not update, not even this status.
+            const statusText =
+              student.isPaused.value || isWaiting || state === 'still'
+                ? dial.restoreActions?.length === 0
+                  ? texts.byRule
+                  : null
+                : state === 'under way'
+                  ? texts.pending
+                  : texts.sending
+            const giveBack =
+              (dial.restoreActions ?? []).length === 0
+                ? null
+                : {
+                    text: texts.handBack,
+                    label: texts.handBackLong({ label: dial.label }),
+                    onPress: () => sliders.restoreRule(dial),
+                  }
+            return (
+              <InlineSlider
+                key={dial.id}
+                label={dial.label}
+                min={dial.min}
+                max={dial.max}
+                step={dial.step}
+                value={value}
+                text={formatValueWithUnit(value, dial.unit)}
+                shortcut={hasKeys ? index + 1 : null}
+                note={isDisconnected ? texts.goneShort : dial.note}
+                statusText={statusText}
+                reset={giveBack}
+                isDisabled={isDisconnected}
+                onInput={next => sliders.move(dial, next)}
+              />
+            )
+          })}
+        </div>
+      )}
+      <div class="policy-results" tabIndex={0} role="group" aria-label={texts.clusterMetrics}>
+        {isChallenge ? (
+          <ChallengeGoal mission={mission} outcome={isWaiting ? undefined : standing?.challenge} />
+        ) : (
+          <MissionMetrics
+            mission={mission}
+            values={student.recentMetrics.value}
+            before={sliders.metricsBeforeChange.value}
+            ids={mission.view.chart?.metricIds}
+            violations={standing?.violations}
+          />
+        )}
+        {onFinish !== undefined && (isChallenge || mission.view.chart !== undefined) && (
+          <div class={isWaiting ? 'policy-finish is-waiting' : 'policy-finish'}>
+            {(isChallenge || task.isMet) && (
+              <Button
+                kind={isWaiting || task.isMet ? 'primary' : 'plain'}
+                icon={isWaiting ? 'play' : 'step'}
+                onClick={moveOn}
+              >
+                {isWaiting ? stageTexts.run : texts.skipToEnd}
+              </Button>
+            )}
+          </div>
+        )}
+      </div>
+    </section>
+  )
+}
+
+/** Lists the settings that the cluster has tried, with their results. */
+export function PastSettings({ game, mission }: { game: StudentSession; mission: Mission }) {
+  const data = game.student.chart.value
+  const { chart } = mission.view
+  return data === undefined || chart === undefined ? null : <HistoryTable panel={chart.historyPanel(data)} />
+}
+
+interface MissionMetricsProps {
+  mission: Mission
+  values: MetricsUpdate['recent'] | null
+  before?: MetricsUpdate['recent'] | null
+  isFinal?: boolean
+  /** The violations of safety so far, for the first row. */
+  violations?: number | undefined
+  /** The metrics to list. Default: all. */
+  ids?: readonly string[] | undefined
+}
+
+/**
+ * Table of the cluster's metrics with their objectives. `before` has the values from when a parameter was last changed.
+ * `isFinal` means that the values cover the whole round, so missing ones will never arrive.
+ */
+export function MissionMetrics({
+  mission,
+  values,
+  before = null,
+  isFinal = false,
+  violations,
+  ids,
+}: MissionMetricsProps) {
+  const emptyText = isFinal ? texts.noneAtAll : texts.none
+  const metrics = Object.entries(mission.scoring.metrics).filter(([id]) => ids?.includes(id) ?? true)
+  return (
+    <table class="policy-metrics" aria-label={texts.clusterMetrics}>
+      <tbody>
+        {violations !== undefined && (
+          <tr>
+            <th scope="row">{stageTexts.violations}</th>
+            <td class="metric-now">{violations}</td>
+            <td class={violations > 0 ? 'is-missed' : undefined}>
+              <span class="metric-objective">
+                <ObjectiveVerdict objective={{ atMost: 0 }} value={violations} /> {stageTexts.noneAllowed}
+              </span>
+            </td>
+          </tr>
+        )}
+        {metrics.map(([id, metric]) => {
+          const value = values?.[id] ?? null
+          const previous = before?.[id] ?? null
+          const met = meetsObjective(metric, value)
+          return (
+            <tr key={id}>
+              <th scope="row">{metric.title}</th>
+              <td class={value === null ? undefined : 'metric-now'}>
+                {formatMetric({ unit: metric.unit, value }, emptyText)}
+              </td>
+              <td class={met === false ? 'is-missed' : undefined}>
+                {metric.objective !== null && (
+                  <span class="metric-objective">
+                    <ObjectiveVerdict objective={metric.objective} value={value} /> {formatObjective(metric)}
+                  </span>
+                )}
+                {previous !== null && (
+                  <span>{texts.was({ value: formatMetric({ unit: metric.unit, value: previous }, emptyText) })}</span>
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

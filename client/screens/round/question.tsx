@@ -1,0 +1,139 @@
+import { useState } from 'preact/hooks'
+import type { QuestionView } from '#shared/wire/question.ts'
+import { SegmentedControl } from '../../components/controls.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { texts } from '#text/play'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { shortcutOf } from '../../model/read-key.ts'
+import { optionOfKey, voteKeysOf } from '../../model/vote-keys.ts'
+
+/** The three selectable confidence levels, in percent. */
+export const confidences = [50, 75, 95] as const
+export type Confidence = (typeof confidences)[number]
+
+interface ConfidencePickerProps {
+  /** Null until the student chooses. */
+  value: Confidence | null
+  onChange: (next: Confidence) => void
+}
+
+function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
+  return (
+    <div class="question-sure">
+      <span>{texts.howSure}</span>
+      <SegmentedControl
+        label={texts.howSure}
+        value={value}
+        onChange={onChange}
+        options={confidences.map(confidence => ({ value: confidence, label: texts.confidence[confidence] }))}
+      />
+    </div>
+  )
+}
+
+interface OptionButtonsProps {
+  options: readonly string[]
+  /** Index of the selected option, or -1. */
+  chosen: number
+  onChoose: (index: number) => void
+}
+
+/** A question's options, as buttons with keyboard shortcuts. */
+export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
+  const keys = voteKeysOf(options)
+  return (
+    <div class="question-options">
+      {options.map((option, index) => (
+        <button
+          type="button"
+          key={index}
+          class={chosen === index ? 'key key-hot is-chosen' : 'key key-rest'}
+          aria-pressed={chosen === index}
+          aria-keyshortcuts={keys[index]}
+          onClick={() => onChoose(index)}
+        >
+          <span class="key-cap" aria-hidden="true">
+            {keys[index]}
+          </span>
+          <span class="key-words">
+            <b>{option}</b>
+            {chosen === index && <small>{texts.yourAnswer}</small>}
+          </span>
+        </button>
+      ))}
+    </div>
+  )
+}
+
+/** Votes for an option of the open question. Set by the mounted `QuestionSheet`. */
+let answerHandler: (option: number) => void = () => undefined
+export const answerQuestion = (option: number): void => answerHandler(option)
+
+/**
+ * Shows the instructor's question over the board, with its options and a confidence picker, and afterwards the class's
+ * votes.
+ */
+export function QuestionSheet({
+  game,
+  question = game.student.question.value,
+}: {
+  game: StudentSession
+  question?: QuestionView | null
+}) {
+  const [selection, setSelection] = useState<{ questionNumber: number; confidence: Confidence } | null>(null)
+  const [refusal, setRefusal] = useState<string | null>(null)
+  // Load the results chart while the class is voting.
+  const resultModule = useLoaded(
+    () => (question === null ? undefined : import('../../components/class/vote-result.tsx')),
+    [question?.n],
+  )
+  if (question === null) return null
+  const { ownAnswer, open, firstVote } = question
+  // A confidence that was chosen for an earlier question does not carry over.
+  const selectedConfidence = selection?.questionNumber === question.n ? selection.confidence : null
+  const answer = (option: number, confidence: Confidence | null): void => {
+    void game.answer(question.n, option, confidence).then(setRefusal)
+  }
+  answerHandler = option => answer(option, selectedConfidence)
+  return (
+    <section class="question" aria-label={texts.questionTitle}>
+      <p class="question-kicker" aria-live="polite">
+        {open && firstVote !== null ? <b>{texts.questionAgain}</b> : texts.questionTitle}
+      </p>
+      <h2>{question.text}</h2>
+      {question.tally !== null && resultModule !== null ? (
+        <resultModule.VoteResult question={question} />
+      ) : !open ? (
+        <p role="status">{texts.questionOver}</p>
+      ) : (
+        <>
+          <OptionButtons
+            options={question.options}
+            chosen={ownAnswer?.option ?? -1}
+            onChoose={index => answer(index, selectedConfidence)}
+          />
+          <ConfidencePicker
+            value={selectedConfidence}
+            onChange={next => {
+              setSelection({ questionNumber: question.n, confidence: next })
+              if (ownAnswer !== null) answer(ownAnswer.option, next)
+            }}
+          />
+          <p role="status">{refusal ?? (ownAnswer === null ? texts.questionOpen : texts.questionAnswered)}</p>
+        </>
+      )}
+    </section>
+  )
+}
+
+/** Shows a question outside a round, and handles its keyboard shortcuts itself. */
+export function QuestionWithKeys({ game, question }: { game: StudentSession; question: QuestionView | null }) {
+  useShortcutKeys(event => {
+    const option = question?.open === true ? optionOfKey(question.options, shortcutOf(event)) : -1
+    if (option < 0) return
+    event.preventDefault()
+    answerQuestion(option)
+  })
+  return <QuestionSheet game={game} question={question} />
+}

@@ -1,0 +1,369 @@
+// The student's screen during a round, in a class, in solo play and in a replay.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { formatClock } from '#shared/i18n/format.ts'
+import { missionForRole } from '#shared/describe/resolve-text.ts'
+import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
+import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { useTick } from '../../components/hooks/use-tick.ts'
+import { Icon } from '../../components/icon.tsx'
+import { LiveBoard } from '../../components/stage/live-board.tsx'
+import { describeShortfall, Stars } from '../../components/stars.tsx'
+import { elapsedMsAt } from '../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../link/room/connection.ts'
+import { missionName } from '../../localized/course.ts'
+import { nodeHasClients } from '../../model/cluster/has-clients.ts'
+import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
+import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
+import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
+import { createPressGuard } from '../../model/student/press-guard.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import type { SeatState } from '../../model/student/student-types.ts'
+import { playSound } from '../../sound/index.ts'
+import { texts } from '#text/play'
+import { useBet } from './bet.ts'
+import { BetOffer, BetResults } from './bet-notices.tsx'
+import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from './paused-overlay.tsx'
+import { ComplaintStrip } from './complaint.tsx'
+import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
+import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
+import type { DrawerSpec } from './drawers.tsx'
+import { GlossaryTooltip } from './glossary-text.tsx'
+import { PlayMenu } from './menu.tsx'
+import type { MenuItem } from './menu.tsx'
+import { Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
+import { PlayLayout } from './play-layout.tsx'
+import { PastSettings, PolicyCard } from './policy.tsx'
+import { answerQuestion, QuestionSheet } from './question.tsx'
+import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
+import { SituationCard } from './situation-card.tsx'
+import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
+import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
+import { optionOfKey } from '../../model/vote-keys.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+const REFRESH_MS = 200
+/** A situation plays one warning sound when it has less time left than this. */
+const DEADLINE_WARNING_MS = 5_000
+const RULES_DRAWER = 'rules'
+
+/** What a student can do only in a round that runs in their own browser. */
+export interface SoloControls {
+  pause(isPaused: boolean): void
+  /** Advances the round until `isDue` holds for the node's state or, if it has crashed, until it restarts. */
+  skipUntil(isDue: (self: Self) => boolean): void
+  /** Simulates the rest of the round at once. */
+  runToEnd(this: void): void
+  /** The menu item that ends the round. */
+  end: MenuItem
+  /** The bots' logs, if the student is looking for a misconception. `latest` is shown while there is no decision. */
+  botLogs?: { title: string; content: ComponentChildren; latest: string | undefined } | undefined
+}
+
+interface RoundProps {
+  game: StudentSession
+  lobby: LobbyView
+  seat: SeatState
+  solo?: SoloControls
+  /** Disables sound and input, for replays. */
+  isReadOnly?: boolean
+}
+
+/** Plays sounds for a new situation, an answered client, an approaching deadline and an instructor's question. */
+function useRoundSounds(
+  { student }: StudentSession,
+  { self, level }: SeatState,
+  card: DecisionCardView,
+  isEnabled: boolean,
+) {
+  const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
+  const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
+  const { served, declined } = student.tally.value
+  const current = {
+    keys: situations.map(({ key }) => key),
+    urgentKeys: situations.filter(isUrgent).map(({ key }) => key),
+    answeredCount: served + declined,
+    question: student.question.value?.n,
+  }
+  const last = useRef(current)
+  useEffect(() => {
+    const previous = last.current
+    last.current = current
+    if (!isEnabled) return
+    if (current.question !== undefined && current.question !== previous.question) playSound('freeze')
+    if (student.isPaused.value || level === 'L3') return
+    if (current.keys.some(key => !previous.keys.includes(key))) playSound('tick')
+    if (current.answeredCount > previous.answeredCount) playSound('tock')
+    if (current.urgentKeys.some(key => !previous.urgentKeys.includes(key))) playSound('knock')
+  })
+}
+
+/** Tracks the open drawer. A solo round is paused while one is open, and afterwards runs only if it did before. */
+function useDrawer(isPaused: boolean, solo: SoloControls | undefined) {
+  const [openId, setOpenId] = useState<string | null>(null)
+  const shouldResume = useRef(false)
+  const open = (id: string | null): void => {
+    if (openId === null && id !== null) {
+      shouldResume.current = !isPaused
+      solo?.pause(true)
+    }
+    if (openId !== null && id === null && shouldResume.current) solo?.pause(false)
+    setOpenId(id)
+  }
+  return { openId, close: () => open(null), toggle: (id: string) => open(id === openId ? null : id) }
+}
+
+function listDrawers(game: StudentSession, seat: SeatState, solo: SoloControls | undefined): DrawerSpec[] {
+  const { level, self } = seat
+  const mission = missionForRole(seat.mission, self.role)
+  const drawers: DrawerSpec[] = [
+    level === 'L3' && mission.view.chart !== undefined
+      ? { id: 'history', icon: 'clock', title: texts.history, content: <PastSettings game={game} mission={mission} /> }
+      : { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
+    {
+      id: RULES_DRAWER,
+      icon: 'book',
+      title: texts.rules,
+      content: <RuleGuide mission={mission} level={level} stage={seat.stage} />,
+    },
+  ]
+  return solo?.botLogs === undefined ? drawers : [{ id: 'bot-logs', icon: 'bot', ...solo.botLogs }, ...drawers]
+}
+
+/** Returns the names of the students in the cluster, by node. */
+const playerNames = ({ seating, isSolo }: StudentSession): BoardContext['names'] =>
+  Object.fromEntries(
+    (seating.value?.seats ?? []).flatMap(({ node, name }) => (isSolo || name === '' ? [] : [[node, name]])),
+  )
+
+/** What the other panels see while the card has failed. It is not quiet, so nothing offers to skip ahead. */
+const FAILED_CARD: DecisionCardView = {
+  situation: null,
+  boardSituation: null,
+  prompt: null,
+  options: [],
+  form: null,
+  isRuleFolded: false,
+  feedback: null,
+  queue: [],
+  isQuiet: false,
+}
+
+/** Updates the card, which several panels need. This runs the mission's code outside their error boundaries. */
+function tryUpdateCard(
+  cards: DecisionCardController,
+  seat: SeatState,
+  isCrashed: boolean,
+): { card: DecisionCardView; failure?: { error: unknown } } {
+  try {
+    return { card: cards.update(seat, isCrashed) }
+  } catch (error) {
+    return { card: FAILED_CARD, failure: { error } }
+  }
+}
+
+/** Passes an error to the enclosing boundary. */
+function Rethrow({ error }: { error: unknown }): never {
+  throw error
+}
+
+/** Shows a round as one node sees it: the mission's board, and one decision at a time on the card below. */
+export function RoundScreen(props: RoundProps) {
+  // The key discards the state of all components together with their round.
+  return <RoundPanels key={props.game.student.round.value} {...props} />
+}
+
+function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
+  useTick(REFRESH_MS)
+  const { student, cards } = game
+  const seat = { ...lastStep, self: { ...lastStep.self, clockMs: student.clockMs() } }
+  const { mission, level, self } = seat
+  const isCrashed = student.crash.value !== null
+  const { card, failure } = tryUpdateCard(cards, seat, isCrashed)
+  const drawer = useDrawer(lobby.paused, solo)
+  useRoundSounds(game, seat, card, !isReadOnly)
+  const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
+  const bet = useBet(game, lobby, seat, {
+    isEnabled: !isReadOnly && !isCrashed && failure === undefined && solo?.botLogs === undefined,
+    isWaiting,
+  })
+
+  const question = student.question.value
+  const isQuestionOpen = question?.open === true
+  // On a page that scrolls, the round starts with the board in view, and so does a question, which covers the board.
+  useEffect(() => {
+    if (!isReadOnly) scrollTo(0, 0)
+  }, [isQuestionOpen])
+  const questionGuard = useMemo(createPressGuard, [])
+  useLayoutEffect(() => questionGuard.show(String(isQuestionOpen && question.n), performance.now()))
+  useShortcutKeys(event => {
+    if (isReadOnly) return
+    const digit = digitOf(event)
+    if (readKey(event) === '?') drawer.toggle(RULES_DRAWER)
+    else if (readKey(event) === 'Escape') (drawer.openId === null ? cards.cancel : drawer.close)()
+    else if (isQuestionOpen) {
+      const option = optionOfKey(question.options, shortcutOf(event))
+      if (option >= 0 && questionGuard.accepts('key', performance.now())) answerQuestion(option)
+    } else if ((digit !== null || shortcutOf(event) === WAIT_KEY) && game.isBotPlaying.value) game.resumeControl()
+    else if (shortcutOf(event) === SKIP_KEY && drawer.openId === null) skipAhead?.()
+  })
+
+  const names = playerNames(game)
+  const chart = level === 'L3' ? student.chart.value : undefined
+  const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
+    mission.play.board(self, {
+      size,
+      situation: card.boardSituation,
+      explored,
+      names,
+      chart,
+      isUnguided: !isGuided(seat.stage),
+    })
+
+  // The timer counts up in simulated time, as the debrief and the replay do. A retry stops it at the decision.
+  const isTimeStopped = lobby.speed === 0
+  const isChallenge = seat.stage === 'challenge'
+  const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
+  const hasKeys = !isReadOnly && !isQuestionOpen
+  const pausedForMs = student.pausedForMs() ?? 0
+  const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
+  const canSkip = solo !== undefined && card.isQuiet && !student.isPaused.value && (level !== 'L3' || isCrashed)
+  const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
+  const drawers = listDrawers(game, seat, solo)
+  const openDrawer = drawers.find(({ id }) => id === drawer.openId)
+  const result = student.result.value
+  const pauseItem: MenuItem | undefined = solo && {
+    icon: lobby.paused ? 'play' : 'pause',
+    label: lobby.paused ? texts.resume : texts.pause,
+    onPress: () => solo.pause(!lobby.paused),
+  }
+
+  function renderCard() {
+    if (failure !== undefined) return <Rethrow error={failure.error} />
+    if (isCrashed) return <RestartPredictionCard game={game} seat={lastStep} hasKeys={hasKeys} />
+    if (level === 'L3' && card.prompt === null)
+      return (
+        <PolicyCard
+          game={game}
+          seat={seat}
+          hasKeys={hasKeys}
+          isWaiting={isWaitingForSliders}
+          onStart={pauseItem?.onPress}
+          onFinish={solo?.runToEnd}
+        />
+      )
+    return (
+      <SituationCard game={game} seat={seat} card={card} hasKeys={hasKeys} bet={bet} idleNote={solo?.botLogs?.latest} />
+    )
+  }
+
+  return (
+    <PlayLayout
+      title={missionName(mission)}
+      goal={isChallenge ? mission.stages.challenge.title : mission.play.goal}
+      strip={
+        isChallenge && level !== 'L3' ? (
+          <ChallengeGoal mission={mission} outcome={student.standing.value?.challenge} isStrip />
+        ) : undefined
+      }
+      isFrozen={isFrozen}
+      isCardWide={level === 'L3'}
+      centre={
+        <span class="round-timer" role="timer">
+          {!isTimeStopped && formatClock(elapsedMsAt(lobby, game.now()), 'm:ss')}{' '}
+          <small>
+            {lobby.paused || isTimeStopped
+              ? texts.paused
+              : texts.ofLength({ time: formatClock(lobby.durationMs, 'm:ss') })}
+          </small>
+        </span>
+      }
+      tools={
+        <>
+          {result !== null && (
+            <span class="live-stars" title={describeShortfall(result)}>
+              <Stars stars={result.stars} />
+            </span>
+          )}
+          <ConnectionWarning game={game} />
+          {drawers.map(({ id, icon, title }) => (
+            <button
+              type="button"
+              class="play-tool"
+              aria-label={title}
+              aria-expanded={id === drawer.openId}
+              aria-keyshortcuts={id === RULES_DRAWER ? '?' : undefined}
+              onClick={() => drawer.toggle(id)}
+            >
+              <Icon name={icon} sizePx={20} />
+              <span class="play-tool-label">{title}</span>
+            </button>
+          ))}
+          {pauseItem !== undefined && (
+            <button type="button" class="play-tool play-pause" aria-label={pauseItem.label} onClick={pauseItem.onPress}>
+              <Icon name={pauseItem.icon} sizePx={20} />
+            </button>
+          )}
+          <PlayMenu theme={game.theme} items={solo && pauseItem ? [pauseItem, solo.end] : []} />
+        </>
+      }
+      board={
+        isCrashed ? (
+          <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} />
+        ) : (
+          <LiveBoard
+            draw={draw}
+            resetKey={card.situation?.key ?? ''}
+            packets={student.packets}
+            nowMs={student.displayTimeMs}
+            theme={game.theme.value}
+            isDisabled={isReadOnly}
+            onAction={cards.act}
+          />
+        )
+      }
+      overlay={
+        <>
+          <p class="sr-only">{texts.youAre({ node: self.id })}</p>
+          {isFrozen && question === null && (
+            <ErrorBoundary>
+              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />
+            </ErrorBoundary>
+          )}
+          <ErrorBoundary>
+            <ComplaintStrip seat={seat} complaints={student.tally.value.complaints} isReadOnly={isReadOnly} />
+          </ErrorBoundary>
+          <div class="play-notices">
+            <DisconnectedBanner game={game} />
+            <Announcement game={game} />
+            {lobby.paused && !isWaitingForSliders && question === null && openDrawer === undefined && (
+              <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
+            )}
+            {!isReadOnly && <StandInNotice game={game} />}
+            <BetResults mission={mission} results={student.bets.value} />
+            {isWaiting && bet !== null && <BetOffer bet={bet} hasKeys={hasKeys} />}
+          </div>
+          <Toast game={game} />
+          <QuestionSheet game={game} />
+          {openDrawer !== undefined && <Drawer key={openDrawer.id} drawer={openDrawer} onClose={drawer.close} />}
+          {!isReadOnly && <GlossaryTooltip />}
+        </>
+      }
+      left={<SituationQueue mission={mission} queue={card.queue} onNext={cards.showNext} onSkip={skipAhead} />}
+      card={renderCard()}
+      right={
+        nodeHasClients(mission, self.peers.length + 1, self.id, self.roles) && (
+          <ClientTallyView
+            tally={student.tally.value}
+            labels={mission.play.tallyLabels}
+            isAnimated={!isReadOnly && !student.isPaused.value}
+          />
+        )
+      }
+    />
+  )
+}

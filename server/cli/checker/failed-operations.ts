@@ -1,0 +1,108 @@
+import { capitalize } from '#shared/i18n/format.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
+import { sameJson } from '#shared/util/json.ts'
+import { decidePartition } from './linearizable/decide/index.ts'
+import { formatCallTime } from '#shared/consistency/linearizable/explain/format.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
+import { observedValue, writtenValue, relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import { describeWithClient } from './describe.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
+import type { Witness } from '#shared/consistency/verdict.ts'
+
+/**
+ * Limits on the search for failed operations that explain a witness: how many of the latest ones are considered, the
+ * search steps for testing one subset of them, and how many the explanation names.
+ */
+const CANDIDATES_MAX = 50
+const STEPS_PER_ATTEMPT = 10_000
+const LISTED_MAX = 3
+
+/** Anomaly names that the checks use for a read of a value that was never written. */
+const THIN_AIR_ANOMALIES: readonly string[] = ['thin-air', 'thin-air-read']
+
+/**
+ * Returns a minimal set of failed operations that would make the witness linearizable if they had taken effect. Returns
+ * an empty list if none is found.
+ */
+function findExplainingFailures(
+  witness: Witness,
+  completed: readonly Operation[],
+  history: History,
+): readonly Operation[] {
+  const { type, init } = history.model
+  const model = models[type]!.create(init)
+  // A long history has failed writes of every value. Only those around the conflicting responses are informative.
+  const since = completed.at(-2)?.call ?? -Infinity
+  const failed = history.operations.filter(({ status, ret }) => status === 'fail' && ret! > since)
+  const asIndeterminate = (op: Operation): Operation => {
+    const written = writtenValue(op)
+    // The witness of a thin-air read (a read of a value that was never written) omits the value that a compare-and-set
+    // would have had to find, so treat the compare-and-set as a plain write.
+    return op.f === 'cas' &&
+      THIN_AIR_ANOMALIES.includes(witness.anomaly) &&
+      written !== undefined &&
+      sameJson(written, observedValue(completed[0]!))
+      ? { ...toIndeterminate(op), f: 'write', arg: written }
+      : toIndeterminate(op)
+  }
+  const explains = (subset: readonly Operation[]): boolean =>
+    [...groupBy([...witness.operations, ...subset.map(asIndeterminate)], op => model.partition(op)).values()].every(
+      partitionOps =>
+        witness.from.some(
+          state =>
+            decidePartition(type, model, partitionOps, new StepMeter({ steps: STEPS_PER_ATTEMPT }), state).outcome ===
+            'fine',
+        ),
+    )
+
+  const helpful = relaxationRulesFor(type, model, realTimeOrder).dropUseless([
+    ...witness.operations,
+    ...failed.map(asIndeterminate),
+  ])
+  const ids = new Set(helpful.map(({ id }) => id))
+  const candidates = failed.filter(({ id }) => ids.has(id)).slice(-CANDIDATES_MAX)
+  if (candidates.length === 0 || !explains(candidates)) return []
+  return candidates.reduce((needed, op) => {
+    const fewer = needed.filter(other => other !== op)
+    return explains(fewer) ? fewer : needed
+  }, candidates)
+}
+
+/**
+ * Extends a witness of any check with the failed operations that would explain it, and names them in its sentence.
+ * Returns the witness unchanged if there are none.
+ *
+ * The checks ignore failed operations, but a store that reports failure and still applies the write is a common fault:
+ * Adya's aborted read, G1a ("Weak consistency", 1999). The added operations keep their status, so the witness still
+ * violates the check.
+ */
+export function withFailedOperations(witness: Witness, history: History): Witness {
+  const completed = witness.operations.filter(({ status }) => status === 'ok')
+  const failed = findExplainingFailures(witness, completed, history)
+  if (failed.length === 0) return witness
+  const operations = [...witness.operations, ...failed].sort((a, b) => a.call - b.call)
+  const failuresText = [
+    ...failed
+      .slice(0, LISTED_MAX)
+      .map(op => `${describeWithClient(op)}${formatCallTime(op)}, and was told that it failed`),
+    ...(failed.length > LISTED_MAX ? [`and ${failed.length - LISTED_MAX} more`] : []),
+  ].join('; ')
+  if (!THIN_AIR_ANOMALIES.includes(witness.anomaly))
+    return {
+      ...witness,
+      operations,
+      sentence: `${witness.sentence} A failed operation would explain it: ${failuresText}.`,
+    }
+  const read = completed[0]!
+  return {
+    ...witness,
+    operations,
+    anomaly: 'aborted-read',
+    sentence: capitalize(
+      `${describeWithClient(read)}${formatCallTime(read)}, but only a failed operation can explain that: ${failuresText}.`,
+    ),
+  }
+}

@@ -1,0 +1,279 @@
+// Runs a fork: a run that shares a recording's history up to some time and then continues with changes. The later
+// recorded inputs are submitted again where they still apply. A student's decisions are all retained for as long as the
+// student's node sees the same facts as in the original. Once it diverges, a bot with the correct rules takes over the
+// seat, but the student's later decisions are still applied if their message or request exists and the simulation
+// allows them.
+
+import { faults } from '../../faults/index.ts'
+import { inputsOf } from '../format.ts'
+import type { RecordingHeader, Recording } from '../format.ts'
+import { runToCompletion } from '../run-to-completion.ts'
+import type { Checkpoint, ReplayResult } from '../replay.ts'
+import { assert } from '../../sim/model/assert.ts'
+import type { Seed, SimMs } from '../../sim/model/types.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import type { Input } from '../../sim/model/inputs.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { cloneJson } from '../../util/json.ts'
+import { resumeSimulation } from '../../sim/simulation.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+import type { World } from '../../sim/model/world.ts'
+import type { ForkChange, ForkPlan, InputIndex } from './change.ts'
+import { DivergenceDetector } from './divergence.ts'
+
+/**
+ * The original run from which forks are made.
+ *
+ * - `facts`: the original history. If it is null, every student's node counts as diverged at the fork time.
+ * - `preparedWorld`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
+ */
+export interface ForkOrigin {
+  mission: Mission
+  header: RecordingHeader
+  inputs: readonly Input[]
+  checkpoint: Checkpoint
+  endMs: SimMs
+  facts: readonly Fact[] | null
+  preparedWorld?: World
+}
+
+/** The parts of a replayed round that a fork needs. If `facts` is null, every student's node counts as diverged. */
+export type PlayedRound = Pick<ReplayResult, 'recording' | 'checkpoints' | 'endMs'> & {
+  facts: ReplayResult['facts'] | null
+}
+
+/** Returns the origin for forks at `atMs`, with the latest checkpoint that precedes them. */
+export function forkOriginOf(
+  mission: Mission,
+  { recording, checkpoints, endMs, facts }: PlayedRound,
+  atMs: SimMs,
+): ForkOrigin {
+  const inputs = inputsOf(recording)
+  const from = countInputsBefore(inputs, atMs)
+  const checkpoint = checkpoints.findLast(candidate => candidate.atMs <= atMs && candidate.inputs <= from)
+  assert(checkpoint !== undefined, 'the replay has no checkpoint at 0')
+  return { mission, header: recording.header, inputs, checkpoint, endMs, facts }
+}
+
+export interface ForkResult {
+  /** All inputs of the fork, including the shared history. Together with the header they form a recording. */
+  inputs: Input[]
+}
+
+/** `forkSeed` is a new seed for all random choices after the fork time. `skipDigest` makes the run faster. */
+export interface ForkOptions {
+  sink?: (fact: Fact) => void
+  forkSeed?: Seed
+  skipDigest?: true
+}
+
+/** Returns a fork as a recording, which replays like any other. */
+export const forkToRecording = ({ header, endMs }: ForkOrigin, { inputs }: ForkResult): Recording => ({
+  header,
+  entries: [...inputs.map(input => ({ t: 'input' as const, input })), { t: 'watermark', toMs: endMs }],
+})
+
+const isAct = (input: Input): input is Extract<Input, { kind: 'act' }> => input.kind === 'act'
+/** Returns the ids of the message and the client request that a decision responds to. */
+const subjectIdsOf = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
+  [action.message, action.request].filter(id => id !== undefined)
+
+/**
+ * Runs a fork to its end incrementally: each `next()` advances by at most one simulated second and yields the time.
+ * Facts after the fork go to `options.sink`. Propagates `AssertionFailed` from the simulation.
+ */
+export function* runForkIncrementally(
+  origin: ForkOrigin,
+  plan: ForkPlan,
+  options: ForkOptions = {},
+): Generator<SimMs, ForkResult, void> {
+  const run = new ForkRun(origin, plan, options)
+  while (run.step()) yield run.nowMs
+  return run.result
+}
+
+/** Runs `runForkIncrementally` to completion. */
+export function runFork(...args: Parameters<typeof runForkIncrementally>): ForkResult {
+  return runToCompletion(runForkIncrementally(...args))
+}
+
+const SLICE_MS = 1_000
+
+/** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
+const countInputsBefore = (inputs: readonly Input[], atMs: SimMs): number =>
+  inputs.findLastIndex(input => input.atMs < atMs) + 1
+
+/** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
+function simAt({ mission, inputs, checkpoint }: ForkOrigin, until: InputIndex, atMs: SimMs): Simulation {
+  const sim = resumeSimulation({ mission, faults }, JSON.parse(checkpoint.world) as World)
+  for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
+  sim.runUntil(Math.max(atMs, sim.world.nowMs))
+  return sim
+}
+
+/** Returns the world at the fork time, after the shared history and before any re-evaluated input. */
+function worldAt(origin: ForkOrigin, atMs: SimMs): World {
+  if (origin.preparedWorld === undefined) return simAt(origin, countInputsBefore(origin.inputs, atMs), atMs).world
+  assert(origin.preparedWorld.nowMs === atMs, 'the world must be at the time of the fork')
+  return cloneJson(origin.preparedWorld)
+}
+
+/** Returns the origin with the world at `atMs` precomputed, so that many forks can start there cheaply. */
+export function prepareOrigin(origin: ForkOrigin, atMs: SimMs): ForkOrigin {
+  return { ...origin, preparedWorld: worldAt(origin, atMs) }
+}
+
+class ForkRun {
+  readonly result: ForkResult
+  readonly #sim: Simulation
+  readonly #endMs: SimMs
+  readonly #pending: Input[]
+  readonly #recorded: readonly Input[]
+  /**
+   * `#replaced` holds the seats that a change gave to a bot, `#diverged` the seats whose history no longer matches the
+   * original, and `#detectors` the students' seats that still match it.
+   */
+  readonly #replaced = new Set<number>()
+  readonly #diverged = new Set<number>()
+  readonly #detectors = new Map<number, DivergenceDetector>()
+  readonly #delegated: ReadonlySet<InputIndex>
+
+  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan, { sink, forkSeed, skipDigest }: ForkOptions) {
+    const { mission, inputs, endMs, facts } = origin
+    const from = countInputsBefore(inputs, atMs)
+    this.#recorded = inputs
+    this.#endMs = endMs
+    this.result = { inputs: inputs.slice(0, from) }
+    this.#delegated = new Set(changes.flatMap(change => (change.kind === 'delegate' ? change.input : [])))
+    const sim = (this.#sim = resumeSimulation(
+      {
+        mission,
+        faults,
+        ...(skipDigest === undefined ? {} : { skipDigest }),
+        sink: fact => {
+          sink?.(fact)
+          const seat = fact.node === null ? -1 : sim.ids.indexOf(fact.node)
+          this.#detectors.get(seat)?.observe(fact)
+        },
+      },
+      worldAt(origin, atMs),
+    ))
+    this.#pending = pendingInputsOf(inputs, from, changes)
+    this.#begin(changes, atMs, facts, forkSeed)
+  }
+
+  get nowMs(): SimMs {
+    return this.#sim.world.nowMs
+  }
+
+  /** Submits the inputs for the changes at the fork time, and starts watching the students' seats for divergence. */
+  #begin(changes: readonly ForkChange[], atMs: SimMs, facts: readonly Fact[] | null, forkSeed: Seed | undefined): void {
+    const { world, ids } = this.#sim
+    if (forkSeed !== undefined) this.#submit({ kind: 'luck', atMs, seed: forkSeed })
+    for (const change of changes) {
+      if (change.kind === 'drop-fault') {
+        const fault = this.#recorded[change.input]
+        if (fault?.kind === 'fault' && world.faults.some(({ id }) => id === fault.id))
+          this.#submit({ kind: 'heal', atMs, id: fault.id })
+      }
+      if (change.kind === 'play') {
+        this.#replaced.add(change.seat)
+        this.#submit({ kind: 'seat', atMs, seat: change.seat, playedBy: 'bot', belief: change.misconception })
+      }
+    }
+    const students = new Set(
+      this.#pending.flatMap(input => (input.kind === 'seat' && input.playedBy === 'student' ? [input.seat] : [])),
+    )
+    for (const [seat, node] of world.nodes.entries()) {
+      if (this.#replaced.has(seat) || (node.playedBy !== 'student' && !students.has(seat))) continue
+      if (facts === null) this.#takeOver(seat)
+      else this.#detectors.set(seat, new DivergenceDetector(facts, ids[seat] ?? '', world.factCount))
+    }
+  }
+
+  /** Advances to the next input or slice boundary. Returns false once the run has ended. */
+  step(): boolean {
+    const { world } = this.#sim
+    if (world.ended || (this.#pending.length === 0 && world.nowMs >= this.#endMs)) return false
+    const next = this.#pending[0]
+    const untilMs = Math.min(next?.atMs ?? this.#endMs, world.nowMs - (world.nowMs % SLICE_MS) + SLICE_MS)
+    this.#run(untilMs)
+    // Inputs with the same time are submitted consecutively, in their original order.
+    if (next !== undefined && next.atMs <= world.nowMs) {
+      this.#pending.shift()
+      this.#applyPending(next)
+    }
+    return true
+  }
+
+  /** Advances to `untilMs`. While any seat is watched, it checks for divergence after each event. */
+  #run(untilMs: SimMs): void {
+    const { world } = this.#sim
+    while (this.#detectors.size > 0 && !world.ended) {
+      const nextMs = this.#sim.nextAtMs() ?? Infinity
+      if (nextMs > untilMs) break
+      this.#sim.runUntil(nextMs)
+      this.#checkDivergence()
+    }
+    this.#sim.runUntil(Math.max(untilMs, world.nowMs))
+    this.#checkDivergence()
+  }
+
+  #checkDivergence(): void {
+    for (const [seat, detector] of this.#detectors) {
+      if (!detector.hasDiverged(this.nowMs)) continue
+      this.#detectors.delete(seat)
+      this.#takeOver(seat)
+    }
+  }
+
+  /** Gives a seat to a correct bot, which leaves alone the messages and requests that the student handles later. */
+  #takeOver(seat: number): void {
+    this.#diverged.add(seat)
+    const reservedIds = this.#recorded.flatMap((input, index) =>
+      isAct(input) && input.seat === seat && input.atMs >= this.nowMs && !this.#delegated.has(index)
+        ? subjectIdsOf(input)
+        : [],
+    )
+    this.#submit({ kind: 'seat', atMs: this.nowMs, seat, playedBy: 'bot', leaves: [...new Set(reservedIds)] })
+  }
+
+  #applyPending(input: Input): void {
+    switch (input.kind) {
+      case 'act': {
+        if (this.#replaced.has(input.seat)) return
+        const isRefused = this.#diverged.has(input.seat) && this.#sim.refusalOf(input.seat, input.action) !== null
+        return isRefused ? undefined : this.#submit(input)
+      }
+      // Ignore seat changes once a bot has taken over: a returning student would find a different history.
+      case 'seat':
+        return this.#replaced.has(input.seat) || this.#diverged.has(input.seat) ? undefined : this.#submit(input)
+      case 'fault':
+        return this.#sim.world.faults.some(({ id }) => id === input.id) ? undefined : this.#submit(input)
+      default:
+        return this.#submit(input)
+    }
+  }
+
+  #submit(input: Input): void {
+    this.result.inputs.push(input)
+    this.#sim.submit(input)
+  }
+}
+
+/** Returns the inputs after the fork in time order: the recorded ones with the changes applied, and the new faults. */
+function pendingInputsOf(recorded: readonly Input[], from: InputIndex, changes: readonly ForkChange[]): Input[] {
+  const droppedIndexes = new Set(changes.flatMap(change => ('input' in change ? change.input : [])))
+  const droppedFaultIds = new Set(
+    [...droppedIndexes].flatMap(index => {
+      const input = recorded[index]
+      return input?.kind === 'fault' ? [input.id] : []
+    }),
+  )
+  const retained = recorded.filter(
+    (input, index) =>
+      index >= from && !droppedIndexes.has(index) && !(input.kind === 'heal' && droppedFaultIds.has(input.id)),
+  )
+  const added = changes.flatMap(change => (change.kind === 'add-fault' ? change.fault : []))
+  return [...added, ...retained].toSorted((a, b) => a.atMs - b.atMs)
+}

@@ -1,0 +1,62 @@
+// Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults
+// are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
+// to the other design.
+
+import { isServed } from '../../analysis/served.ts'
+import { inputsOf } from '../../recording/format.ts'
+import type { Recording } from '../../recording/format.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import type { ReplyCounts } from '../../sim/model/view/counterfactual.ts'
+import type { Input } from '../../sim/model/inputs.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import type { FactNo, RequestId, Settings } from '../../sim/model/types.ts'
+import { replayWithObservers } from './observed-replay.ts'
+
+const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
+
+function* countServed(
+  mission: Mission,
+  recording: Recording,
+  settings: Settings,
+  inputs: readonly Input[],
+): Generator<void, ReplyCounts, void> {
+  const served = new Map<FactNo, RequestId>()
+  const wrong = new Set<RequestId>()
+  const onFact = (fact: Fact): void => {
+    if (fact.kind === 'replied' && isServed(mission, fact)) served.set(fact.n, fact.request)
+    if (fact.kind === 'complained' && fact.wasServed) wrong.add(fact.request)
+    if (fact.kind !== 'violated' || fact.severity !== 'severe') return
+    // Of the replies that a violation cites, the latest is the wrong one.
+    const cited = [...fact.before, ...fact.because].filter(n => served.has(n))
+    const request = served.get(Math.max(...cited))
+    if (request !== undefined) wrong.add(request)
+  }
+  yield* replayWithObservers(mission, recording, [{ onFact }], { settings, inputs })
+  return { right: served.size - wrong.size, wrong: wrong.size }
+}
+
+const sum = (a: ReplyCounts, b: ReplyCounts): ReplyCounts => ({ right: a.right + b.right, wrong: a.wrong + b.wrong })
+
+/**
+ * Totals the right and wrong answers in the given rounds and in their forks into the `alternative` design. Yields
+ * often.
+ */
+export function* compareDesignsInSteps(
+  mission: Mission,
+  alternative: Mission,
+  recordings: readonly Recording[],
+): Generator<void, { round: ReplyCounts; fork: ReplyCounts }, void> {
+  let round: ReplyCounts = { right: 0, wrong: 0 }
+  let fork = round
+  for (const recording of recordings) {
+    const { settings } = recording.header
+    const inputs = inputsOf(recording)
+    const allBotsRoundSettings: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
+    round = sum(round, yield* countServed(mission, recording, settings, inputs))
+    fork = sum(
+      fork,
+      yield* countServed(alternative, recording, allBotsRoundSettings, inputs.filter(isEnvironmentInput)),
+    )
+  }
+  return { round, fork }
+}

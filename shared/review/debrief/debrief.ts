@@ -1,0 +1,210 @@
+// Computes a student's debrief from the recording, in the browser. A first replay evaluates the whole round, unless the
+// round ran in this page and was evaluated as it went. A second rebuilds the states in which the student made the
+// decisions that are worth a review. The debrief can be shown as soon as the first of those is certain.
+
+import { countMoves } from '../../analysis/decisions/decision-quality.ts'
+import type { NodeDecision } from '../../analysis/decisions/decision.ts'
+import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
+import { subtractSums } from '../../analysis/recent-metrics.ts'
+import { isUnsafe } from '../../analysis/root-cause.ts'
+import type { RoundTrace } from '../../analysis/round-trace.ts'
+import { scoredMetricsOf, watchResult } from '../../analysis/stars.ts'
+import { inputsOf, recordingEndMs } from '../../recording/format.ts'
+import type { Recording } from '../../recording/format.ts'
+import { fail } from '../../sim/model/assert.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import type { MetricTotals } from '../../sim/model/metric.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import type { MoveCounts, RootCause, RoundResult, StudentScore } from '../../sim/model/results.ts'
+import type { Json, Level, NodeId, RoundStart, Self, SimMs } from '../../sim/model/types.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+import { replayWithObservers } from './observed-replay.ts'
+import type { ReplayObserver } from './observed-replay.ts'
+import { watchReviews, watchSeatHistory } from './reviews.ts'
+import type { Review } from './reviews.ts'
+import { watchBets } from './settled-bets.ts'
+import type { SettledBet } from './settled-bets.ts'
+
+/** The mission's metrics at the end of a round. */
+interface FinalMetrics {
+  /** By id. They cover the time since `sinceMs`, if the metric can be computed for a part of a round. */
+  values: { readonly [id: string]: number | null }
+  /** The ids of those that decide the third star. They always cover the whole round. */
+  scoredIds: readonly string[]
+  /** When the student last changed a setting at help level L3, or else null. */
+  sinceMs: SimMs | null
+  /** The data of the mission's chart, at help level L3. */
+  chart: Json | undefined
+}
+
+/** One student's debrief. Its text is in the language of the mission that produced it. */
+export interface Debrief {
+  node: NodeId
+  level: Level
+  /** The cluster's result. */
+  result: RoundResult
+  /** The student's own moves. */
+  moves: MoveCounts
+  /** Every press and every late card of the student, in order. */
+  decisions: readonly NodeDecision[]
+  /** The student's own result. Null if only a bot played the seat. */
+  score: StudentScore | null
+  /** The root causes of the cluster's violations, in the order of `compareCauses`. */
+  causes: readonly RootCause[]
+  /** The first cause that cost a star, unless it is a decision of this student. */
+  causeByOthers: RootCause | null
+  /** The student's mistakes, the most costly first. Without a mistake it is one good decision, if there was any. */
+  reviews: readonly Review[]
+  bets: readonly SettledBet[]
+  metrics: FinalMetrics
+  /** The node's state at the end of the round. Null if it was down, because a crashed node has no memory. */
+  finalSelf: Self | null
+  /** All facts of the round if the mission has secret roles to reveal, and otherwise none. */
+  unmaskingFacts: readonly Fact[]
+}
+
+/** Measures the student's last settings, because an average over the round would include all their experiments. */
+function watchFinalMetrics(
+  mission: Mission,
+  round: RoundStart,
+  node: NodeId,
+): { onFact(fact: Fact): void; result(endMs: SimMs): FinalMetrics } {
+  const folds = createMetricFolds(mission, round)
+  const scoredIds = scoredMetricsOf(mission, round)
+  const hasSettings = round.settings.level === 'L3'
+  const chart = hasSettings ? mission.view.chart : undefined
+  const chartState = chart?.init() ?? {}
+  let lastChange: { atMs: SimMs; totals: (MetricTotals | undefined)[] } | null = null
+  return {
+    onFact(fact) {
+      foldMissionMetrics(folds, fact)
+      chart?.fold(chartState, fact)
+      if (hasSettings && fact.kind === 'acted' && fact.node === node && fact.rule === null)
+        lastChange = { atMs: fact.atMs, totals: folds.map(({ metric, state }) => metric.totals?.at(state, fact.atMs)) }
+    },
+    result(endMs) {
+      const values = metricValues(folds, endMs)
+      for (const [index, { id, metric, state }] of folds.entries())
+        if (lastChange !== null && metric.totals !== undefined && !scoredIds.includes(id))
+          values[id] = metric.totals.value(subtractSums(metric.totals.at(state, endMs), lastChange.totals[index]))
+      return { values, scoredIds, sinceMs: lastChange?.atMs ?? null, chart: chart?.data(chartState) }
+    },
+  }
+}
+
+/** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
+export function watchRound(mission: Mission, round: RoundStart, node: NodeId, getSim: () => Simulation) {
+  const results = watchResult(mission, round, getSim)
+  const history = watchSeatHistory(mission, node)
+  const metrics = watchFinalMetrics(mission, round, node)
+  const unmaskingFacts: Fact[] = []
+  return {
+    unmaskingFacts,
+    results,
+    history,
+    metrics,
+    getSim,
+    onFact(fact: Fact): void {
+      results.onFact(fact)
+      history.onFact(fact)
+      metrics.onFact(fact)
+      if (mission.play.unmask !== undefined) unmaskingFacts.push(fact)
+    },
+  }
+}
+export type RoundEvaluation = ReturnType<typeof watchRound>
+
+function* evaluateInSteps(
+  mission: Mission,
+  recording: Recording,
+  node: NodeId,
+  bets: ReplayObserver,
+): Generator<void, RoundEvaluation, void> {
+  let replayed: Simulation | null = null
+  const evaluation = watchRound(mission, recording.header, node, () => replayed ?? fail('the replay has not started'))
+  const observer: ReplayObserver = {
+    onFact(fact, sim) {
+      replayed = sim
+      evaluation.onFact(fact)
+    },
+  }
+  yield* replayWithObservers(mission, recording, [observer, bets])
+  return evaluation
+}
+
+/** As much of a debrief as its first screen needs. */
+interface DebriefOpening {
+  /** It has only the first review, and its bets may not be settled yet. */
+  debrief: Debrief
+  trace: RoundTrace
+  /** Computes the whole debrief. */
+  remainingSteps: Generator<void, Debrief, void>
+}
+
+/**
+ * Builds the opening of a seat's debrief incrementally. The recording must be from this version. Passing the
+ * `liveEvaluation` of a round that ran in this page saves the first replay.
+ */
+export function* openDebriefInSteps(
+  mission: Mission,
+  recording: Recording,
+  seat: number,
+  liveEvaluation?: RoundEvaluation,
+): Generator<void, DebriefOpening, void> {
+  const { header } = recording
+  const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
+  const endMs = recordingEndMs(recording)
+  const bets = watchBets(mission, inputsOf(recording), seat)
+  const { results, history, metrics, getSim, unmaskingFacts } =
+    liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
+  const level = getSim().world.nodes[seat]?.level ?? header.settings.level
+  const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
+  const causes = results.causes()
+  const ownCauses = causes.filter(history.isOwnCause)
+  const firstUnsafe = causes.find(({ effect }) => isUnsafe(effect))
+  const brokenAssumption = mission.play.reviewsBrokenAssumptions
+    ? causes.find(({ decision }) => decision.kind === 'assumption')?.effect
+    : undefined
+  const excusedMistakes = results.quality.excusedMistakes()
+  const reviews = watchReviews(mission, {
+    seat,
+    level,
+    decisions,
+    excusedMistakes,
+    ownCauses,
+    brokenAssumption,
+    history,
+  })
+  const replay = replayWithObservers(mission, recording, [reviews, bets])
+  while (!reviews.isFirstFinal() && replay.next().done !== true) yield
+  const debrief: Debrief = {
+    node,
+    level,
+    result: results.result(),
+    moves: countMoves(decisions),
+    decisions,
+    score: results.studentScore(seat),
+    causes,
+    causeByOthers: firstUnsafe === undefined || ownCauses.includes(firstUnsafe) ? null : firstUnsafe,
+    reviews: reviews.result().slice(0, 1),
+    bets: bets.result(),
+    metrics: metrics.result(endMs),
+    finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
+    unmaskingFacts,
+  }
+  function* finish(): Generator<void, Debrief, void> {
+    while (!(reviews.isDone() && bets.isDone(endMs)) && replay.next().done !== true) yield
+    return { ...debrief, reviews: reviews.result(), bets: bets.result() }
+  }
+  return { debrief, trace: results.trace, remainingSteps: finish() }
+}
+
+/** Builds a seat's whole debrief incrementally. The recording must be from this version. */
+export function* buildDebriefInSteps(
+  mission: Mission,
+  recording: Recording,
+  seat: number,
+): Generator<void, Debrief, void> {
+  const { remainingSteps } = yield* openDebriefInSteps(mission, recording, seat)
+  return yield* remainingSteps
+}

@@ -1,0 +1,166 @@
+import { displayedRound } from '../../recording/format.ts'
+import { describeViolation } from '../../describe/facts.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../../analysis/mission-metrics.ts'
+import { summarizeQuality } from '../../analysis/decisions/decision-quality.ts'
+import type { NodeDecision } from '../../analysis/decisions/decision.ts'
+import { versionsOf } from '../../recording/replay.ts'
+import type { ReplayResult } from '../../recording/replay.ts'
+import { computeResultInSteps } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/stars.ts'
+import { isListed, watchCoverage } from '../../analysis/invariant-coverage.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { runToCompletion } from '../../recording/run-to-completion.ts'
+import { describeCause, sortByCause } from './causes.ts'
+import { watchLoad } from './load.ts'
+import { watchUptime } from './uptime.ts'
+import { REPORT_FORMAT } from './report.ts'
+import type { ReportedViolation, MissionMetric, Report, SeatReport, WrongAnswer } from './report.ts'
+import { watchRequests } from './requests.ts'
+import { watchSeats } from './seats.ts'
+import { watchSkew } from './skew.ts'
+import { invariantName } from '../../describe/invariant-name.ts'
+
+/** Number of facts processed between yields, so that the page stays responsive. */
+const FACTS_PER_SLICE = 2_000
+
+/** Returns the wrong answers among the decisions at a seat. `own` are the decisions of its last student. */
+const wrongAnswersOf = (
+  mission: Mission,
+  decisions: readonly NodeDecision[],
+  own: readonly NodeDecision[],
+): WrongAnswer[] =>
+  decisions.flatMap(decision => {
+    const { fact, atMs, node, kind, mistake, isCounted } = decision
+    if (!isCounted || mistake === null) return []
+    const { sentence } = mission.view.describeMistake(node, mistake)
+    const isByEarlierStudent = !own.includes(decision)
+    return [{ fact, atMs, code: mistake.code, sentence, wasWithdrawn: kind === 'warned', isByEarlierStudent }]
+  })
+
+/**
+ * Builds the report of a replayed round incrementally. A replay from cached facts (`fromCache`) has no result,
+ * causes or moves, because judging a move needs the node's state.
+ * Passing the round's `evaluation` saves a replay.
+ */
+export function* buildReportInSteps(
+  replayed: ReplayResult,
+  mission: Mission,
+  evaluation: ResultWatcher | null = null,
+): Generator<void, Report, void> {
+  const { recording, facts, endMs, fromCache } = replayed
+  const { header } = recording
+  const { nodes, settings } = header
+  const requests = watchRequests(nodes, mission)
+  const loadWatcher = watchLoad(nodes, mission)
+  const uptime = watchUptime(nodes, mission)
+  const skew = watchSkew(nodes, settings.clockOffsetsMs)
+  const seats = watchSeats(recording, facts)
+  const coverage = watchCoverage(mission, recording.header)
+  const folds = createMetricFolds(mission, recording.header)
+  for (const [at, fact] of facts.entries()) {
+    for (const watch of [requests, loadWatcher, uptime, skew, seats]) watch.onFact(fact)
+    coverage.onFact(fact)
+    foldMissionMetrics(folds, fact)
+    if (at % FACTS_PER_SLICE === 0) yield
+  }
+  // A round of another version may replay exactly, and yet have been played under another rule for stars.
+  const watcher =
+    fromCache || replayed.version === 'other'
+      ? null
+      : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
+  const quality = watcher?.quality.result() ?? []
+  const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission))
+  const requestMetrics = requests.result(endMs)
+  const loadMetrics = loadWatcher.result(endMs)
+  const uptimeMetrics = uptime.result(endMs)
+  const clocks = skew.result(endMs)
+  const activity = seats.result(endMs)
+  const missionMetrics = folds.map(({ id, metric, state }): MissionMetric => {
+    const value = metric.value(state, endMs)
+    return {
+      id,
+      title: metric.title,
+      unit: metric.unit,
+      value,
+      objective: metric.objective,
+      met: meetsObjective(metric, value),
+    }
+  })
+  const leaderlessFold = folds.find(({ id }) => id === mission.faults.leaderTracker?.leaderlessMetric)
+  const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
+  return {
+    format: REPORT_FORMAT,
+    missionId: header.missionId,
+    ...(mission.play.resultLabels && { labels: mission.play.resultLabels.report }),
+    cluster: header.cluster,
+    round: displayedRound(header),
+    seed: header.seed,
+    nodes,
+    level: settings.level,
+    endMs,
+    closed: replayed.closed,
+    isVerified: replayed.digestOk && replayed.damage === null,
+    versions: versionsOf(mission, header),
+    factsOnly: fromCache,
+    damage: replayed.damage,
+    result: watcher?.result() ?? null,
+    causes,
+    metrics: {
+      clients:
+        settings.hasClients && mission.workload.clientCount(settings.nodes, settings.level) > 0
+          ? requestMetrics.cluster
+          : null,
+      ...loadMetrics.cluster,
+      ...uptimeMetrics.cluster,
+      ...(leaderlessMs === null
+        ? {}
+        : { leaderless: { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs } }),
+      skewMs: clocks.skewMs,
+    },
+    missionMetrics,
+    invariants: Object.entries(mission.scoring.invariants)
+      .filter(([id, invariant]) => isListed(invariant, coverage.outcomeOf(id, endMs)))
+      .map(([invariant, { name }]) => ({
+        invariant,
+        name,
+        ...coverage.outcomeOf(invariant, endMs),
+      })),
+    violations: sortByCause(replayed.violations, causes).map((violation): ReportedViolation => ({
+      fact: violation.n,
+      atMs: violation.atMs,
+      invariant: violation.invariant,
+      invariantName: invariantName(mission, violation.invariant),
+      severity: violation.severity,
+      witness: violation.because,
+      sentence: describeViolation(violation, mission),
+      prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
+    })),
+    seats: nodes.flatMap((node, seat): SeatReport[] => {
+      const seatActivity = activity[node]
+      const at = requestMetrics.byNode[node]
+      const load = loadMetrics.byNode[node]
+      const nodeUptime = uptimeMetrics.byNode[node]
+      const own = quality.find(candidate => candidate.seat === seat)
+      const decisions = watcher?.quality.decisions().filter(decision => decision.node === node) ?? []
+      return seatActivity === undefined || at === undefined || load === undefined || nodeUptime === undefined
+        ? []
+        : [
+            {
+              node,
+              seat,
+              ...seatActivity,
+              quality: own === undefined ? null : summarizeQuality(own),
+              wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
+              ...at,
+              ...nodeUptime,
+              ...load,
+              offsetMs: clocks.offsets[node] ?? 0,
+            },
+          ]
+    }),
+  }
+}
+
+/** Builds the report synchronously. */
+export const buildReport = (replayed: ReplayResult, mission: Mission): Report =>
+  runToCompletion(buildReportInSteps(replayed, mission))

@@ -1,0 +1,226 @@
+import { language } from '#language'
+import { texts as t } from '#text/report-metrics'
+import { ERROR_CAUSES } from '../../analysis/load.ts'
+import { sumMoves } from '../../analysis/decisions/decision-quality.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
+import type { Severity } from '../../sim/model/facts.ts'
+import { aggregateMetrics } from './class-metrics.ts'
+import type { Report, SeatReport } from './report.ts'
+import { formattersFor } from '../../i18n/formatters.ts'
+
+/**
+ * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
+ * `ms` value is an integer, and a `percent` value is from 0 to 100.
+ */
+export interface MetricRow {
+  key: string
+  label: string
+  value: number | null
+  unit: 'ms' | 'percent' | 'count'
+  /** Why there is no value. */
+  missingReason: string | null
+}
+export interface MetricGroup {
+  key: string
+  title: string
+  lines: readonly MetricRow[]
+}
+
+const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
+const MOVE_ROWS = [
+  ['rightMoves', 'right'],
+  ['wrongMoves', 'wrong'],
+  ['lateMoves', 'late'],
+] as const
+const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
+
+/** The results of several clusters, added up. Stars are not, because they are a rank. */
+export type TotalResult = Omit<RoundResult, 'stars' | 'shortfall'>
+
+/** Adds up the results of reports. Returns null if one of them has none. */
+export function totalResult(reports: readonly Report[]): TotalResult | null {
+  const results = reports.flatMap(({ result }) => result ?? [])
+  if (results.length < reports.length) return null
+  const sum = (select: (result: RoundResult) => number): number =>
+    results.reduce((total, result) => total + select(result), 0)
+  return {
+    availability: {
+      served: sum(({ availability }) => availability.served),
+      ended: sum(({ availability }) => availability.ended),
+    },
+    safety: {
+      causes: sum(({ safety }) => safety.causes),
+      violations: sum(({ safety }) => safety.violations),
+      isExercised: results.some(({ safety }) => safety.isExercised),
+      ...(results.some(({ safety }) => safety.isLucky) &&
+        sum(({ safety }) => safety.violations) === 0 && { isLucky: true }),
+    },
+    moves: sumMoves(results.map(({ moves }) => moves)),
+  }
+}
+
+/** Returns the number of violations that a node's decisions caused, or null if the causes are unknown. */
+export const countCausedViolations = ({ result, causes }: Report, { node }: SeatReport): number | null =>
+  result === null
+    ? null
+    : causes.filter(cause => cause.node === node).reduce((sum, { violations }) => sum + violations.length, 0)
+
+/** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
+export function metricGroups(reports: readonly Report[]): MetricGroup[] {
+  const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
+    aggregateMetrics(reports)
+  const total = totalResult(reports)
+  const { lines: names, why } = t
+  const labels = reports[0]?.labels
+  const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
+  const metricRow = (
+    key: keyof typeof t.lines,
+    value: number | null,
+    unit: MetricRow['unit'] = 'count',
+    reason: string = why.noClients,
+  ): MetricRow => ({
+    key,
+    label: labels?.[key] ?? names[key],
+    value,
+    unit,
+    missingReason: value === null ? reason : null,
+  })
+  const group = (key: keyof typeof t.groups, lines: readonly MetricRow[]): MetricGroup => ({
+    key,
+    title: labels?.[key] ?? t.groups[key],
+    lines,
+  })
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    replicationLag === null ? item : { ...item, label: t.counted({ label: item.label, unit: replicationLag.unit }) }
+  const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
+  const isOneCluster = reports.length === 1
+  return [
+    group('result', [
+      metricRow(
+        'stars',
+        isOneCluster ? (reports[0]?.result?.stars ?? null) : null,
+        'count',
+        isOneCluster ? why.factsOnly : why.perCluster,
+      ),
+      metricRow(
+        'availability',
+        clients === null || clients.ended === 0 ? null : (100 * clients.answered) / clients.ended,
+        'percent',
+        clients === null ? why.noClients : why.nobodyDone,
+      ),
+      metricRow('causes', total?.safety.causes ?? null, 'count', why.factsOnly),
+      metricRow('unsafe', total?.safety.violations ?? null, 'count', why.factsOnly),
+      ...MOVE_ROWS.map(([key, kind]) =>
+        hasStudents
+          ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly)
+          : metricRow(key, null, 'count', why.noStudents),
+      ),
+    ]),
+    group('clients', [
+      metricRow('asked', clients?.asked ?? null),
+      metricRow('ended', clients?.ended ?? null),
+      metricRow('answered', clients?.answered ?? null),
+      metricRow('open', clients?.open ?? null),
+      metricRow('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
+      metricRow('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
+      metricRow('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),
+      metricRow('p999', clients?.latencyMs['99.9'] ?? null, 'ms', noLatencyReason),
+    ]),
+    group(
+      'errors',
+      ERROR_CAUSES.map(cause => metricRow(cause, clients === null ? null : errors[cause])),
+    ),
+    group('nodes', [
+      metricRow('up', percentOf(upShare), 'percent'),
+      metricRow('running', percentOf(runningShare), 'percent'),
+      metricRow('leaderless', leaderless?.ms ?? null, 'ms', why.noLeaders),
+      metricRow('leaderlessShare', percentOf(leaderless?.share ?? null), 'percent', why.noLeaders),
+    ]),
+    group('load', [
+      metricRow('queueMax', queue.max),
+      metricRow('queueMean', queue.mean),
+      withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
+      withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+      metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
+      metricRow('skew', skewMs, 'ms'),
+    ]),
+    group(
+      'violations',
+      SEVERITIES.map(severity =>
+        metricRow(
+          severity,
+          reports.reduce(
+            (sum, { violations }) => sum + violations.filter(item => item.severity === severity).length,
+            0,
+          ),
+        ),
+      ),
+    ),
+  ]
+}
+
+/** Returns the numeric metrics of one seat of `report`. */
+export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
+  const { seats: names, why } = t
+  const { labels } = report
+  const { quality, replicationLag } = seat
+  const hasClients = report.metrics.clients !== null
+  const metricRow = (
+    key: keyof typeof t.seats,
+    value: number | null,
+    unit: MetricRow['unit'] = 'count',
+    reason: string = why.noClients,
+  ): MetricRow => ({
+    key,
+    label: labels?.[key] ?? names[key],
+    value,
+    unit,
+    missingReason: value === null ? reason : null,
+  })
+  const unit = report.metrics.replicationLag?.unit
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    unit === undefined ? item : { ...item, label: t.counted({ label: item.label, unit }) }
+  const noQualityReason = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
+  const ifHasClients = (value: number): number | null => (hasClients ? value : null)
+  const noLatencyReason = hasClients ? why.answeredNobody : why.noClients
+  return [
+    metricRow('decided', seat.manualActions),
+    metricRow('byRule', seat.ruleActions),
+    metricRow('refused', seat.refused),
+    ...MOVE_ROWS.map(([key, kind]) => metricRow(key, quality?.moves[kind] ?? null, 'count', noQualityReason)),
+    metricRow('received', seat.messages.received),
+    metricRow('handled', seat.messages.handled),
+    metricRow('requests', ifHasClients(seat.requests.received)),
+    metricRow('answered', ifHasClients(seat.requests.answered)),
+    metricRow('turnedAway', ifHasClients(seat.requests.refused)),
+    metricRow('sentOn', ifHasClients(seat.requests.sentOn)),
+    metricRow('expired', ifHasClients(seat.requests.expired)),
+    metricRow('unreachable', ifHasClients(seat.requests.unreachable)),
+    metricRow('p50', seat.latencyMs['50'], 'ms', noLatencyReason),
+    metricRow('p95', seat.latencyMs['95'], 'ms', noLatencyReason),
+    metricRow('p99', seat.latencyMs['99'], 'ms', noLatencyReason),
+    metricRow('up', percentOf(seat.upShare), 'percent'),
+    metricRow('running', percentOf(seat.runningShare), 'percent'),
+    metricRow('queueMax', seat.queue.max),
+    metricRow('queueMean', seat.queue.mean),
+    withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
+    withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+    metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
+    metricRow('offset', seat.offsetMs, 'ms'),
+    metricRow('caused', countCausedViolations(report, seat), 'count', why.factsOnly),
+    metricRow('violations', seat.violations.length),
+  ]
+}
+
+/**
+ * Formats a value, e.g. `587 ms`, `15.4 s`, `95.1%`, `2` or `0.28`. Never rounds up to 100%. Returns null for a missing
+ * value.
+ */
+export function formatMetricValue({ value, unit }: Pick<MetricRow, 'value' | 'unit'>): string | null {
+  if (value === null) return null
+  const { seconds, withDecimalMark } = formattersFor(language)
+  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : `${seconds(value, 'tenths')} s`
+  if (unit === 'percent')
+    return `${Number.isInteger(value) ? value : withDecimalMark(Math.min(value < 100 ? 99.9 : value, value).toFixed(1))}%`
+  return Number.isInteger(value) ? String(value) : withDecimalMark(value.toFixed(2))
+}

@@ -1,0 +1,280 @@
+// Turns the messages and requests that matter in a run into a sequence diagram. The states of the lanes come from
+// another replay, because facts do not hold them.
+
+import { texts as t } from '#text/story'
+import { actsOnNodes, blocksAnyLink } from '../../analysis/involvement.ts'
+import type { Involvement } from '../../analysis/involvement.ts'
+import { withoutAttempt } from '../../analysis/round-trace.ts'
+import type { RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
+import { groupBy } from '../../util/group-by.ts'
+import { replayWithObservers } from '../debrief/observed-replay.ts'
+import { faultTitle } from '../../describe/faults.ts'
+import { nodeEffectOf } from '../../faults/effects.ts'
+import { recordingEndMs } from '../../recording/format.ts'
+import type { Recording } from '../../recording/format.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type {
+  FaultSpan,
+  Lane,
+  LaneMark,
+  LaneState,
+  MessageArrow,
+  RequestBar,
+  SequenceDiagram,
+} from '../../sim/model/view/sequence.ts'
+import type { SequenceLabels } from '../../sim/model/view/story.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+
+/** A computation that yields often, so that a page stays responsive. */
+export type Steps<Result> = Generator<unknown, Result, void>
+
+/** A round or a fork that has been replayed. */
+export interface TracedRun {
+  mission: Mission
+  recording: Recording
+  trace: RoundTrace
+}
+
+/** About as many as stay readable at 1366 by 768 pixels. */
+const MESSAGES_MAX = 21
+const REQUESTS_MAX = 4
+/** With more nodes, those that take no part are left out. So is one whose lane would be blank. */
+const LANES_MAX = 5
+/** The time that is shown before the first event and after the last. */
+const MARGIN_MS = 500
+/** How long after the last event the diagram waits for messages to arrive. */
+export const ARRIVAL_MS = 3_000
+
+/** What a diagram shows. */
+export interface Scene extends Involvement {
+  labels: SequenceLabels
+  marks: readonly LaneMark[]
+  /** Further instants that the diagram must include. */
+  instantsMs: readonly SimMs[]
+  /** A fault to draw even if it disturbed none of the messages. */
+  fault: TracedFault | null
+  /** Set to draw every fault, even those that disturbed no message. */
+  hasAllFaults?: true
+  /** The request whose reply is wrong. */
+  harmed: TracedRequest | undefined
+  /** The lanes, so that a fork looks like its round. Default: by the sides of the partition. */
+  nodes?: readonly NodeId[]
+}
+
+const arrowIdOf = ({ sent }: TracedMessage, index: number): string =>
+  index === 0 ? sent.message : `${sent.message} copy ${index}`
+
+/** Returns the arrows that a fact is about: the copy of its message that ended last before it, or else all copies. */
+export function arrowIdsOf(trace: RoundTrace, fact: Fact): string[] {
+  const message = trace.messageOf(fact)
+  if (message === undefined) return []
+  const latest = message.endings.findLastIndex(({ n }) => n <= fact.n)
+  return (latest >= 0 ? [latest] : [...new Set([0, ...message.endings.keys()])]).map(index => arrowIdOf(message, index))
+}
+
+export const requestIdOf = ({ start }: TracedRequest): string => start.request
+export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.fault} ${start.atMs}`
+
+/**
+ * Returns all that is `essential`, and as much of `wanted` as fits. The messages of one kind in one exchange are taken
+ * or left together, so that no broadcast seems to have skipped a node. Of several attempts with the same content, it
+ * takes the first that was lost, and the one that arrived first.
+ */
+export function fitToDiagram(essential: Involvement, wanted: Involvement): Involvement {
+  const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
+    JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
+  const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
+  const orderOf = ({ sent, endings: [ending] }: TracedMessage): number =>
+    (ending?.kind === 'delivered' ? ending : sent).n
+  const distinct = [...attempts.values()].flatMap(group =>
+    group.toSorted((a, b) => orderOf(a) - orderOf(b)).slice(0, 1),
+  )
+  const messages = new Set(essential.messages)
+  for (const group of groupBy(distinct, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values())
+    if (new Set([...messages, ...group]).size <= MESSAGES_MAX) for (const message of group) messages.add(message)
+  const requests = [...new Set([...essential.requests, ...wanted.requests])]
+  return {
+    messages: [...messages].toSorted((a, b) => a.sent.n - b.sent.n),
+    requests: requests
+      .slice(0, Math.max(REQUESTS_MAX, essential.requests.length))
+      .toSorted((a, b) => a.start.n - b.start.n),
+  }
+}
+
+/** Returns when the messages of some facts arrived, so that a last picture shows what its sentence says. */
+export const arrivalTimesOf = (trace: RoundTrace, facts: readonly Fact[]): SimMs[] =>
+  facts.flatMap(fact => trace.messageOf(fact)?.endings.find(({ kind }) => kind === 'delivered')?.atMs ?? [])
+
+type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
+
+/** Returns the time that a scene's diagram covers, in a round that ends at `endMs`. */
+export function intervalOf({ messages, requests, marks, instantsMs }: Scene, endMs: SimMs): Interval {
+  const timesMs = [
+    ...instantsMs,
+    ...marks.map(({ atMs }) => atMs),
+    ...messages.map(({ sent }) => sent.atMs),
+    ...requests.map(({ start }) => start.atMs),
+  ]
+  const lastMs = Math.max(...timesMs)
+  const arrivalsMs = [...messages.flatMap(({ endings }) => endings), ...requests.flatMap(({ end }) => end ?? [])]
+    .map(({ atMs }) => atMs)
+    .filter(atMs => atMs <= lastMs + ARRIVAL_MS)
+  return {
+    fromMs: Math.max(0, Math.min(...timesMs) - MARGIN_MS),
+    toMs: Math.min(endMs, Math.max(lastMs, ...arrivalsMs) + MARGIN_MS),
+  }
+}
+
+/** The adversary is active everywhere and throughout, so only the messages that it singles out are marked. */
+const hasSpan = (fault: TracedFault | null | undefined): fault is TracedFault =>
+  fault !== null && fault !== undefined && fault.start.type !== 'adversary'
+
+function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
+  const { sent } = message
+  const disturbances = message.disturbances.filter(({ fact }) => fact.atMs <= toMs)
+  const endings = message.endings.filter(({ atMs }) => atMs <= toMs)
+  return (endings.length > 0 ? endings : [undefined]).map((ending, index) => {
+    const delay = disturbances.findLast(
+      ({ kind, fact }) => kind === 'delayed' && (!('copy' in fact) || fact.copy === (ending?.copy ?? 0)),
+    )
+    const fault = (disturbances.find(({ fact }) => fact === ending) ?? delay)?.fault
+    const label = labels.message(ending?.kind === 'delivered' ? ending.body : sent.body)
+    return {
+      id: arrowIdOf(message, index),
+      from: sent.node,
+      to: sent.to,
+      sentMs: sent.atMs,
+      endMs: ending?.atMs ?? toMs,
+      fate: ending?.kind ?? 'in-flight',
+      isDelayed: delay !== undefined,
+      fault: hasSpan(fault) ? faultIdOf(fault) : null,
+      label: index === 0 ? label : t.labels.duplicate({ label }),
+      family: mission.protocol.messages[sent.body.kind]?.family ?? 'order',
+    }
+  })
+}
+
+/** Returns the label of the way in which a request ended. */
+export const labelEnding = (end: NonNullable<TracedRequest['end']>, labels: SequenceLabels): string =>
+  end.kind === 'replied' ? labels.reply(end.reply) : t.labels[end.kind]
+
+const firstNodeOf = ({ start }: TracedRequest): NodeId => (start.kind === 'asked' ? start.to : start.node)
+
+function toBar(request: TracedRequest, { labels, harmed }: Scene, toMs: SimMs): RequestBar {
+  const { start, node } = request
+  const end = request.end !== null && request.end.atMs <= toMs ? request.end : null
+  return {
+    id: requestIdOf(request),
+    client: start.client + 1,
+    node,
+    ...(firstNodeOf(request) !== node && { firstNode: firstNodeOf(request) }),
+    fromMs: start.atMs,
+    toMs: end?.atMs ?? toMs,
+    label: labels.request(start.operation),
+    reply: end && labelEnding(end, labels),
+    isWrong: request === harmed,
+  }
+}
+
+function kindOfFault(fault: TracedFault, ids: readonly NodeId[]): FaultSpan['kind'] {
+  if (!actsOnNodes(fault)) return fault.start.type !== 'hold' && blocksAnyLink(fault, ids) ? 'partition' : 'link'
+  return ids.some(node => nodeEffectOf(fault.start, node, { ids, phase: 0 }) !== null) ? 'node' : 'clock'
+}
+
+/** Returns the scene's fault, those that lost or delayed its messages, and those that stopped or slowed a node. */
+function toSpans({ faults, nodes: ids }: RoundTrace, scene: Scene, { fromMs, toMs }: Interval): FaultSpan[] {
+  const disturbances = scene.messages.flatMap(message => message.disturbances)
+  const disturbers = new Set(disturbances.filter(({ kind }) => kind !== 'duplicated').map(({ fault }) => fault))
+  return faults
+    .filter(fault => hasSpan(fault) && fault.start.atMs <= toMs && fault.endMs >= fromMs)
+    .filter(
+      fault =>
+        scene.hasAllFaults || fault === scene.fault || disturbers.has(fault) || kindOfFault(fault, ids) === 'node',
+    )
+    .map(fault => ({
+      id: faultIdOf(fault),
+      kind: kindOfFault(fault, ids),
+      label: faultTitle(fault.start.type),
+      fromMs: Math.max(fromMs, fault.start.atMs),
+      toMs: Math.min(toMs, fault.endMs),
+      nodes: fault.start.nodes,
+      links: fault.start.links,
+    }))
+}
+
+/** Returns the nodes to draw. The side of a partition that has the first of them comes first. */
+function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultSpan[]): NodeId[] {
+  const { messages, requests, marks, fault } = scene
+  const active = new Set([
+    ...messages.flatMap(({ sent }) => [sent.node, sent.to]),
+    ...requests.map(firstNodeOf),
+    ...[...requests, ...marks].map(({ node }) => node),
+    ...(fault !== null && actsOnNodes(fault) ? fault.start.nodes : []),
+  ])
+  const isShown = ({ node, states }: Lane): boolean =>
+    active.size === 0 || active.has(node) || (lanes.length <= LANES_MAX && states.some(({ label }) => label !== ''))
+  const nodes = lanes.filter(isShown).map(({ node }) => node)
+  if (scene.nodes !== undefined) return [...new Set([...scene.nodes, ...active])]
+  const partitions = spans.filter(({ kind }) => kind === 'partition')
+  const partition = partitions.find(({ id }) => fault !== null && id === faultIdOf(fault)) ?? partitions.at(-1)
+  const [first = ''] = nodes
+  const isBeyond = (node: NodeId): boolean =>
+    node !== first && partition?.links.some(link => link.includes(first) && link.includes(node)) === true
+  return nodes.toSorted((a, b) => Number(isBeyond(a)) - Number(isBeyond(b)))
+}
+
+function* readLanes(run: TracedRun, labels: SequenceLabels, { fromMs, toMs }: Interval): Steps<Lane[]> {
+  const { mission, recording, trace } = run
+  const lanes = trace.nodes.map((node): Lane & { states: Lane['states'][number][] } => ({
+    node,
+    role: null,
+    states: [],
+  }))
+  let nowMs = -1
+  function onSample(sim: Simulation): void {
+    nowMs = sim.world.nowMs
+    if (nowMs < fromMs) return
+    for (const [seat, lane] of lanes.entries()) {
+      const self = sim.self(seat)
+      const state: LaneState = sim.world.nodes[seat]?.isUp ? labels.state(self) : { label: '', tone: 'idle' }
+      const last = lane.states.at(-1)
+      if (state.label !== last?.label || state.tone !== last.tone) lane.states.push({ ...state, fromMs: nowMs })
+      if (last === undefined) lane.role = mission.lesson.roles?.[self.role ?? '']?.name ?? null
+    }
+  }
+  const instantsMs = trace.facts.map(({ atMs }) => atMs).filter(atMs => atMs > fromMs && atMs < toMs)
+  const observer = { onSample, extraSampleTimesMs: [fromMs, ...instantsMs, toMs] }
+  for (const step of replayWithObservers(mission, recording, [observer])) {
+    if (nowMs >= toMs) break
+    yield step
+  }
+  return lanes
+}
+
+/** Returns the diagram of a scene, which must have at least one mark or instant. */
+export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagram> {
+  return drawScene(run, scene, yield* readLanes(run, scene.labels, intervalOf(scene, recordingEndMs(run.recording))))
+}
+
+/** Returns the diagram of a scene whose lanes the caller has read for `intervalOf`. */
+export function drawScene(run: TracedRun, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
+  const interval = intervalOf(scene, recordingEndMs(run.recording))
+  const spans = toSpans(run.trace, scene, interval)
+  const nodes = orderLanes(lanes, scene, spans)
+  return {
+    ...interval,
+    lanes: nodes.flatMap(node => lanes.filter(lane => lane.node === node)),
+    requests: scene.requests.map(request => toBar(request, scene, interval.toMs)),
+    messages: scene.messages.flatMap(message => toArrows(run.mission, message, scene.labels, interval.toMs)),
+    faults: spans
+      .map(span => ({
+        ...span,
+        nodes: span.nodes.filter(node => nodes.includes(node)),
+        links: span.links.filter(link => link.every(node => nodes.includes(node))),
+      }))
+      .filter(span => span.nodes.length + span.links.length > 0),
+    marks: scene.marks,
+  }
+}

@@ -1,0 +1,101 @@
+// Finds what a safe round's story is about: its worst fault, and a rule that a node followed because of it.
+
+import { actsOnNodes, exposuresOf, FAULT_WEIGHTS, involvementOf, isSevereFault } from '../../analysis/involvement.ts'
+import type { Exposure } from '../../analysis/involvement.ts'
+import type { RoundTrace, TracedFault } from '../../analysis/round-trace.ts'
+import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
+import { recordingEndMs } from '../../recording/format.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import { isAdversary } from '../../sim/model/secret-roles.ts'
+import type { FactNo, NodeId, Self } from '../../sim/model/types.ts'
+import type { Incident, Safeguard } from '../../sim/model/view/story.ts'
+import { isCardNote } from '../../sim/model/wait.ts'
+import type { Simulation } from '../../sim/simulation.ts'
+import type { Steps, TracedRun } from './diagram.ts'
+
+/** How many moments are examined for each fault. */
+const CANDIDATES_MAX = 40
+/** How long after its end a fault can still provoke a rule, as a partition does the merges that follow it. */
+const AFTERMATH_MS = 30_000
+
+interface Candidate {
+  incident: Incident & { node: NodeId }
+  safeguard: Safeguard
+}
+
+/**
+ * Returns the faults that had any effect, the worst first. Partitions and faults of nodes come before those that only
+ * degrade links, and then the one that disturbed more messages. Null stands for what the instructor did by hand.
+ */
+export function rankFaults({ faults, messages, nodes }: RoundTrace): (TracedFault | null)[] {
+  const weights = new Map<TracedFault | null, number>(
+    faults.filter(actsOnNodes).map(fault => [fault, FAULT_WEIGHTS.node]),
+  )
+  for (const { fault, kind } of messages.flatMap(({ disturbances }) => disturbances))
+    weights.set(fault, (weights.get(fault) ?? 0) + FAULT_WEIGHTS[kind])
+  return [...weights]
+    .toSorted(
+      ([a, weightOfA], [b, weightOfB]) =>
+        Number(isSevereFault(b, nodes)) - Number(isSevereFault(a, nodes)) || weightOfB - weightOfA,
+    )
+    .map(([fault]) => fault)
+}
+
+/** Returns a node's state from the sink of a decision's fact. An expired request is put back, as it was just before. */
+export function stateAtDecision(sim: Simulation, trace: RoundTrace, node: NodeId, fact: Fact): Self {
+  const self = sim.self(trace.nodes.indexOf(node))
+  const start = trace.requestOf(fact)?.start
+  if (fact.kind !== 'expired' || fact.local === null || start === undefined) return self
+  const atMs = self.clockMs - (fact.atMs - start.atMs)
+  const request = { n: fact.local, operation: start.operation, atMs, deadlineAtMs: self.clockMs }
+  return { ...self, requests: [request, ...self.requests] }
+}
+
+function* listCandidates({ mission, recording, trace }: TracedRun, mistakes: ReadonlySet<FactNo>): Steps<Candidate[]> {
+  const { facts } = trace
+  const candidates: Candidate[] = []
+  yield* watchReplayInSteps(recording, mission, recordingEndMs(recording), getSim => ({
+    onFact({ n }: Fact) {
+      const decision = facts[n]
+      if ((decision?.kind !== 'acted' && decision?.kind !== 'expired') || decision.node === null) return
+      if (mistakes.has(n) || (decision.kind === 'acted' && isCardNote(decision.action))) return
+      const self = stateAtDecision(getSim(), trace, decision.node, decision)
+      const safeguard = isAdversary(mission, self) ? null : mission.story.safeguardOf(self, decision)
+      if (safeguard === null) return
+      candidates.push({
+        safeguard,
+        incident: { facts, node: self.id, decision, mistake: null, violation: null, witness: [] },
+      })
+    },
+  }))
+  return candidates
+}
+
+/**
+ * Returns a rule that the worst fault provoked, or else one that the next worst did, or else any. Returns null if no
+ * node had occasion to follow one. A moment of `ownNode` is preferred, and the facts in `mistakes` are skipped.
+ */
+export function* findSafeguardInSteps(
+  run: TracedRun,
+  mistakes: ReadonlySet<FactNo>,
+  ownNode: NodeId | undefined,
+): Steps<(Candidate & { exposure: Exposure | undefined }) | null> {
+  const { mission, trace } = run
+  const isOwn = ({ incident }: Candidate): number => Number(incident.node === ownNode)
+  const candidates = (yield* listCandidates(run, mistakes)).toSorted(
+    (a, b) => isOwn(b) - isOwn(a) || (b.safeguard.priority ?? 0) - (a.safeguard.priority ?? 0),
+  )
+  const exposuresAt = ({ incident }: Candidate): Exposure[] =>
+    exposuresOf(trace, incident, involvementOf(mission, trace, incident).messages)
+  for (const fault of rankFaults(trace)) {
+    const isInTime = ({ incident: { decision } }: Candidate): boolean =>
+      fault === null || (decision.n > fault.start.n && decision.atMs <= fault.endMs + AFTERMATH_MS)
+    for (const candidate of candidates.filter(isInTime).slice(0, CANDIDATES_MAX)) {
+      yield
+      const exposure = exposuresAt(candidate).find(other => other.fault === fault)
+      if (exposure !== undefined) return { ...candidate, exposure }
+    }
+  }
+  const [first] = candidates
+  return first === undefined ? null : { ...first, exposure: exposuresAt(first)[0] }
+}

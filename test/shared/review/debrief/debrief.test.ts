@@ -1,0 +1,207 @@
+import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
+import { spanishMissions } from '../../missions/spanish-missions.ts'
+import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
+import type { Json } from '#shared/util/json.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Debrief } from '#shared/review/debrief/debrief.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { idleGapsOf, playWithStudents } from './students.ts'
+import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
+import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { watchBotLogs } from '#shared/review/debrief/bot-logs.ts'
+import { sampleCases } from '../../../sample-sizes.ts'
+import { describeEachMission, levelsOf, sampleMissions, thresholds } from '../../../missions.ts'
+import { parseReplayable } from '../../recording/parse-replayable.ts'
+import { replay } from '../../../recordings.ts'
+
+const heartbeat = missions['heartbeat']!
+const election = missions['election']!
+
+/** Records a round with a student at A, four bots and the given inputs. */
+const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recording =>
+  recordInputs(mission, 1, createSettings(mission, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
+    ...inputs,
+    { kind: 'end', atMs: endMs },
+  ])
+const debriefOf = (...round: Parameters<typeof recorded>): Debrief =>
+  runToCompletion(buildDebriefInSteps(round[0], recorded(...round), 0))
+const fault = (atMs: number, type: string, params: Json): Input => ({
+  kind: 'fault',
+  atMs,
+  id: type,
+  type,
+  params,
+  durationMs: 30_000,
+})
+const crashB = fault(10_000, 'crash', { nodes: ['B'] })
+const isolateA = fault(10_000, 'partition', { side: ['A'] })
+const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
+const bet = (atMs: number, overrides: Partial<PlacedBet> = {}): Input => ({
+  kind: 'bet',
+  atMs,
+  seat: 0,
+  bet: 'silence',
+  values: [1, 9],
+  answer: 0,
+  agoMs: 0,
+  ...overrides,
+})
+
+test('has no final state to draw if the round ends while the node is down', () => {
+  expect(debriefOf(heartbeat, 20_000, crashB).finalSelf?.id).toBe('A')
+  expect(debriefOf(heartbeat, 20_000, fault(10_000, 'crash', { nodes: ['A'] })).finalSelf).toBeNull()
+})
+
+describe('bets', () => {
+  test.each([
+    ['Crashed', crashB],
+    ['Partitioned', isolateA],
+    ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
+    ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
+  ])('settles a silence as "%s" at the time of the question, even if answered late', (correctAnswer, cause) => {
+    expect(debriefOf(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
+      { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Crashed' } },
+    ])
+  })
+
+  test('do not affect facts; unknown ones are skipped and those past the end stay open', () => {
+    const bets = [
+      bet(1_000, { bet: 'constructor' }),
+      bet(2_000, { bet: 'term', answer: 2 }),
+      bet(40_000, { bet: 'follows' }),
+    ]
+    expect(debriefOf(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
+    expect(replay(parseReplayable(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
+      replay(recorded(election, 60_000)).digest,
+    )
+  })
+})
+
+describe('debrief', () => {
+  test('rebuilds the state just before a wrong move, and links it to its violation', () => {
+    const { atMs, decision } = debriefOf(
+      heartbeat,
+      60_000,
+      fault(25_000, 'partition', { side: ['E'] }),
+      suspectB(26_000),
+    ).reviews[0]!
+    expect([atMs, decision.action]).toMatchObject([26_000, { kind: 'suspect', peer: 'B' }])
+    expect(decision.violation?.invariant).toBe('suspicion-earned')
+    expect(heartbeat.view.student(decision.self).peers['B']?.belief).not.toBe('suspected')
+    expect([decision.truth.link('A', 'B'), decision.truth.link('A', 'E')]).toEqual(['open', 'cut'])
+  })
+
+  test("does not attribute the previous student's decisions or bets to a latecomer", () => {
+    const { reviews, bets } = debriefOf(
+      heartbeat,
+      30_000,
+      suspectB(15_000),
+      bet(16_000),
+      { kind: 'seat', atMs: 17_000, seat: 0, playedBy: 'bot' },
+      { kind: 'seat', atMs: 25_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
+    )
+    expect([reviews, bets]).toEqual([[], []])
+  })
+
+  test("gives the cluster's result, the student's moves, and the student's move as the cause", () => {
+    expect(debriefOf(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
+      result: { safety: { causes: 1, violations: 1 } },
+      moves: { wrong: 1 },
+      causes: [{ decision: { kind: 'wrong-move', node: 'A', atMs: 26_000 } }],
+    })
+  })
+})
+
+describeEachMission(mission => {
+  const { id } = mission
+  test.each(levelsOf(mission).filter(level => level !== 'L0'))(
+    'at %s, no seat is idle for more than 40 s, or 20 s at the start',
+    level => {
+      for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+        const gaps = idleGapsOf(events, 300_000)
+        expect(gaps[0]).toBeLessThanOrEqual(20_000)
+        expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+      }
+    },
+  )
+
+  test('a mistake is reviewed and explained, and one that caused a violation says so', async () => {
+    const { recording } = playWithStudents(mission, {
+      seed: 4,
+      seats: [4],
+      mistakePercent: thresholds.mistakePercent(id),
+    })
+    const spanish = spanishMissions[id]!
+    const { reviews, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
+    const isBlamed = causes.some(({ decision }) => 'node' in decision && decision.node === node)
+    expect(reviews[0]?.decision.mistake).toHaveProperty('code')
+    expect(reviews[0]?.decision.violation !== null).toBe(isBlamed)
+    const explanations = reviews.map(({ decision }) => spanish.play.explain(decision, {}))
+    expect(JSON.stringify([bets, explanations])).not.toMatch(/undefined|NaN/)
+  })
+
+  test('settles bets with any values after all nodes crash, and handles an empty round', () => {
+    const all = Object.keys(mission.debrief.bets!).flatMap(name =>
+      [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
+    )
+    const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
+    expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
+    expect(debriefOf(mission, 0).reviews).toEqual([])
+  })
+})
+
+describe.each(sampleMissions('election'))('a hidden misconception in $id', mission => {
+  test.each(sampleCases([1, 2], 1))('seed %i: only the peer with the misconception leaves clues', first => {
+    const choice = findPlayableChoice({
+      mission,
+      seed: first,
+      level: 'L2',
+      nodes: 5,
+      minutes: 3,
+      chaos: true,
+      hidden: true,
+    })!
+    const { node, misconception } = chooseHiddenMisconception(createPracticeRound(choice))!
+    const botLogs = watchBotLogs(mission, 0)
+    playWithStudents(mission, {
+      seed: choice.seed,
+      seats: [0],
+      durationMs: 180_000,
+      beliefs: { [NODE_IDS.indexOf(node)]: misconception },
+      onFact: botLogs.onFact,
+    })
+    const clues = botLogs.entries.filter(({ isClue }) => isClue)
+    expect(clues.length).toBeGreaterThanOrEqual(thresholds.cluesMin(mission.id))
+    expect(clues.filter(item => item.node !== node)).toEqual([])
+    expect(botLogs.entries.some(item => item.node !== node)).toBe(true)
+  })
+})
+
+test('generates no round if no misconception could show in it', () => {
+  expect(
+    findPlayableChoice({
+      mission: election,
+      seed: 1,
+      level: 'L2',
+      nodes: 3,
+      minutes: 0.25,
+      chaos: false,
+      hidden: true,
+    }),
+  ).toBeNull()
+})
+
+test('debriefs a round whose watermark is beyond its end', () => {
+  const exact = recorded(election, 61_234)
+  const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
+  const [fromAhead, fromExact] = [ahead, exact].map(round => runToCompletion(buildDebriefInSteps(election, round, 0)))
+  expect(JSON.stringify(fromAhead)).toBe(JSON.stringify(fromExact))
+})

@@ -1,0 +1,97 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { runAndSummarize } from '#server/cli/swarm/tally.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
+import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { reportCsv } from '#shared/review/report/csv.ts'
+import { buildReport } from '#shared/review/report/index.ts'
+import { reportJson } from '#shared/review/report/names.ts'
+import { texts as reportText } from '#text/report-metrics'
+import { missionOf } from '#shared/missions/index.ts'
+import { temporaryFolder } from '../../../cleanup.ts'
+import type { DecisionCardRoundOptions } from '../../missions/card-students.ts'
+import { playDecisionCards, scoreDecisionCards } from '../../missions/card-students.ts'
+import { readCsv } from '../../export/csv-reader.ts'
+import { netsplit } from '../../../server/cli/run.ts'
+import { replay } from '../../../recordings.ts'
+
+const mission = missionOf({ missionId: 'quorum-store' })
+
+test(
+  'a round has the same result live, in its report, on the command line, in the term table and as homework',
+  { tags: 'slow' },
+  async () => {
+    const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
+    const options: DecisionCardRoundOptions = {
+      ...exercise,
+      stage: HOMEWORK_STAGE,
+      isSolo: true,
+      blindStrategy: keys => keys,
+    }
+    const recording = playDecisionCards(mission, options)
+    const live = scoreDecisionCards(mission, options).result()
+    expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
+
+    const named = { report: buildReport(replay(recording), mission), recordingInfo: null }
+    expect(JSON.parse(reportJson(named))).toHaveProperty('result', live)
+    expect(named.report.metrics.clients).toMatchObject({
+      answered: live.availability.served,
+      ended: live.availability.ended,
+    })
+    const [headings = [], row = []] = readCsv([...reportCsv('clusters', [named], '', csvDialectFor('en'))].join(''))
+    const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
+    expect(
+      [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>
+        Number(row[headings.indexOf(label)]),
+      ),
+    ).toEqual([
+      live.stars,
+      live.availability.served,
+      live.availability.ended,
+      live.safety.causes,
+      live.safety.violations,
+      live.moves.right,
+      live.moves.wrong,
+      live.moves.late,
+    ])
+
+    const folder = temporaryFolder()
+    const file = join(folder, 'round.jsonl')
+    writeFileSync(file, encodeRecording(recording))
+    expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
+      result: live,
+      causes: named.report.causes,
+    })
+
+    expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)
+    const moves = extractMoves(mission, recording)
+    expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
+  },
+)
+
+test(
+  'a round of bots has the same result in `sim`, in a run of many seeds and in its report',
+  { tags: 'slow' },
+  async () => {
+    const seenStars = new Set<number | undefined>()
+    for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
+      const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
+      const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
+      const { out } = await netsplit(['sim', '--mission', mission.id, '--rules', rules, '--json'])
+      expect(JSON.parse(out)).toHaveProperty('result', result)
+      expect(runAndSummarize(mission, options).result).toEqual({
+        stars: result?.stars,
+        availability: result?.availability,
+      })
+      seenStars.add(result?.stars)
+    }
+    expect(seenStars).toEqual(new Set([1, 3]))
+  },
+)

@@ -1,0 +1,17 @@
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { buildStoryInSteps } from '#shared/review/story/story.ts'
+
+/** Returns the kind and sentence of each step in the story of an invariant's first violation, or the default story. */
+export function stepsOf(mission: Mission, recording: Recording, invariant?: string) {
+  const results = runToCompletion(computeResultInSteps(recording, mission))
+  const cause = results.occurrences().find(({ effect }) => effect.invariant === invariant)
+  const { steps } = runToCompletion(buildStoryInSteps(mission, recording, { results, cause }))!
+  return steps.map(({ kind, sentence }) => [kind, sentence.replaceAll(/\s/g, ' ')] as const)
+}
+
+/** Returns the last sentence of each kind in that story. */
+export const sentencesOf = (mission: Mission, recording: Recording, invariant?: string) =>
+  Object.fromEntries(stepsOf(mission, recording, invariant))

@@ -1,0 +1,216 @@
+import { describe, expect, test } from 'vitest'
+import { describeChain } from '#shared/describe/facts.ts'
+import { faults } from '#shared/faults/index.ts'
+import { quorumStore } from '#shared/missions/quorum-store/index.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { requestIdOf } from '#shared/sim/model/clients.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input, InterceptMode } from '#shared/sim/model/inputs.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { answerWhatIfInSteps } from '#shared/review/story/what-if.ts'
+import { scoreDecisionCards } from '../../missions/card-students.ts'
+import { findCauseError } from './cause-errors.ts'
+import { analyse, sampleRound } from './samples.ts'
+
+const QUORUMS = { key: 'x', readQuorum: 3, writeQuorum: 3 }
+const REQUESTS = [
+  { atMs: 1_000, node: 'C', operation: { kind: 'write', value: '507', ...QUORUMS } },
+  { atMs: 20_000, node: 'A', operation: { kind: 'read', ...QUORUMS } },
+]
+const READ = requestIdOf(0, 2)
+const MISTAKE_MS = 22_000
+const END_MS = 70_000
+
+const mission: Mission = {
+  ...quorumStore,
+  workload: { ...quorumStore.workload, clientCount: () => 1, script: ({ n }) => REQUESTS[n - 1] ?? null },
+  faults: {
+    ...quorumStore.faults,
+    adversary: ({ to, body }) => (to === 'A' && body.kind === 'store' ? 'hold' : 'deliver'),
+  },
+}
+
+/** Returns a fault that ends a second before the mistake. */
+const fault = (type: string, params: Json, durationMs = MISTAKE_MS - 1_000): Input => ({
+  kind: 'fault',
+  atMs: 0,
+  id: type,
+  type,
+  params,
+  durationMs,
+})
+const PARTITION = fault('partition', { side: ['A'] })
+
+/** A client writes 507 at C and reads at A, whose student answers alone. `byHand` intercepts the store to A. */
+function play(started: readonly Input[], { byHand, isCareful }: { byHand?: InterceptMode; isCareful?: true } = {}) {
+  const settings = createSettings(mission, 1, 5, END_MS, 'L2', [
+    isCareful ? 'bot' : 'student',
+    'bot',
+    'bot',
+    'bot',
+    'bot',
+  ])
+  const facts: Fact[] = []
+  const inputs: Input[] = []
+  const sim = startSimulation({ mission, faults, sink: fact => void facts.push(fact) }, 1, settings)
+  function submit(input: Input): void {
+    inputs.push(input)
+    sim.submit(input)
+  }
+  started.filter(({ atMs }) => atMs <= MISTAKE_MS).forEach(submit)
+  for (let atMs = 0; atMs < MISTAKE_MS; atMs += 500) {
+    sim.runUntil(atMs)
+    for (const fact of facts.splice(0))
+      if (byHand && fact.kind === 'sent' && fact.to === 'A' && fact.body.kind === 'store')
+        submit({ kind: 'catch', atMs, message: fact.message, copy: 0, how: byHand })
+  }
+  if (!isCareful) submit({ kind: 'act', atMs: MISTAKE_MS, seat: 0, action: { kind: 'reply-value', request: READ } })
+  started.filter(({ atMs }) => atMs > MISTAKE_MS).forEach(submit)
+  submit({ kind: 'end', atMs: END_MS })
+  return analyse(mission, recordInputs(mission, 1, settings, inputs)).story
+}
+
+describe('the story of a stale read', () => {
+  const story = play([PARTITION])
+  const stepOf = (kind: string) => story.steps.find(step => step.kind === kind)!
+
+  test('leads from the fault to a fork in which the node waits', () => {
+    expect(story.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
+      [
+        "Client 1 wrote x = 507, and node C acknowledged it.",
+        "A partition dropped “query x” on its way from A to B, C, D and E.",
+        "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
+        "Node A chose the value of x with 1 of the 3 responses that it needed.",
+        "A stale read: client 1 got 100 after 507 had been acknowledged.",
+        "Had A waited for a quorum, client 1 would have read 507 instead of 100.",
+      ]
+    `)
+  })
+
+  test('draws the stale reply as wrong, and the fresh one in the fork', () => {
+    expect(['harm', 'what-if'].map(kind => stepOf(kind).diagram.requests.at(-1))).toMatchObject([
+      { reply: '100', isWrong: true },
+      { reply: '507', isWrong: false },
+    ])
+  })
+
+  test('covers the mistake and its reply while it shows what the node could see', () => {
+    expect(stepOf('knowledge').covered).toEqual(expect.arrayContaining(['mistake', 'violation', READ]))
+  })
+
+  test('ends the lost store at the partition, and leaves that replica at the old value', () => {
+    const { messages, faults: spans, lanes } = stepOf('harm').diagram
+    expect(messages.find(({ to }) => to === 'A')).toMatchObject({
+      label: 'store 507',
+      fate: 'lost',
+      fault: spans[0]!.id,
+    })
+    expect(lanes.slice(0, 2).map(({ states }) => states.at(-1)?.label)).toEqual(['x=100 v0', 'x=507 v1'])
+  })
+
+  test('answers what would have happened without the partition', () => {
+    const { step } = runToCompletion(answerWhatIfInSteps(story.reality, story.questions.at(-1)!))
+    expect(step.sentence).toBe('Without the partition, client 1 would have read 507 instead of 100.')
+  })
+
+  test('reports a fork that changes nothing as unsafe', () => {
+    const question = { ...story.questions[0]!, plan: { atMs: 10_000, changes: [] } }
+    expect(runToCompletion(answerWhatIfInSteps(story.reality, question)).isSafe).toBe(false)
+  })
+})
+
+test('a fork draws a write-back to every replica, also to one that it does not reach', () => {
+  const { steps } = play([PARTITION, fault('one-way', { from: ['A'], to: ['D'] }, END_MS)])
+  const stores = steps.at(-1)!.diagram.messages.filter(({ from, label }) => from === 'A' && label === 'store 507')
+  expect(stores.map(({ to }) => to)).toEqual(['B', 'C', 'D', 'E'])
+})
+
+describe('the fault of a cause', () => {
+  const SLOW = { from: ['C'], to: ['A'], extraMs: 20_000, spreadMs: 0, share: 100, shape: 'uniform', correlation: 0 }
+
+  test.each([
+    ['partition', PARTITION],
+    ['latency', fault('latency', SLOW, 15_000)],
+  ])('is the %s that disturbed its messages, although it has ended', (type, started) => {
+    expect(play([started]).cause?.fault?.type).toBe(type)
+  })
+
+  test('is not an active fault that touched none of its messages', () => {
+    expect(play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)]).cause?.fault?.type).toBe('partition')
+  })
+
+  test('comes with the message that it held, if it is the adversary', () => {
+    const { cause } = play([fault('adversary', { from: ['C'], to: ['A'] }, END_MS)])
+    expect(cause?.interference).toMatchObject({ kind: 'held', from: 'C', to: 'A' })
+  })
+
+  test.each([
+    ['lose', 'dropped'],
+    ['hold', 'held'],
+  ] as const)('is the instructor who chose to %s a message', (byHand, verb) => {
+    const [, { sentence }] = describeChain(play([], { byHand }).cause!, mission)
+    expect(sentence).toBe(`The instructor ${verb} a message from node C to node A.`)
+  })
+
+  test('is said to have delayed a message, and its later loss is mentioned', () => {
+    const latency = fault('latency', SLOW, 15_000)
+    const laterLoss = { ...fault('one-way', { from: ['C'], to: ['A'] }), atMs: MISTAKE_MS + 100 }
+    const sentenceOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')?.sentence
+    expect([[latency], [latency, laterLoss]].map(sentenceOf)).toEqual([
+      'The network delayed “store 507” on its way from C to A.',
+      'The network delayed “store 507” on its way from C to A, and it was later lost.',
+    ])
+  })
+
+  test('is mere background only if the violation recurs without it', () => {
+    const faultStepOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')
+    expect([[PARTITION], [PARTITION, fault('latency', SLOW)]].map(faultStepOf)).toMatchObject([
+      { heading: 'The fault', note: expect.stringContaining('It ended at 0:21') },
+      { heading: 'Background', note: expect.stringContaining('Even without this fault') },
+    ])
+  })
+
+  test('fails the contract if it is denied, or if it touched nothing', () => {
+    const story = play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)])
+    const named = [null, ...story.reality.trace.faults.map(({ start }) => start)]
+    const errors = named.map(other => findCauseError({ ...story, cause: { ...story.cause!, fault: other } }))
+    expect(errors).toEqual([expect.stringContaining('lost or late'), null, expect.stringContaining('touched nothing')])
+  })
+})
+
+test('the story of a safe round has its worst fault and the rule that it provoked', () => {
+  const lossy = fault('loss', { from: ['C'], to: ['B'], share: 90 }, END_MS)
+  const { steps } = play([lossy, fault('partition', { side: ['A'] }, END_MS)], { isCareful: true })
+  expect(steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
+    [
+      "A partition dropped “query x” on its way from A to B, C, D and E.",
+      "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
+      "Node A did not serve its client, because it needed 3 responses and had 1.",
+      "The client got no result instead of one that could be stale: without a quorum, a node gives up availability to stay safe.",
+    ]
+  `)
+})
+
+test(
+  "a request's exchange has exactly the messages of its operation, also after an fsync or a retransmission",
+  { tags: 'slow' },
+  () => {
+    const { trace } = scoreDecisionCards(quorumStore, { seed: 1, stage: 'guided' })
+    const requests = trace.facts.filter(fact => fact.kind === 'requested')
+    const misfiled = trace.messages.filter(({ exchange, sent: { body } }) => {
+      const start = requests.find(({ request }) => request === exchange)
+      return !('operationId' in body) || body.operationId !== `${start?.node}${start?.local}`
+    })
+    expect([trace.messages.length > 100, misfiled]).toEqual([true, []])
+  },
+)
+
+test('a corrected node loses the same messages to the adversary', { tags: 'slow' }, () => {
+  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 11, 'violation')).story
+  const [real, fork] = steps.slice(-2).map(({ diagram }) => diagram.messages.filter(({ fate }) => fate === 'lost'))
+  expect([real?.length, fork]).toEqual([4, real])
+})
