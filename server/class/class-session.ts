@@ -39,7 +39,6 @@ import type { MemoryBudget } from './resources/memory-budget.ts'
 import { RoundLoader } from './resources/round-loader.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
-import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 import { isFirstLinkUse, recordLinkUse } from '#shared/classroom/tokens.ts'
 import type { Clock } from '../infra/clock.ts'
@@ -94,7 +93,6 @@ export class ClassSession implements CommandContext {
   readonly connections: Connections
   readonly rateLimits = new UserRateLimits()
   readonly questions = new Questions(this)
-  readonly survey = new Survey(this)
   readonly scores = new Scores(this)
   readonly failures: FailureHandler = new FailureHandler(this, () => this.#config.clock.now())
   readonly autoResume: AutoResume
@@ -134,7 +132,7 @@ export class ClassSession implements CommandContext {
       config.record,
       why => this.stopServing(why),
       config.wallMs,
-      record => withoutRemovedVoters(this.record, this.survey.withoutRemovedStudents(record)),
+      record => withoutRemovedVoters(this.record, record),
     )
     this.quota = new DiskQuota(config.disk, {
       low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),
@@ -302,7 +300,6 @@ export class ClassSession implements CommandContext {
     this.connections.flushNotices()
     this.round?.subscribeInstructor(page)
     this.questions.sendToInstructor(page)
-    this.survey.sendToInstructor(page)
     page.send('idle', this.idle.report)
     this.#rounds.sendRecordings(page)
   }
@@ -353,7 +350,6 @@ export class ClassSession implements CommandContext {
     })
     this.seats.sendSnapshot(id)
     if (this.record.question !== undefined) this.questions.enter(id)
-    this.survey.enter(page, token)
     // In a debrief, the recordings tell the page to which round the scores belong.
     this.#rounds.sendRecordings(page)
     this.scores.resendTo(id)
@@ -397,7 +393,6 @@ export class ClassSession implements CommandContext {
   disconnectStudent(id: string, why: keyof typeof REMOVAL_REASONS = 'removed'): void {
     this.newcomers.forget(id)
     this.rateLimits.forget(id)
-    this.survey.forget(id)
     if (this.record.question !== undefined) this.questions.scheduleTallyUpdate()
     this.connections.disconnectStudent(id, why)
     this.changed('soon')

@@ -110,11 +110,6 @@ export async function handleMessage(
         session.questions.answer(who.id, { author: studentAuthor(who.id), seq }, response),
       )
     }
-    case 'survey': {
-      const { seq, time, choices } = message.body
-      assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () => session.survey.answer(who.id, page, time, choices))
-    }
     case 'bet': {
       const { seq, ...bet } = message.body
       assert(who.role === 'student', UNCHECKED)

@@ -6,10 +6,7 @@ import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addr
 import { ClassElsewhere } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { resultUploadRoute, roundRoutes } from './class-rounds.ts'
-import { summarizeSurveys } from '#shared/lesson/survey/lifecycle.ts'
-import { recordOf } from '../class/record-store.ts'
 import { RecordingFinder } from './recording-access.ts'
-import type { RouteDependencies } from './recording-access.ts'
 import { networkOf } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 import { logger } from '../infra/logger.ts'
@@ -34,16 +31,6 @@ import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { hasInstructorKey, isOpenClassKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
-
-/** Registers the route that returns the survey totals of an open or closed class to its instructors. */
-function surveyRoutes(router: Express, ports: RouteDependencies): void {
-  router.get('/api/classes/:code/survey', async (request, response) => {
-    const found = await ports.access.authenticate(request, response)
-    if (found === null) return
-    if (found.requester.role === 'instructor') response.json(summarizeSurveys(recordOf(found.row)))
-    else sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
-  })
-}
 
 /** Maximum size of a JSON request body. The routes for students' submitted work have their own limit. */
 const BODY_BYTES_MAX = 4_096
@@ -141,7 +128,6 @@ export function createApp(settings: AppOptions): Express {
   recordingRoutes(router, dependencies)
   roundRoutes(router, dependencies, settings.backfill)
   resultUploadRoute(router, dependencies)
-  surveyRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)
   workRoutes(router, dependencies, replays)

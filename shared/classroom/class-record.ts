@@ -9,7 +9,6 @@ import type { ActiveSlide } from './session/slides.ts'
 import type { StoredResults } from './stored-results.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './questions/question.ts'
-import type { SurveyStates } from './questions/surveys.ts'
 import type { ServerError } from './errors.ts'
 import type { TakeHomeSheet } from './take-home.ts'
 
@@ -62,8 +61,8 @@ export interface ClassRecord {
   question?: Question
   /** Who has broken the latest puzzle of the running lesson. It is no part of any grade. */
   puzzleWins?: PuzzleWins
-  /** The pre- and post-course surveys. Absent if neither was opened. */
-  survey?: SurveyStates
+  /** The anonymous survey totals of versions up to 1.1. Nothing reads them, but every write must preserve them. */
+  survey?: unknown
   /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
   /** Whether the projector view leaves out the running faults. Default: as the mission prefers. */

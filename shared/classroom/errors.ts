@@ -124,7 +124,7 @@ export type ServerError =
   | { code: 'too-many-active-faults'; max: number }
   | { code: 'too-many-active-plans'; max: number }
   | { code: 'message-not-in-flight' }
-  // Questions and surveys
+  // Questions
   | { code: 'question-closed' }
   | { code: 'question-already-open' }
   | { code: 'no-open-question' }
@@ -134,10 +134,6 @@ export type ServerError =
   | { code: 'correct-answer-required' }
   | { code: 'already-voted-twice' }
   | { code: 'answer-already-shown' }
-  | { code: 'first-survey-open' }
-  | { code: 'survey-finished' }
-  | { code: 'survey-not-open' }
-  | { code: 'survey-incomplete' }
   // Session plans
   | { code: 'no-session-plan' }
   | { code: 'step-not-found' }

@@ -16,9 +16,7 @@ import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
-import type { SurveyTime } from '../classroom/questions/surveys.ts'
 import type { QuestionView } from './question.ts'
-import type { SurveySummaries, StudentSurveyView } from './survey.ts'
 import type { ActiveSlide } from '../classroom/session/slides.ts'
 import type { PredictCommand, SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Rejection } from './rejection.ts'
@@ -65,8 +63,6 @@ export interface MessagesToServer {
    * answer replaces an earlier one. `confidence` is in percent, or null if the student chose none.
    */
   answer: { seq: number; question: number | null; option: number; confidence: number | null }
-  /** A student's answers to the pre- or post-course survey, one option each. Only the first submission counts. */
-  survey: { seq: number; time: SurveyTime; choices: readonly number[] }
   /** A student's bet, a prediction about the true state. It does not affect the simulation. */
   bet: { seq: number } & PlacedBet
   /** A student's winning attack on the lesson's puzzle, as the codes of its moves. Each student counts once. */
@@ -175,10 +171,6 @@ export type InstructorCommand =
   | { kind: 'mark-answer'; right: CorrectAnswer | null }
   /** Removes the question from all screens. */
   | { kind: 'dismiss' }
-  /** Opens or closes the pre- or post-course survey. */
-  | { kind: 'survey'; time: SurveyTime; open: boolean }
-  /** Deletes all answers to that survey, so that it can be opened afresh. */
-  | { kind: 'discard-survey'; time: SurveyTime }
   /** Sets whether students and the projector view see stars and safety during the round or only after it. */
   | { kind: 'scores'; live: boolean }
   /** Sets whether the projector view leaves out the running faults. */
@@ -255,10 +247,6 @@ export interface MessagesToClient extends SeatMessages {
   }
   /** To everyone, on joining and on change: the current question, or null. */
   question: { question: QuestionView | null }
-  /** To a student, on joining and on change, once a survey has been opened. */
-  survey: { survey: StudentSurveyView | null }
-  /** To instructors, at the same times as `survey`. */
-  sittings: SurveySummaries
   /** To a student, while scores are live and after a round: their cluster's result. */
   result: RoundResult
   /**

@@ -8,8 +8,6 @@ import { parsePlan } from '../chaos/validate-plan.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
 import { correctAnswerSchema, optionIndexSchema, questionFields } from './question-schemas.ts'
-import { SURVEY_SIZE_MAX } from './survey.ts'
-import { SURVEY_TIMES } from '../classroom/questions/surveys.ts'
 import { DISCLOSURES } from '../classroom/questions/question.ts'
 import {
   OPEN_CLASS_KEY_LENGTH_MAX,
@@ -137,8 +135,6 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('vote-again') }),
     z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswerSchema.nullable() }),
     z.strictObject({ kind: z.literal('dismiss') }),
-    z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
-    z.strictObject({ kind: z.literal('discard-survey'), time: z.enum(SURVEY_TIMES) }),
     z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
     z.strictObject({ kind: z.literal('real-names'), on: z.boolean() }),
     z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
@@ -175,11 +171,6 @@ const messageSchemas = {
     question: z.int().min(1).max(999).nullable(),
     option: optionIndexSchema,
     confidence: z.int().min(0).max(100).nullable(),
-  }),
-  survey: z.strictObject({
-    seq,
-    time: z.enum(SURVEY_TIMES),
-    choices: z.array(z.int().min(0).max(SURVEY_SIZE_MAX)).max(SURVEY_SIZE_MAX),
   }),
   act: z.strictObject({ seq, round: z.int().min(0).optional(), action }),
   play: z.strictObject({ seq }),
@@ -226,8 +217,6 @@ export function createMessageParser(
         return withType('bet', validate(messageSchemas.bet, body))
       case 'answer':
         return withType('answer', validate(messageSchemas.answer, body))
-      case 'survey':
-        return withType('survey', validate(messageSchemas.survey, body))
       case 'play':
         return withType('play', validate(messageSchemas.play, body))
       case 'table':

@@ -117,8 +117,6 @@ const COMMANDS: readonly object[] = [
   { kind: 'close-question' },
   { kind: 'vote-again' },
   { kind: 'predict-attack' },
-  { kind: 'survey', time: 'before', open: true },
-  { kind: 'discard-survey', time: 'before' },
   { kind: 'mark-answer', right: { option: 1, why: 'It was cut off.' } },
   { kind: 'dismiss' },
   { kind: 'scores', live: true },

@@ -66,7 +66,6 @@ import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
 import { homeworkLockout } from './cases/work/homework-lockout.ts'
-import { ballotStuffing } from './cases/class/ballot-stuffing.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
 import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
 import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
@@ -84,7 +83,6 @@ export const attacks: { readonly [name: string]: Attack } = {
   guessing: codeGuessing,
   'parallel-requests': parallelRequests,
   'homework-lockout': homeworkLockout,
-  'ballot-stuffing': ballotStuffing,
   'made-up-names': fakeNames,
   secrets,
   floods,

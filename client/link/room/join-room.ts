@@ -59,8 +59,6 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   looked: true,
   alike: true,
   question: true,
-  survey: true,
-  sittings: true,
   session: true,
   result: true,
   metrics: true,

@@ -13,8 +13,6 @@ type TabStorageKey =
   | 'paused-vote'
   | 'projector-slide'
   | 'somebody-else'
-  | 'survey-draft'
-  | 'survey-put-away'
   | 'typing-row'
 
 /** A tab that was closed during a sign-out can be restored with its storage, and must then not find the items. */

@@ -103,11 +103,9 @@ export interface StudentModel extends RoundState {
   /** The instructor's announcement, until it is dismissed. */
   readonly announcement: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<QuestionView | null>
-  /** The pre- or post-course survey, if there is one to answer or view. */
-  readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
   readonly studentId: ReadonlySignal<string | null>
   /** Handlers for server messages. */
-  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'survey'>
+  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question'>
   /** Shows another moment of a finished round. */
   showMoment(moment: PageState): void
 }

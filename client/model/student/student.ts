@@ -2,7 +2,6 @@ import { batch, computed, signal } from '@preact/signals'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import { texts } from '#text/play'
 import { describeNotice } from '../../link/server-errors.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
@@ -26,7 +25,6 @@ export function createStudentModel(
   const studentId = signal<string | null>(null)
   const announcement = signal<{ key: number; text: string } | null>(null)
   const question = signal<QuestionView | null>(null)
-  const survey = signal<StudentSurveyView | null>(null)
   let announcementCount = 0
   let speed = 0
 
@@ -65,9 +63,6 @@ export function createStudentModel(
     question: message => {
       question.value = message.question
     },
-    survey: message => {
-      survey.value = message.survey
-    },
     self: snapshot => showMoment({ snapshot, selfAt: new Map(), clockMinMs: 0 }),
     recordings: message => batch(() => enterRound(message).handlers.recordings(message)),
     step: message => round.peek().handlers.step(message),
@@ -82,7 +77,6 @@ export function createStudentModel(
     studentId,
     announcement,
     question,
-    survey,
     handlers,
     notify,
     showMoment,

@@ -24,7 +24,6 @@ const tabs = {
   homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
   term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
   students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
-  survey: { label: texts.tabs.survey, load: async () => (await import('./survey/survey-tab.tsx')).SurveyTab },
 } as const satisfies Record<string, GradesTab>
 
 const POLL_INTERVAL_MS = 3_000

@@ -84,24 +84,14 @@ function Waiting({ game, text }: { game: StudentSession; text: string }) {
   )
 }
 
-/** `/play`: the screen for the class's current phase. Between rounds, the pre- or post-course survey may cover it. */
+/** `/play`: the screen for the class's current phase. */
 export function PlayPage({ game }: { game: StudentSession }) {
-  const survey = game.student.survey.value
-  const surveyModule = useLoaded(() => (survey === null ? undefined : import('./survey/survey.tsx')), [survey === null])
   const phase = game.link.lobby.value?.phase
   useWakeLock(phase === 'briefing' || phase === 'round')
-  const canShowSurvey = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
-    <>
-      {survey !== null && surveyModule !== null && canShowSurvey && (
-        <ErrorBoundary>
-          <surveyModule.Survey game={game} survey={survey} />
-        </ErrorBoundary>
-      )}
-      <ErrorBoundary resetKey={`${game.link.lobby.value?.round} ${phase}`}>
-        <PhaseScreen game={game} />
-      </ErrorBoundary>
-    </>
+    <ErrorBoundary resetKey={`${game.link.lobby.value?.round} ${phase}`}>
+      <PhaseScreen game={game} />
+    </ErrorBoundary>
   )
 }
 

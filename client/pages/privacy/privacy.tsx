@@ -52,20 +52,14 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <dl>
-              {[
-                server.name,
-                server.list,
-                server.rounds,
-                server.puzzles,
-                server.work,
-                server.survey,
-                server.address,
-              ].map(([term, text]) => (
-                <div key={term}>
-                  <dt>{term}</dt>
-                  <dd>{text}</dd>
-                </div>
-              ))}
+              {[server.name, server.list, server.rounds, server.puzzles, server.work, server.address].map(
+                ([term, text]) => (
+                  <div key={term}>
+                    <dt>{term}</dt>
+                    <dd>{text}</dd>
+                  </div>
+                ),
+              )}
             </dl>
           </section>
           <section>

@@ -40,7 +40,7 @@ interface OptionButtonsProps {
 }
 
 /** A question's options, as buttons with keyboard shortcuts. */
-export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
+function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
   const keys = voteKeysOf(options)
   return (
     <div class="question-options">

@@ -21,7 +21,6 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
     answer: RESPONDENT_ONLY,
     attack: RESPONDENT_ONLY,
     bet: RESPONDENT_ONLY,
-    survey: RESPONDENT_ONLY,
     ping: null,
     resync: null,
   } satisfies Record<keyof MessagesToServer, RoleRequirement | null>),

@@ -24,7 +24,6 @@ import { applyChange, applyChangeSilently } from './apply-change.ts'
 import { askForPrediction, hasAllPuzzles } from '../puzzles.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
-import type { Survey } from '../survey.ts'
 import { validateCustomPlan } from './plan-commands.ts'
 import { moveToSeat, removeFromRoster, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
@@ -91,7 +90,6 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
 /** The parts of a class that instructor commands use. */
 export interface CommandContext extends RosterContext, OwnedClass {
   readonly questions: Questions
-  readonly survey: Survey
   readonly scores: Scores
   readonly quota: DiskQuota
   readonly roundLoader: RoundLoader
@@ -149,10 +147,6 @@ export async function runCommand(
       return context.questions.setRightAnswer(commandId, command.right)
     case 'dismiss':
       return context.questions.dismiss(commandId)
-    case 'survey':
-      return context.survey.setOpen(commandId, command.time, command.open)
-    case 'discard-survey':
-      return context.survey.discard(commandId, command.time)
     case 'scores':
       return context.scores.setLive(commandId, command.live)
     case 'projector-faults':

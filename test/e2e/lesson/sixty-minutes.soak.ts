@@ -246,6 +246,6 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await shoot('term', { gradingPage })
     await gradingPage.getByRole('link', { name: 'To the class' }).click()
     await gradingPage.getByRole('button', { name: 'Ask', exact: true }).click()
-    await gradingPage.getByRole('radio', { name: 'Before and after' }).waitFor()
+    await gradingPage.locator('[data-dialog="poll"]').waitFor()
   })
 })

@@ -108,15 +108,12 @@ describe('the instructor view after a round', () => {
       await view.findByRole('radio', { name: new RegExp(texts.activities.single[0]), checked: true })
     })
 
-    test('opens the survey between lessons', async () => {
-      const { view, command, code } = await openDebrief()
+    test('offers to ask a question between lessons', async () => {
+      const { view, command } = await openDebrief()
       await command({ kind: 'session', plan: null })
-      const student = await site.visit(`/play?code=${code}#name=Ann`)
       await view.find('.past-lessons')
       await view.click('button', voteText.key)
-      await view.click('radio', voteText.kinds.survey)
-      await view.user.click(await view.find('.ask-sitting button', 'Open'))
-      await student.waitForText('Question 1 of 8')
+      await view.find('[data-dialog="poll"] form')
     })
 
     test('lists the worksheet that the last slide assigned, to which students are led', async () => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { texts as homeText } from '#text/class-home'
 import { texts as commonText } from '#text/common'
 import { texts as gradesText } from '#text/grades'
 import { texts as instructorText } from '#text/instructor'
@@ -7,14 +6,13 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as linkText } from '#text/instructor-link'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
-import { texts as voteText } from '#text/vote'
 import { firstWrite, SHEET } from '../../attack/cases/work/fixtures.ts'
 import { createSignInLinks, SIGN_IN_PAGES } from '../../e2e/resilience/sign-in-links.ts'
 import { openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { setUpSite } from '../harness/site.ts'
-import { openClass, setAdvanced } from '../instructor/steps.ts'
+import { openClass } from '../instructor/steps.ts'
 import { openClassMenu, playShortRound, profileWith, STORAGE_MODES, waitForGreeting } from './steps.ts'
 
 describe('seat tokens and instructor keys', () => {
@@ -75,14 +73,9 @@ describe('seat tokens and instructor keys', () => {
       await collectLinks('/projector')
       await collectLinks('tab=term')
       await view.press('{Escape}')
-      await view.click('button', homeText.backToClass)
-      await setAdvanced(view)
-      await view.user.click(await view.find('button', new RegExp(`^${voteText.key}`)))
-      await view.click('radio', voteText.kinds.survey)
-      await collectLinks('tab=survey')
       await instructor.command({ kind: 'close' })
       await collectLinks('/privacy')
-      await view.goto([...links].find(link => link.includes('tab=survey')) ?? '')
+      await view.goto([...links].find(link => link.includes('tab=sheets')) ?? '')
       await view.click('radio', gradesText.tabs.term)
       await collectLinks('student=')
       // A link needs the key only where the browser could not store it.

@@ -1,7 +1,6 @@
 // A full class from one address, on a server with default settings. Everybody does each step at the same moment.
 
 import { expect, test, vi } from 'vitest'
-import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { firstWrite } from '../../attack/cases/work/fixtures.ts'
@@ -60,18 +59,14 @@ test('300 students join, vote, play through a restart, get their debriefs and ha
   for (let n = 0; n < 30; n++) joined[n] = await rejoin(n)
   await expect.poll(() => [first.lobby.here, countDistinctSeatings([first, ...joined])], PATIENT).toEqual([STUDENTS, 1])
 
-  await expectOk(first.command({ kind: 'survey', time: 'before', open: true }))
-  await everybody(n => request(joined[n]!, 'survey', 1, { time: 'before', choices: CORRECT_OPTIONS }))
-  await first.first('sittings', ({ before }) => before?.responseCount === STUDENTS)
-  await expectOk(first.command({ kind: 'survey', time: 'before', open: false }))
   await expectOk(first.command({ kind: 'ask', text: 'Which?', options: ['One', 'Two'] }))
-  await everybody(n => request(joined[n]!, 'answer', 2, { question: 1, option: n < 100 ? 0 : 1, confidence: null }))
+  await everybody(n => request(joined[n]!, 'answer', 1, { question: 1, option: n < 100 ? 0 : 1, confidence: null }))
   const { question } = await first.first('question', update => update.question?.answerCount === STUDENTS)
   expect(question?.tally).toMatchObject([{ count: 100 }, { count: 200 }])
 
   await expectOk(first.command({ kind: 'brief' }))
   await expectOk(first.command({ kind: 'start', chaos: false }))
-  await everybody(n => expectOk(joined[n]!.act({ kind: 'start-election' }, 3)))
+  await everybody(n => expectOk(joined[n]!.act({ kind: 'start-election' }, 2)))
 
   await server.clock.advance(1_000)
   await server.restart()

@@ -51,7 +51,7 @@ describe('a batch of changes to the class record', () => {
     updateBody.mockRejectedValueOnce(storeErrors.storageFailed('the disk is gone'))
     const afterPersist = vi.fn()
     const results = await Promise.all(
-      [append('a'), acceptChange].map(update => records.changeInBatch('survey', update, afterPersist)),
+      [append('a'), acceptChange].map(update => records.changeInBatch('vote', update, afterPersist)),
     )
     expect([results.map(({ ok }) => ok), records.record.title, afterPersist.mock.calls]).toEqual([
       [false, false],

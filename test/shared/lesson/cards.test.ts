@@ -23,7 +23,6 @@ import { textsIn as cardIndexIn } from '#text/lesson/card-index'
 import { textsIn as cardsIn } from '#text/lesson/cards'
 import { textsIn as lessonTermsIn } from '#text/lesson/glossary'
 import { textsIn as readingIn } from '#text/lesson/reading'
-import { textsIn as surveyIn } from '#text/lesson/survey'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 function glossaryIn(language: 'en' | 'es') {
@@ -71,12 +70,11 @@ describe.each(['en', 'es'] as const)('concept cards in %s', language => {
     }
   })
 
-  test('no option of a card, a mission or the survey is contained in another, so that only one can be right', () => {
+  test('no option of a card or a mission is contained in another, so that only one can be right', () => {
     const missions = Object.values(missionsIn[language])
     const optionLists = [
       ...all.map(({ vote }) => vote?.options ?? []),
       ...missions.flatMap(({ lesson }) => [...lesson.runbook, ...lesson.questions]).map(({ answers }) => answers ?? []),
-      ...Object.values(surveyIn(language)).map(({ options }) => options),
     ]
     expect(optionLists.filter(hasOverlap)).toEqual([])
   })

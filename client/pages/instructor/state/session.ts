@@ -45,8 +45,6 @@ export interface InstructorSession {
   readonly plan: ReadonlySignal<FaultPlan | null>
   /** The current poll with its tally, or null. */
   readonly question: ReadonlySignal<QuestionView | null>
-  /** State of the pre- and post-course surveys. */
-  readonly surveys: ReadonlySignal<MessagesToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links: ReadonlySignal<MessagesToClient['instructorWelcome']['links']>
   /** For the student last queried, how many names joined from the same IP address. */
@@ -79,7 +77,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
   const tick = signal(0)
   const notice = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
-  const surveys = signal<MessagesToClient['sittings']>({ before: null, after: null })
   const links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   const instructorCount = signal(1)
   const sameAddressCounts = signal<MessagesToClient['alike'] | null>(null)
@@ -104,9 +101,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     },
     question: message => {
       question.value = message.question
-    },
-    sittings: message => {
-      surveys.value = message
     },
     session: message => {
       clockOffsetMs = message.nowMs - Date.now()
@@ -147,7 +141,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     link,
     secret,
     question,
-    surveys,
     links,
     instructorCount,
     showNotice,

@@ -2,7 +2,6 @@ import { useEffect } from 'preact/hooks'
 import { createClassPublisher } from '../../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../../link/page/class-tab.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import { guardedEffect } from '../../../link/page/report-errors.ts'
 
 /** Returns null if this tab is no longer in a class. */
@@ -11,7 +10,7 @@ function computeClassStatus({ link, student }: StudentSession): ClassStatus | nu
   if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
   const { shown: activeSlide } = lobby
   const slide = activeSlide?.slide
-  const hasQuestion = student.question.value?.open === true || isSurveyOnScreen.value
+  const hasQuestion = student.question.value?.open === true
   return {
     attention: hasQuestion ? 'question' : lobby.phase === 'round' ? 'round' : null,
     sheets: slide?.kind === 'sheet' ? [slide.sheet] : slide?.kind === 'home' ? slide.sheets : [],

@@ -12,13 +12,10 @@ import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '#text/slides'
-import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import { seatFragment } from '../../../link/storage/seats.ts'
 import './slide-overlay.css'
 
-/**
- * Shows the instructor's current slide over the student's page between rounds. A question or survey takes precedence.
- */
+/** Shows the instructor's current slide over the student's page between rounds. A question takes precedence. */
 export function SlideOverlay({
   game,
   lobby,
@@ -30,7 +27,7 @@ export function SlideOverlay({
 }) {
   const [dismissedSlideMs, setDismissedSlideMs] = useState<number | null>(null)
   const content = renderSlide(game, slide, sinceMs, lobby)
-  const hasQuestion = game.student.question.value !== null || isSurveyOnScreen.value
+  const hasQuestion = game.student.question.value !== null
   if (content === null || hasQuestion) return null
   return dismissedSlideMs === sinceMs ? (
     <aside class="shown-again" aria-label={texts.student.label}>

@@ -37,8 +37,6 @@ const commandBuilders: {
   'close-question': () => ({ kind: 'close-question' }),
   'vote-again': () => ({ kind: 'vote-again' }),
   'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
-  survey: () => ({ kind: 'survey', time: 'after', open: true }),
-  'discard-survey': () => ({ kind: 'discard-survey', time: 'after' }),
   dismiss: () => ({ kind: 'dismiss' }),
   'drop-message': () => ({ kind: 'drop-message', cluster: 0, message: 'A>B beat 1 #1', copy: 0 }),
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),

@@ -16,7 +16,7 @@ export const addressBar: Attack = {
       const page = await visit(browser, 'about:blank')
       for (const [path, key] of [
         [`/instructor#${code}.`, secret],
-        [`/grades?class=${code}&tab=survey#`, secret],
+        [`/grades?class=${code}&tab=term#`, secret],
         [`/instructor#${code}.`, coInstructor],
         [`/projector#${code}.`, projector],
       ] as const) {

@@ -1,16 +1,7 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
-import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
-import {
-  createTestClass,
-  expectOk,
-  joinAt,
-  startRound,
-  startTestServer,
-  textOf,
-  until,
-} from '../../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, startTestServer, until } from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
@@ -18,7 +9,6 @@ import { parseRecording } from '../../../recordings.ts'
 import { memoryStore } from '../../store/memory.ts'
 
 const store = { ...memoryStore(), async close() {} }
-const writes = vi.spyOn(store, 'updateBody')
 let server: TestServer
 beforeAll(async () => {
   startRecordingFrames()
@@ -41,12 +31,10 @@ async function restart({ code, secret }: CreatedClass, student: TestPage): Promi
 }
 
 let seq = 0
-function send(page: TestPage, type: 'answer' | 'survey', body: object) {
-  page.room.send(type, { seq: ++seq, ...body })
-  return page.answer(seq)
+function vote(page: TestPage, question: number, option: number) {
+  page.room.send('answer', { seq: ++seq, question, option, confidence: 75 })
+  return expectOk(page.answer(seq))
 }
-const vote = (page: TestPage, question: number, option: number) =>
-  expectOk(send(page, 'answer', { question, option, confidence: 75 }))
 const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 const counts = (tally: readonly { count: number }[] | null | undefined) => tally?.map(({ count }) => count)
 
@@ -111,42 +99,3 @@ test.each(['lobby', 'round'])(
     ])
   },
 )
-
-test('counts each survey response once across a restart, discloses nothing early and stores no token', async () => {
-  const { opened, instructor, students } = await createTestClass(server.url, 5)
-  const [ann] = students as [TestPage]
-  const { token } = await ann.first('welcome')
-  const fetchSurvey = (key: string) => httpRequest(server.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
-  const before = (choices: readonly number[]) => ({ time: 'before', choices })
-  await expectOk(instructor.command({ kind: 'survey', time: 'before', open: true }))
-  await Promise.all([...students, ann].map(page => expectOk(send(page, 'survey', before(CORRECT_OPTIONS)))))
-  expect(await send(instructor, 'survey', before(CORRECT_OPTIONS))).toEqual({
-    ok: false,
-    reason: textOf({ code: 'only-students-answer' }),
-  })
-  expect(instructor.all('sittings').map(item => item.before?.counts)).toEqual(Array(6).fill(null))
-  expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({
-    before: { open: true, responseCount: 5, counts: null },
-    after: null,
-  })
-
-  const [instructorAgain, annAgain] = await restart(opened, ann)
-  expect((await annAgain.first('survey')).survey).toEqual({ stage: 'open', time: 'before', hasAnswered: true })
-  await expectOk(send(annAgain, 'survey', before(CORRECT_OPTIONS.map(() => 0))))
-  await expectOk(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
-  expect(instructorAgain.all('sittings').at(-1)?.before?.counts?.[0]).toEqual([0, 0, 5, 0, 0])
-  expect((await fetchSurvey(token)).status).toBe(403)
-
-  await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
-  await expectOk(send(annAgain, 'survey', { time: 'after', choices: CORRECT_OPTIONS }))
-  expect(framesToText([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums|counts/)
-  await expectOk(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
-  await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
-
-  // Search every version of the record: receipts are stored, but not the token that derives them.
-  const disk = JSON.stringify(writes.mock.calls)
-  const receipts = [...disk.matchAll(/"receipts":\[([^\]]+)\]/g)].map(([, list]) => list).join()
-  expect(receipts).not.toBe('')
-  expect(receipts).not.toContain((await ann.first('welcome')).student)
-  expect(disk).not.toContain(token.slice(token.indexOf('.') + 1))
-})

@@ -1,8 +1,5 @@
-import { useState } from 'preact/hooks'
-import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
-import { SegmentedControl, Dialog } from '../../../../components/index.ts'
+import { Dialog } from '../../../../components/index.ts'
 import { texts } from '#text/lesson-controls'
-import { texts as voteTexts } from '#text/vote'
 import { useDescribedQuestion } from '../../session/puzzle.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { PollForm } from './poll-form.tsx'
@@ -10,12 +7,8 @@ import { VotePanel } from './vote-panel.tsx'
 import './poll.css'
 
 const t = texts.poll
-const { kinds } = voteTexts
 
-/**
- * Modal sheet for polling the class: first the form, then the vote. Between rounds it also offers the pre- and
- * post-course surveys.
- */
+/** Modal sheet for polling the class: first the form, then the vote. */
 export function PollSheet({
   session,
   initialText,
@@ -27,9 +20,6 @@ export function PollSheet({
 }) {
   const question = session.question.value
   const described = useDescribedQuestion(question)
-  const [kind, setKind] = useState<'one' | 'survey'>('one')
-  const isSurvey = kind === 'survey' && !inRound
-  const survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
   return (
     <div class="ask">
       <Dialog
@@ -43,26 +33,7 @@ export function PollSheet({
         {question !== null ? (
           described && <VotePanel session={session} question={described} inRound={inRound} />
         ) : (
-          <>
-            {!inRound && (
-              <div>
-                <SegmentedControl
-                  label={kinds.label}
-                  value={kind}
-                  onChange={setKind}
-                  options={[
-                    { value: 'one', label: kinds.one },
-                    { value: 'survey', label: kinds.survey },
-                  ]}
-                />
-              </div>
-            )}
-            {isSurvey ? (
-              survey !== null && <survey.SurveyPanel session={session} />
-            ) : (
-              <PollForm session={session} initialText={initialText} inRound={inRound} />
-            )}
-          </>
+          <PollForm session={session} initialText={initialText} inRound={inRound} />
         )}
       </Dialog>
     </div>
