@@ -98,13 +98,6 @@ export const thresholds = {
     default: true,
     exceptions: { truetime: { value: false, reason: 'Its clients choose among the running nodes.' } },
   }),
-  /** Clues that a hidden misconception leaves while a student plays at a human pace. */
-  cluesMin: threshold({
-    default: 2,
-    exceptions: {
-      sharding: { value: 1, reason: 'A bot moves only two or three shards in a round, and the student affects which.' },
-    },
-  }),
   /** Invariants that may be exercised and hold at level L2 although no student acts. */
   invariantsHeldWithoutStudents: threshold<readonly string[]>({
     default: [],

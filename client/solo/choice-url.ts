@@ -18,7 +18,7 @@ export const nextSeed = (seed: number): number => (seed < SEED_MAX ? seed + 1 : 
 /** Returns the settings with which a stage is meant to be played. */
 export function presetOfStage(mission: Mission, stage: Stage): Omit<SoloChoice, 'seed'> {
   const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage)
-  return { ...options, mission, chaos: true, hidden: false }
+  return { ...options, mission, chaos: true }
 }
 
 /**
@@ -39,7 +39,7 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
   const position = params.get('position') ?? ''
   const startPosition = findStartPosition(mission, position)
   const level = LEVELS.find(candidate => candidate === params.get('level'))
-  const parseFlag = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
+  const parseFlag = (name: 'chaos'): Partial<SoloChoice> =>
     params.has(name) ? { [name]: params.get(name) === 'yes' } : {}
   return {
     ...(mission === undefined ? {} : { mission }),
@@ -59,8 +59,7 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
         ? {}
         : { minutes: startPosition.minutes }),
     ...parseFlag('chaos'),
-    ...parseFlag('hidden'),
-    ...(startPosition === undefined ? {} : { position, nodes: startPosition.nodes, hidden: false }),
+    ...(startPosition === undefined ? {} : { position, nodes: startPosition.nodes }),
   }
 }
 
@@ -72,7 +71,6 @@ export const formatSoloChoice = ({
   minutes,
   seed,
   chaos,
-  hidden,
   role,
   position,
 }: SoloChoice): string =>
@@ -84,7 +82,6 @@ export const formatSoloChoice = ({
     minutes: String(minutes),
     seed: String(seed),
     chaos: chaos ? 'yes' : 'no',
-    hidden: hidden ? 'yes' : 'no',
     ...(role === undefined ? {} : { role }),
     ...(position === undefined ? {} : { position }),
   }).toString()}`

@@ -54,6 +54,8 @@ export function resumeRound(search: string, missions: { readonly [id: string]: M
   const [savedSearch, ...lines] = (getTabItem('practice') ?? '').split('\n')
   const { mission, stage = 'guided', ...requested } = parseSoloChoice(search, missions)
   if (savedSearch !== search || mission === undefined) return null
-  const { minutes = presetOfStage(mission, stage).minutes, chaos = false, hidden = false, role } = requested
-  return deserializeRound(lines.join('\n'), { mission, minutes, chaos, hidden, role })
+  // Version 1.1 could give a bot a misconception. The same moves would now give another round.
+  if (search.includes('hidden=yes')) return null
+  const { minutes = presetOfStage(mission, stage).minutes, chaos = false, role } = requested
+  return deserializeRound(lines.join('\n'), { mission, minutes, chaos, role })
 }

@@ -1,4 +1,4 @@
-// Solo practice: any mission against bots, one of which may hold a misconception.
+// Solo practice: any mission against bots.
 
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
@@ -16,29 +16,18 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/solo'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
-import type { RoundProgress } from '../link/room/local-connection.ts'
-import type { BotLogEntry } from '#shared/review/debrief/bot-logs.ts'
-import type { HiddenMisconception, PracticeRound } from './hidden-misconception.ts'
-import { chooseHiddenMisconception } from './hidden-misconception.ts'
-import { watchBotLogs } from '#shared/review/debrief/bot-logs.ts'
+import type { LocalRound, RoundProgress } from '../link/room/local-connection.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
-/**
- * The options that the player chose for a practice round. `chaos` enables the fault plan, and `hidden` gives one bot a
- * misconception to find.
- */
+/** The options of a practice round. `chaos` enables the fault plan. */
 export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
   chaos: boolean
-  hidden: boolean
   /** The stars of the previous attempt with the same seed. */
   previousStars?: number | undefined
 }
 export interface SoloGame extends Readonly<LocalGame> {
   readonly choice: SoloChoice
-  readonly hidden: HiddenMisconception | null
-  /** The peers' log entries so far. Empty if there is no hidden misconception. */
-  readonly botLogs: readonly BotLogEntry[]
   readonly seat: number
   readonly isOver: ReadonlySignal<boolean>
   readonly evaluation: RoundEvaluation
@@ -51,41 +40,20 @@ export interface SoloGame extends Readonly<LocalGame> {
   recording(): Recording
 }
 
-/** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
-function chooseSeat({ mission, stage = 'guided', hidden, position, nodes }: SoloChoice): number {
-  if (hidden) return 0
+/** Returns the student's seat. */
+function chooseSeat({ mission, stage = 'guided', position, nodes }: SoloChoice): number {
   const preset = soloOptionsOfStage(mission, stage)
   if (position === preset.position) return Math.min(preset.seat, seatCountOf(mission, nodes) - 1)
   return nodeIds(nodes).indexOf(findStartPosition(mission, position)?.seats[0] ?? 'A')
 }
 
 /** Builds the round for a choice, with bots at all other seats. */
-export function createPracticeRound(choice: SoloChoice): PracticeRound {
+export function createPracticeRound(choice: SoloChoice): Pick<LocalRound, 'mission' | 'seed' | 'settings' | 'steps'> {
   const { mission, seed, chaos } = choice
   const seat = chooseSeat(choice)
   const { settings, steps } = setUpSoloRound(mission, choice, seat)
-  if (mission.setup.giveHeadStart !== undefined) {
-    // A bot can reveal a leader's misconception only if it gets to lead.
-    if (choice.hidden) delete settings.turn
-    else settings.turn ??= seat
-  }
+  if (mission.setup.giveHeadStart !== undefined) settings.turn ??= seat
   return { mission, seed, settings, steps: chaos ? steps : [] }
-}
-
-/** The maximum number of seeds to try when looking for a round in which a misconception produces clues. */
-const SEED_ATTEMPTS_MAX = 20
-
-/**
- * Returns the choice, advancing its seed if necessary until a hidden misconception produces enough clues. Returns null
- * if no seed does.
- */
-export function findPlayableChoice(choice: SoloChoice): SoloChoice | null {
-  if (!choice.hidden) return choice
-  return (
-    Array.from({ length: SEED_ATTEMPTS_MAX }, (_, offset) => ({ ...choice, seed: choice.seed + offset })).find(
-      candidate => chooseHiddenMisconception(createPracticeRound(candidate)) !== null,
-    ) ?? null
-  )
 }
 
 /** Returns the stars of a finished round, or null if it was ended early and so may not have reached its faults. */
@@ -106,12 +74,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
   const ids = nodeIds(choice.nodes)
   const seat = chooseSeat(choice)
   const round = createPracticeRound(choice)
-  const hidden = choice.hidden ? chooseHiddenMisconception(round) : null
-  const settings =
-    hidden === null
-      ? round.settings
-      : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.misconception } }
-  const botLogs = watchBotLogs(mission, seat)
+  const { settings } = round
   const node = ids[seat] ?? fail(`a cluster of ${ids.length} has no seat ${seat}`)
   const evaluation = watchRound(mission, { seed, settings }, node, () => local.link.sim)
   const { results } = evaluation
@@ -119,7 +82,6 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
   const local = createLocalGame(
     {
       ...round,
-      settings,
       seat,
       name: texts.you,
       cluster: texts.cluster,
@@ -127,15 +89,12 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     },
     fact => {
       evaluation.onFact(fact)
-      if (hidden !== null) botLogs.onFact(fact, local.link.sim)
       if (fact.kind === 'ended') isOver.value = true
     },
   )
   return {
     ...local,
     choice,
-    hidden,
-    botLogs: botLogs.entries,
     seat,
     isOver,
     evaluation,

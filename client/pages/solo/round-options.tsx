@@ -66,7 +66,7 @@ function PresetFields({ choice, onChange }: Pick<RoundOptionsProps, 'choice' | '
           onChange({
             position: id,
             nodes: next?.nodes ?? Math.max(min, choice.nodes),
-            ...(next && { minutes: next.minutes, hidden: false }),
+            ...(next && { minutes: next.minutes }),
           })
         }
       />
@@ -102,17 +102,6 @@ function PresetFields({ choice, onChange }: Pick<RoundOptionsProps, 'choice' | '
           options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf({ minutes: value }) }))}
         />
       </div>
-      {position === undefined && (
-        <label class="solo-tick">
-          <input
-            type="checkbox"
-            checked={choice.hidden}
-            onChange={event => onChange({ hidden: event.currentTarget.checked })}
-          />
-          <b>{texts.hidden}</b>
-          <small>{texts.hiddenNote}</small>
-        </label>
-      )}
       <label class="solo-tick">
         <input
           type="checkbox"

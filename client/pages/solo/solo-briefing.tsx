@@ -61,7 +61,7 @@ interface SoloBriefingProps {
  * student's first round in a mission and role, Go leads through the coach, unless it is a challenge without cards.
  */
 export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
-  const { mission, stage, level, hidden } = choice
+  const { mission, stage, level } = choice
   const { node, role } = studentPlaceOf(choice)
   const { title, brief } = briefingOf(mission, choice)
   const isChallenge = stage === 'challenge'
@@ -96,7 +96,7 @@ export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
             <p>
               <b>{playTexts.youAre({ node })}</b>{' '}
               {mission.lesson.roles?.[role ?? '']?.description ?? texts.briefing.bots}{' '}
-              {level !== 'L2' && playTexts.levels[level]} {hidden && `${texts.hidden}. ${texts.hiddenNote}`}
+              {level !== 'L2' && playTexts.levels[level]}
             </p>
           </div>
           <div class="solo-briefing-buttons">

@@ -16,9 +16,7 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { missionName } from '../../localized/course.ts'
 import { texts } from '#text/solo'
-import { DebriefFrame } from '../../screens/debrief/debrief-frame.tsx'
 import { StudentDebrief } from '../../screens/debrief/student-debrief.tsx'
-import { MisconceptionHunt } from './misconception-hunt.tsx'
 
 export interface SoloDebriefProps {
   solo: SoloGame
@@ -34,7 +32,7 @@ export interface SoloDebriefProps {
   offersSheets?: boolean
 }
 
-/** The debrief of a round that ran in this page. If a bot had a hidden misconception, the student guesses it first. */
+/** The debrief of a round that ran in this page. */
 export function SoloDebrief({
   solo,
   onAgain,
@@ -43,10 +41,9 @@ export function SoloDebrief({
   navButtons,
   offersSheets = true,
 }: SoloDebriefProps) {
-  const { choice, hidden } = solo
+  const { choice } = solo
   const { mission, previousStars } = choice
   const recording = useMemo(() => solo.partialRecording(), [solo])
-  const [isGuessed, setGuessed] = useState(previousStars !== undefined)
   const [errorText, setErrorText] = useState<string | null>(null)
   const recordingText = (): string => encodeRecording(solo.recording())
   const watchReplay = async (hash: string): Promise<void> => {
@@ -66,12 +63,6 @@ export function SoloDebrief({
       <div class="topbar-right">{navButtons}</div>
     </header>
   )
-  if (hidden !== null && !isGuessed)
-    return (
-      <DebriefFrame topBar={topBar}>
-        <MisconceptionHunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
-      </DebriefFrame>
-    )
   return (
     <>
       <StudentDebrief

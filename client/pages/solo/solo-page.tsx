@@ -2,19 +2,18 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button } from '../../components/controls.tsx'
 import { formatSoloChoice, nextSeed } from '../../solo/choice-url.ts'
-import { countsForStage, findPlayableChoice, starsOfWholeRound, startSolo } from '../../solo/solo-game.ts'
+import { countsForStage, starsOfWholeRound, startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import { NextSteps } from './next-steps.tsx'
 import { SoloSetup } from './setup.tsx'
 import { roundModule } from './load.ts'
-import { Notice } from '../../components/notice.tsx'
 import { addPractisedMission } from '../../link/storage/course.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
 type Screen =
-  | { kind: 'choose'; hasSetupFailed?: true; pendingChoice?: SoloChoice; selectsNext?: true }
+  | { kind: 'choose'; pendingChoice?: SoloChoice; selectsNext?: true }
   | { kind: 'briefing'; choice: SoloChoice }
   | { kind: 'solo'; solo: SoloGame }
 
@@ -36,11 +35,9 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
     addPractisedMission(mission.id, stage, countsForStage(finished.choice) ? starsOfWholeRound(finished) : null)
   }, [finished])
   /** Opens the briefing, or starts the round at once if the player has just played the same stage and start. */
-  const play = (requested: SoloChoice): void => {
-    if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
-    const next = findPlayableChoice(requested)
-    setChoice(next ?? requested)
-    if (next === null) return setScreen({ kind: 'choose', hasSetupFailed: true })
+  const play = (next: SoloChoice): void => {
+    if (module === null) return setScreen({ kind: 'choose', pendingChoice: next })
+    setChoice(next)
     replaceUrl(location.pathname + formatSoloChoice(next))
     const isBriefed =
       finished !== null && finished.choice.stage === next.stage && finished.choice.position === next.position
@@ -60,19 +57,12 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   switch (screen.kind) {
     case 'choose':
       return (
-        <>
-          <SoloSetup
-            defaultMission={defaultMission}
-            previousChoice={choice}
-            selectsNext={screen.selectsNext === true}
-            onStart={requested => play({ ...requested, previousStars: undefined })}
-          />
-          {screen.hasSetupFailed === true && (
-            <div class="play-banner">
-              <Notice kind="error">{texts.botLogs.undealt}</Notice>
-            </div>
-          )}
-        </>
+        <SoloSetup
+          defaultMission={defaultMission}
+          previousChoice={choice}
+          selectsNext={screen.selectsNext === true}
+          onStart={requested => play({ ...requested, previousStars: undefined })}
+        />
       )
     case 'briefing':
       return module === null ? null : (

@@ -5,7 +5,6 @@ import { RoundScreen } from '../../screens/round/round.tsx'
 import { SoloDebrief } from './solo-debrief.tsx'
 import type { SoloDebriefProps } from './solo-debrief.tsx'
 import type { MenuItem } from '../../screens/round/menu.tsx'
-import { describeBotLogs } from './misconception-hunt.tsx'
 import { saveRound } from '../../solo/saved-round.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import './solo.css'
@@ -39,14 +38,13 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   if (seat === null) return null
   const end: MenuItem = requiresFullRound
     ? { icon: 'step', label: texts.skip, note: texts.skipNote, onPress: () => link.runToEnd() }
-    : { icon: 'cross', label: solo.hidden === null ? texts.end : texts.knowIt, onPress: () => link.end() }
-  const botLogs = solo.hidden === null ? undefined : describeBotLogs(solo.botLogs)
+    : { icon: 'cross', label: texts.end, onPress: () => link.end() }
   return (
     <RoundScreen
       game={game}
       lobby={lobby}
       seat={seat}
-      solo={{ pause: link.pause, skipUntil: link.skipUntil, runToEnd: link.runToEnd, end, botLogs }}
+      solo={{ pause: link.pause, skipUntil: link.skipUntil, runToEnd: link.runToEnd, end }}
     />
   )
 }

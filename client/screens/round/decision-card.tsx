@@ -44,9 +44,9 @@ export interface DecisionCardProps {
   isRuleFolded?: boolean
   /**
    * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), or a `remark`. Screen readers
-   * announce it unless it `isSilent`.
+   * announce it.
    */
-  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string; isSilent?: boolean } | null
+  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string } | null
   deadline?: { leftMs: number; totalMs: number } | null
   options: readonly DecisionButton[]
   onPress: (id: string) => void
@@ -183,7 +183,7 @@ export function DecisionCard(props: DecisionCardProps) {
       )}
       <Announcer subject={cardKey} text={facts} changeKey={announcementKey(facts, props.revision)} />
       <Announcer text={feedback === null ? visibleRule : null} changeKey={visibleRule} />
-      <Announcer text={feedback === null || feedback.isSilent === true ? '' : feedback.text} />
+      <Announcer text={feedback?.text ?? ''} />
     </section>
   )
 }

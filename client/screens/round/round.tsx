@@ -1,6 +1,5 @@
 // The student's screen during a round, in a class, in solo play and in a replay.
 
-import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
@@ -60,8 +59,6 @@ export interface SoloControls {
   runToEnd(this: void): void
   /** The menu item that ends the round. */
   end: MenuItem
-  /** The bots' logs, if the student is looking for a misconception. `latest` is shown while there is no decision. */
-  botLogs?: { title: string; content: ComponentChildren; latest: string | undefined } | undefined
 }
 
 interface RoundProps {
@@ -117,10 +114,10 @@ function useDrawer(isPaused: boolean, solo: SoloControls | undefined) {
   return { openId, close: () => open(null), toggle: (id: string) => open(id === openId ? null : id) }
 }
 
-function listDrawers(game: StudentSession, seat: SeatState, solo: SoloControls | undefined): DrawerSpec[] {
+function listDrawers(game: StudentSession, seat: SeatState): DrawerSpec[] {
   const { level, self } = seat
   const mission = missionForRole(seat.mission, self.role)
-  const drawers: DrawerSpec[] = [
+  return [
     level === 'L3' && mission.view.chart !== undefined
       ? { id: 'history', icon: 'clock', title: texts.history, content: <PastSettings game={game} mission={mission} /> }
       : { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
@@ -131,7 +128,6 @@ function listDrawers(game: StudentSession, seat: SeatState, solo: SoloControls |
       content: <RuleGuide mission={mission} level={level} stage={seat.stage} />,
     },
   ]
-  return solo?.botLogs === undefined ? drawers : [{ id: 'bot-logs', icon: 'bot', ...solo.botLogs }, ...drawers]
 }
 
 /** Returns the names of the students in the cluster, by node. */
@@ -188,7 +184,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   useRoundSounds(game, seat, card, !isReadOnly)
   const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
   const bet = useBet(game, lobby, seat, {
-    isEnabled: !isReadOnly && !isCrashed && failure === undefined && solo?.botLogs === undefined,
+    isEnabled: !isReadOnly && !isCrashed && failure === undefined,
     isWaiting,
   })
 
@@ -233,7 +229,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
   const canSkip = solo !== undefined && card.isQuiet && !student.isPaused.value && (level !== 'L3' || isCrashed)
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
-  const drawers = listDrawers(game, seat, solo)
+  const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
   const result = student.result.value
   const pauseItem: MenuItem | undefined = solo && {
@@ -256,9 +252,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           onFinish={solo?.runToEnd}
         />
       )
-    return (
-      <SituationCard game={game} seat={seat} card={card} hasKeys={hasKeys} bet={bet} idleNote={solo?.botLogs?.latest} />
-    )
+    return <SituationCard game={game} seat={seat} card={card} hasKeys={hasKeys} bet={bet} />
   }
 
   return (

@@ -14,17 +14,15 @@ interface SituationCardProps {
   card: DecisionCardView
   hasKeys: boolean
   bet: OpenBet | null
-  /** A line to read while there is no decision. It changes too often to be announced. */
-  idleNote: string | undefined
 }
 
 /** Fills the decision card with the current situation or, if there is none, with a bet or the node's status. */
-export function SituationCard({ game, seat, card, hasKeys, bet, idleNote }: SituationCardProps) {
+export function SituationCard({ game, seat, card, hasKeys, bet }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (situation === null && prompt === null) {
     const status = bet === null ? seat.mission.play.idleStatus?.(seat.self) : undefined
-    const note = bet?.note ?? idleNote ?? status?.note
+    const note = bet?.note ?? status?.note
     // Below a bet's question, the choice on the previous card would read as its answer.
     const ownFeedback = bet !== null && feedback?.kind === 'done' ? null : feedback
     return (
@@ -32,9 +30,7 @@ export function SituationCard({ game, seat, card, hasKeys, bet, idleNote }: Situ
         cardKey={bet?.key ?? 'idle'}
         glyph={<Icon name={bet === null ? 'eye' : 'help'} sizePx={24} />}
         facts={bet?.question ?? status?.facts ?? texts.card.idle}
-        feedback={
-          ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note, isSilent: note === idleNote })
-        }
+        feedback={ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note })}
         options={bet?.options ?? []}
         hasKeys={hasKeys}
         onPress={id => bet?.place(id)}

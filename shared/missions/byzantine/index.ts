@@ -16,7 +16,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
@@ -89,7 +89,6 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     story: createStory({ ...t.story, orders: t.view.orders }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action) => describeBotAction(self, action, t.debrief),
     },
   })
 

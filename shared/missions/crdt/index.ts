@@ -14,7 +14,7 @@ import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
@@ -61,7 +61,6 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     story: createStory(t),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
     },
   })
 

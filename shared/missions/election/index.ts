@@ -15,7 +15,7 @@ import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
@@ -83,7 +83,6 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     story: createStory({ ...t.story, raft: kit.raft.story }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => describeBotAction(self, action, mistake?.code, t.debrief),
     },
   })
 

@@ -15,7 +15,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
@@ -112,7 +112,6 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
   })
 

@@ -14,7 +14,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
@@ -55,7 +55,6 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     view: createView(t),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
     },
     play: createPlay(t.play),
     story: createStory(t),

@@ -15,7 +15,7 @@ import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createTrafficChart } from './play/traffic.ts'
@@ -84,7 +84,6 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
     },
   })
 

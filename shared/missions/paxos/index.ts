@@ -15,7 +15,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
@@ -82,7 +82,6 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     story: createStory({ ...t.story, gates: t.play.gates }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
     },
   })
 

@@ -15,7 +15,7 @@ import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
@@ -101,7 +101,6 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t),
     },
   })
 

@@ -15,7 +15,7 @@ import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
@@ -65,7 +65,6 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
       counterfactual: {
         question: t.counterfactual.question,
         answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),

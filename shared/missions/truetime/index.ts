@@ -18,7 +18,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
-import { createView, describeBotAction } from './play/describe.ts'
+import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
@@ -97,7 +97,6 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     story: createStory(t.story),
     debrief: {
       bets: defineBets(t.debrief, createBets),
-      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
     },
   })
 

@@ -3,7 +3,7 @@
 // a node can do and rules say when to do it, so students and bots use the same actions. See
 // docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, MissionBet, BotLogLine, Lesson, StudentView, TimedText } from './view/screen.ts'
+import type { NodeBadge, MissionBet, Lesson, StudentView, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
@@ -138,11 +138,6 @@ export interface Misconception<S extends MissionTypes> {
   violates: readonly string[]
   missesObjective?: string
   heldBy: 'one' | 'all'
-  /**
-   * Set if the misconception shows in the bot log even when only one node holds it, although a violation needs all
-   * nodes to hold it.
-   */
-  hasCluesInOneNode?: true
   /** The start position that exposes it, if a run from the initial state hardly ever does. */
   position?: string
 }
@@ -411,11 +406,6 @@ interface MissionDebrief<S extends MissionTypes = MissionTypes> {
    */
   bets?: { readonly [id: string]: MissionBet<S> }
   counterfactual?: Counterfactual<Mission>
-  /**
-   * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
-   * the log to identify a misconception. `mistake` is the verdict of `judge` on the action.
-   */
-  botLog?(self: Self<S>, action: S['action'] | null, mistake: Mistake | null): BotLogLine | null
 }
 
 /** A mission: a playable protocol with its invariants, metrics, faults and lesson. Build one with `defineMission`. */

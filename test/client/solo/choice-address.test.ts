@@ -14,7 +14,6 @@ test.each(Object.values(missions).map(mission => [mission.id, mission] as const)
       minutes: 5,
       seed: 4711,
       chaos: false,
-      hidden: true,
     }
     expect(parseSoloChoice(formatSoloChoice(choice), missions)).toEqual(choice)
   },
@@ -35,6 +34,6 @@ test('omits missing and invalid parameters', () => {
 test('takes the size and duration from a start position, and ignores an unknown one', () => {
   const choiceFor = (position: string) =>
     parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, missions)
-  expect(choiceFor('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
-  expect(choiceFor('toString')).toEqual({ mission: missions['replicated-log'], nodes: 3, hidden: true })
+  expect(choiceFor('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3 })
+  expect(choiceFor('toString')).toEqual({ mission: missions['replicated-log'], nodes: 3 })
 })

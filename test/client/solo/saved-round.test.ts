@@ -22,8 +22,6 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Missions that are played with a hidden misconception, which each reload has to search for again. */
-const HIDDEN_MISCONCEPTION_MISSIONS = sampleCases(Object.keys(missions), 2)
 /** The turns, out of ten, after which the page reloads. */
 const SET_TIMEOUTS = { kind: 'set-all-timeouts', timeoutMs: 30_000 }
 const RELOAD_TURNS = sampleCases([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
@@ -35,7 +33,6 @@ const choiceOf = (id: string, seed: number): SoloChoice => ({
   minutes: 5,
   seed,
   chaos: true,
-  hidden: true,
 })
 
 async function reload(solo: SoloGame): Promise<SoloGame> {
@@ -66,7 +63,7 @@ function changeTimeouts({ game: { student, cards } }: SoloGame): void {
 // Between them, these have roles, secret roles and sliders.
 for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine', 'latency-budget')) {
   test(`${id}: a reloaded round has the same debrief as its recording`, tierOf(id), async () => {
-    let solo = startSolo({ ...choiceOf(id, 3), hidden: false })
+    let solo = startSolo(choiceOf(id, 3))
     for (let turn = 0; turn < 8; turn++) {
       await vi.advanceTimersByTimeAsync(15_000)
       press(solo)
@@ -82,7 +79,7 @@ for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine
 
   test(`${id}: reloads do not change a round`, tierOf(id), async () => {
     const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
-      let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
+      let solo = startSolo(choiceOf(id, 3))
       for (let turn = 0; turn < 10; turn++) {
         await vi.advanceTimersByTimeAsync(31_000)
         press(solo)
@@ -132,7 +129,7 @@ test('does not resume for another URL, another version or damaged data', () => {
 
 test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {
   for (const seed of [1, 2, 3]) {
-    const solo = await reload(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
+    const solo = await reload(startSolo({ ...choiceOf('exactly-once', seed), role }))
     expect(solo.link.sim.self(0).role).toBe(role)
     solo.game.close()
   }

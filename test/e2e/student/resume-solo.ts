@@ -6,7 +6,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 
 /** Returns the query string of a solo round, and what its tab would have saved at `untilMs`. */
-export function savedSoloRound(mission: Mission, { header, entries }: Recording, untilMs: SimMs, hidden = false) {
+export function savedSoloRound(mission: Mission, { header, entries }: Recording, untilMs: SimMs) {
   const {
     seed,
     settings: { stage, level, nodes, durationMs, position },
@@ -19,7 +19,6 @@ export function savedSoloRound(mission: Mission, { header, entries }: Recording,
     nodes,
     minutes: durationMs / 60_000,
     chaos: true,
-    hidden,
     position,
   })
   const text = encodeRecording({

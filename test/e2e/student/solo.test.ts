@@ -45,7 +45,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await expect.poll(() => canvases.evaluateAll(isDrawn)).toEqual([true])
   })
 
-  test('plays a round with a hidden misconception offline, and opens its replay once online', async () => {
+  test('plays a round offline, and opens its replay once online', async () => {
     const page = await app.visit('/solo?mission=heartbeat&level=L1&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
@@ -64,18 +64,9 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     const requestedUrls: string[] = []
     page.on('request', request => requestedUrls.push(request.url()))
     await page.context().setOffline(true)
-    await page.getByText('More options').click()
-    await page.getByRole('checkbox', { name: 'One of your peers has a misconception' }).check()
     await startSoloRound(page)
     await suspectSilentPeer(page)
-    await chooseMenuItem(page, 'I know who')
-    await page.getByRole('heading', { name: 'Who had a misconception?' }).waitFor()
-    await page.getByRole('radio', { name: 'B', exact: true }).click()
-    await page.getByRole('radio', { name: 'A silent node will be back in a moment' }).check()
-    expect(await findAxeViolations(page)).toEqual([])
-    await page.getByRole('button', { name: 'That is my answer' }).click()
-    await page.locator('.solo-hunt blockquote').waitFor()
-    await page.getByRole('button', { name: 'Lift the fog' }).click()
+    await chooseMenuItem(page, 'End the round')
     await page.locator('.recap canvas').waitFor()
     await waitForDebrief(page)
     expect(await page.locator('.debrief-headline').innerText()).toContain('you suspected')

@@ -1,16 +1,15 @@
-// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
+// Puts a node's state, its messages, the facts and the violations into words.
 
-import type { BadgesText, ByzantineText, DebriefText, FactsText, ViewText } from '#text/missions/byzantine'
+import type { BadgesText, ByzantineText, FactsText, ViewText } from '#text/missions/byzantine'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat } from '../../kit/debrief.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
-import { judgeDecision } from '../protocol.ts'
-import { battleOf, clockAtStep, isCommander, movesOf } from '../state.ts'
-import type { Action, ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
+import { battleOf, isCommander, movesOf } from '../state.ts'
+import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
 import { tallyOf } from '../votes.ts'
 
 function studentView(self: Self, t: ViewText): StudentView {
@@ -67,20 +66,6 @@ const withTraitorCount = <Values>(
   sentence: (values: Values & { traitors: NodeId[] }) =>
     t.sentence({ ...values, traitorCount: values.traitors.length }),
 })
-
-/**
- * Returns a bot's log entry about the action that it is about to take, or null. A traitor's decision is judged like
- * that of a loyal general, so that the log does not reveal it.
- */
-export function describeBotAction(self: Self, action: Action | null, t: DebriefText): BotLogLine | null {
-  if (isCommander(self)) return null
-  if (action?.kind === 'decide') {
-    const { order } = action
-    return { text: t.decides({ order, ...tallyOf(self) }), isClue: judgeDecision(self, order) !== null }
-  }
-  const isOverdue = self.requests.length > 0 && self.clockMs > clockAtStep(self, 'relayDeadlineMs')
-  return action === null && isOverdue ? { text: t.stillWaits, isClue: true } : null
-}
 
 export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => ({
   student: self => studentView(self, t.view),

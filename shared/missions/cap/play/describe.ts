@@ -1,26 +1,16 @@
-// What the screens show of a node: its state, its peers, its messages and requests, the facts, and a bot's log.
+// What the screens show of a node: its state, its peers, its messages and requests, and the facts.
 
-import type { BadgesText, CapText, DebriefText, FactsText, InvariantsText, ViewText } from '#text/missions/cap'
+import type { BadgesText, CapText, FactsText, InvariantsText, ViewText } from '#text/missions/cap'
 import { formatByKind, messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { requestOfAction } from '../../kit/play.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
-import {
-  balanceOf,
-  changedPeers,
-  heldPostCount,
-  isSilent,
-  ledgerOf,
-  localShare,
-  shareOf,
-  unansweredPeers,
-} from '../protocol.ts'
-import type { Action, CapTypes, Self } from '../state.ts'
+import { balanceOf, isSilent, ledgerOf, localShare, shareOf } from '../protocol.ts'
+import type { CapTypes, Self } from '../state.ts'
 
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   const share = shareOf(self.disk.ledgers, peer)
@@ -73,45 +63,6 @@ const livenessText = <Values>(t: LivenessText<Values>, withinMs: number): Invari
   statement: t.statement({ withinMs }),
   sentence: (values: Values) => t.sentence({ ...values, withinMs }),
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
-export function describeBotAction(
-  self: Self,
-  action: Action | null,
-  isClue: boolean,
-  t: DebriefText['botLog'],
-): BotLogLine | null {
-  if (action === null) {
-    const hasStoppedGossiping = self.clockMs - self.memory.gossipSentAtMs > 3 * self.timings.gossipIntervalMs
-    return hasStoppedGossiping ? { text: t.noGossip, isClue: true } : null
-  }
-  if (action.kind === 'lend' || action.kind === 'lend-without-debit') return { text: t[action.kind], isClue }
-  const request = requestOfAction(self, action)
-  if (request === undefined) return null
-  const { operation } = request
-  const answered = self.peers.length - unansweredPeers(self, request).length
-  switch (action.kind) {
-    case 'pay':
-      return operation.kind === 'withdraw'
-        ? { text: t.pay({ share: localShare(self), amount: operation.amount }), isClue }
-        : null
-    case 'reply-consistent':
-      return {
-        text: t.replyConsistent({ answered, peers: self.peers.length, changed: changedPeers(self, request).length }),
-        isClue,
-      }
-    case 'reply-marked':
-      // The entry does not say whether a peer is silent, so it gives no mistake away.
-      return { text: t.replyMarked({ answered, peers: self.peers.length }), isClue: false }
-    case 'hold-back':
-    case 'show-all':
-      return heldPostCount(self) === 0 ? null : { text: t[action.kind], isClue }
-    case 'refuse':
-      return operation.kind === 'post' ? { text: t.refusePost, isClue } : null
-    default:
-      return null
-  }
-}
 
 export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinition<CapTypes> => ({
   student: self => studentView(self, t),

@@ -1,15 +1,14 @@
 // Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
 
-import type { BadgesText, CrdtText, DebriefText, PlayText } from '#text/missions/crdt'
+import type { BadgesText, CrdtText, PlayText } from '#text/missions/crdt'
 import { formatText } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import type { Tag } from '../or-set.ts'
-import { isReadable, openQuestion } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { Action, CrdtTypes, Disk, Item, Message, Operation, Reply, Self } from '../state.ts'
 
@@ -100,22 +99,6 @@ const withItemNames = <Values>(
   ...entry,
   sentence: (values: Values & { item: Item }) => entry.sentence({ ...values, ...items[values.item] }),
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  isClue: boolean,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  if (action.kind === 'answer') {
-    const isSeen = self.requests.some(request => request.n === action.request && isReadable(self, request))
-    return { text: t.answer({ isSeen }), isClue }
-  }
-  const question = openQuestion(self)
-  if (action.kind !== 'decide' || question === undefined) return null
-  return { text: t.decide({ ...question, tag: tagName(question.tag), verdict: action.verdict }), isClue }
-}
 
 export const createView = (t: CrdtText): ViewDefinition<CrdtTypes> => ({
   student: self => studentView(self, t),

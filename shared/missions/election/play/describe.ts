@@ -1,17 +1,17 @@
-// Puts a node's state, its messages, the facts and a bot's moves into words. A node shows only what it knows.
+// Puts a node's state, its messages and the facts into words. A node shows only what it knows.
 
-import type { BadgesText, DebriefText, ElectionText, FactsText, ViewText } from '#text/missions/election'
+import type { BadgesText, ElectionText, FactsText, ViewText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { majority, messageOf } from '../../kit/protocol.ts'
-import { conflictingVote, ROLE_FILL } from '../../kit/raft.ts'
+import { majority } from '../../kit/protocol.ts'
+import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
 import { electionTimeoutMs, holdsLease, leaseExpiresAtMs } from '../protocol.ts'
-import type { Action, ElectionTypes, Message, Self } from '../state.ts'
+import type { ElectionTypes, Message, Self } from '../state.ts'
 
 /** Infers a peer's role and term from its latest message. */
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
@@ -102,56 +102,6 @@ function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
   if (fact.kind === 'chosen') return t.clusterTimeoutSet({ node: fact.by, ms: fact.values['clusterTimeoutMs'] ?? 0 })
   if (fact.kind !== 'timer') return describeFactByKind(t, fact)
   return describeTimer(t.timerFired, fact)
-}
-
-/**
- * Returns a bot's log entry about the action that it is about to take, or null. `mistake` is the code of that action's
- * mistake. A line is a clue if it reveals that the bot follows one of the misconceptions.
- */
-export function describeBotAction(
-  self: Self,
-  action: Action | null,
-  mistake: string | undefined,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  const { disk, memory } = self
-  if (action === null) {
-    const highestSeenTerm = Math.max(0, ...Object.values(memory.lastMessage).map(({ term }) => term))
-    return memory.role === 'leader' && highestSeenTerm > disk.term
-      ? { text: t.ignoreHigherTerm({ higherTerm: highestSeenTerm, term: disk.term }), isClue: true }
-      : null
-  }
-  switch (action.kind) {
-    case 'become-leader':
-      return {
-        text: t.becomeLeader({ votes: memory.votes.length, nodes: self.peers.length + 1 }),
-        isClue: mistake !== undefined,
-      }
-    case 'start-election':
-      return {
-        text: t.vote({ node: self.id, term: disk.term + 1, isDurable: action.durable }),
-        isClue: mistake === 'notPersisted',
-      }
-    case 'grant-vote': {
-      const message = messageOf(self, action.message)
-      const earlierVote = conflictingVote(self, message)
-      return earlierVote === null
-        ? {
-            text: t.vote({ node: message.from, term: message.body.term, isDurable: action.durable }),
-            isClue: mistake === 'notPersisted',
-          }
-        : {
-            text: t.voteAgain({ firstChoice: earlierVote, term: disk.term, node: message.from }),
-            isClue: mistake === 'secondVote',
-          }
-    }
-    case 'serve':
-      return { text: t.serve({ hasLease: holdsLease(self) }), isClue: mistake !== undefined }
-    case 'redirect':
-      return { text: t.redirect({ node: action.to }), isClue: false }
-    default:
-      return null
-  }
 }
 
 export const createView = (

@@ -1,24 +1,16 @@
-// Puts a node's state, its messages, the facts and a bot's decisions into words.
+// Puts a node's state, its messages and the facts into words.
 
-import type {
-  BadgesText,
-  DebriefText,
-  ExactlyOnceText,
-  FactsText,
-  InvariantsText,
-  ViewText,
-} from '#text/missions/exactly-once'
+import type { BadgesText, ExactlyOnceText, FactsText, InvariantsText, ViewText } from '#text/missions/exactly-once'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { requestOf } from '../../kit/protocol.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { confirmedKeys, isBank, pendingPayments, purchaseId, similarEntry, waitingCount } from '../protocol.ts'
+import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
-import type { Action, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
+import type { ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 
 const studentView = (self: Self, t: ViewText): StudentView => ({
   statePanel: [],
@@ -85,37 +77,6 @@ const lostPaymentText = (t: InvariantsText['no-lost-payment']): InvariantEntry =
   sentence: (values: { purchase: string; till: NodeId; atMs: number; atFault: NodeId }) =>
     t.sentence({ ...values, isBankAtFault: values.atFault !== values.till }),
 })
-
-function describeDecision(self: Self, action: Action, t: DebriefText['botLog']): string | null {
-  const [head] = self.memory.queue
-  if (action.kind === 'enqueue' || action.kind === 'reject')
-    return waitingCount(self) === 0 ? null : t[action.kind]({ waiting: waitingCount(self) })
-  if (action.kind === 'book' || action.kind === 'ack-duplicate')
-    return head === undefined
-      ? null
-      : t[action.kind]({ key: head.key, similarKey: similarEntry(self, head)?.key ?? null })
-  if (!('request' in action) || action.kind === 'send-statement') return null
-  const attempts = self.memory.attempts[action.request]
-  const purchase = purchaseId(requestOf(self, action.request).operation)
-  const situation =
-    attempts === undefined
-      ? t.requested({ purchase })
-      : attempts.confirmedKey === null
-        ? t.waited({ purchase, elapsedMs: self.clockMs - attempts.timerStartedAtMs })
-        : t.confirmed({ purchase })
-  return `${situation} ${t.actions[action.kind]}`
-}
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  isClue: boolean,
-  t: DebriefText['botLog'],
-): BotLogLine | null {
-  const text = describeDecision(self, action, t)
-  return text === null ? null : { text, isClue }
-}
 
 export function createView({
   view: t,

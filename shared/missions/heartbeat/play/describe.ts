@@ -1,25 +1,22 @@
 // What the screens show of a node: its suspicions, its timeouts, its inbox and its clients' jobs.
 
-import type { BadgesText, DebriefText, FactsText, HeartbeatText, ViewText } from '#text/missions/heartbeat'
+import type { BadgesText, FactsText, HeartbeatText, ViewText } from '#text/missions/heartbeat'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { messageOf, requestOf } from '../../kit/protocol.ts'
 import { describeFactByKind, peerViews } from '../../kit/view.ts'
 import {
   hasManualTimeout,
   peerOfTimer,
   peerState,
   refutesSuspicion,
-  silenceMs,
   silentSinceMs,
   suspects,
   timeoutMsFor,
 } from '../protocol.ts'
-import type { Action, HeartbeatTypes, Message, Self } from '../state.ts'
-import { GRACE_MS } from './bets.ts'
+import type { HeartbeatTypes, Message, Self } from '../state.ts'
 
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   const { belief, lastHeardAtMs } = peerState(self, peer)
@@ -101,40 +98,3 @@ export const createView = ({ view: t, facts, invariants }: HeartbeatText): ViewD
   badge: ({ memory }) => badge(memory),
   invariants,
 })
-
-// Bot log
-
-/** How long the bot log mentions a heartbeat that the bot has ignored. */
-const IGNORED_HEARTBEAT_MS = 3_000
-
-/** Returns a bot's log entry about the action that it is about to take or about its inaction, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action | null,
-  isMistake: boolean,
-  t: DebriefText['botLog'],
-): BotLogLine | null {
-  const { normalGapMs, adaptiveTimeoutMaxMs, heartbeatIntervalMs } = self.timings
-  if (action?.kind === 'suspect')
-    return {
-      text: t.suspect({ peer: action.peer, silenceMs: silenceMs(self, action.peer) }),
-      // Only a suspicion within a normal gap is plainly wrong to a reader who cannot see the bot's timeouts.
-      isClue: isMistake && silenceMs(self, action.peer) < normalGapMs,
-    }
-  if (action?.kind === 'trust') return { text: t.trust({ peer: messageOf(self, action.message).from }), isClue: false }
-  if (action?.kind === 'reply') {
-    const request = requestOf(self, action.request)
-    return isMistake ? { text: t.replyEarly({ job: request.operation.job }), isClue: true } : null
-  }
-  if (action !== null) return null
-  const ignored = self.inbox.findLast(
-    message => refutesSuspicion(self, message) && self.clockMs - message.atMs < IGNORED_HEARTBEAT_MS,
-  )
-  if (ignored !== undefined) return { text: t.stillSuspect({ peer: ignored.from }), isClue: true }
-  const trustedAndSilentFor = (ms: number): NodeId | undefined =>
-    self.peers.find(peer => !suspects(self, peer) && silenceMs(self, peer) > ms)
-  const overdue = trustedAndSilentFor(adaptiveTimeoutMaxMs + GRACE_MS)
-  const peer = overdue ?? trustedAndSilentFor(heartbeatIntervalMs + GRACE_MS)
-  if (peer === undefined) return null
-  return { text: t.stillTrust({ peer, silenceMs: silenceMs(self, peer) }), isClue: overdue !== undefined }
-}

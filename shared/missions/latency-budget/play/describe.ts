@@ -1,33 +1,21 @@
-// Puts a node's state, its messages, the facts and a bot's actions into words.
+// Puts a node's state, its messages and the facts into words.
 
-import type { BadgesText, ChartText, DebriefText, LatencyBudgetText, ViewText } from '#text/missions/latency-budget'
+import type { BadgesText, ChartText, LatencyBudgetText, ViewText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Chart } from '../../../sim/model/view/chart.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import {
-  dueHedges,
-  findRequest,
-  isStalled,
-  outstandingGets,
-  queueLimit,
-  receivedCount,
-  requestAgeMs,
-  shouldDegrade,
-} from '../protocol.ts'
+import { isStalled, outstandingGets, queueLimit } from '../protocol.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
-import type { Action, LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
+import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
 import { createLatencyTracker, goalStatusOf, P99_SAMPLES_MIN, summarizeLatency, trackLatency } from '../tracking.ts'
 import type { LatencySummary, LatencyTracker } from '../tracking.ts'
 import { roundLatencyMs } from './histogram.ts'
-
-/** A correct bot acts within this time of an action becoming due, even on a slow node. */
-const BOT_REACTION_MS = 6_000
 
 const queueFill = (length: number, limit: number): NodeBadge['fill'] =>
   length === 0 ? 'empty' : length >= limit ? 'full' : 'third'
@@ -125,41 +113,6 @@ const createChart = (t: ChartText): Chart<LatencyTracker, LatencySummary> => ({
     })),
   }),
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
-export function describeBotAction(
-  self: Self,
-  action: Action | null,
-  isClue: boolean,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  if (action === null) {
-    const earlier = { ...self, clockMs: self.clockMs - BOT_REACTION_MS }
-    const neglected = self.requests.find(
-      request => shouldDegrade(earlier, request) || dueHedges(earlier, request).length > 0,
-    )
-    return neglected === undefined ? null : { text: t.wait({ ms: requestAgeMs(self, neglected) }), isClue: true }
-  }
-  const queueLength = self.memory.queue.length
-  if (action.kind === 'enqueue') return isClue ? { text: t.enqueue({ count: queueLength }), isClue } : null
-  if (action.kind === 'shed-load') return { text: t.reject({ count: queueLength }), isClue }
-  const request = 'request' in action ? findRequest(self, action.request) : undefined
-  if (request === undefined) return null
-  switch (action.kind) {
-    case 'fan-out':
-      return { text: t.fanOut({ count: PAGE_PARTS.length }), isClue }
-    case 'fan-out-to-both':
-      return { text: t.fanOut({ count: 2 * PAGE_PARTS.length }), isClue }
-    case 'hedge':
-      return { text: t.hedge({ ms: requestAgeMs(self, request) }), isClue }
-    case 'reply-complete':
-      return { text: t.replyComplete({ count: receivedCount(self, request) }), isClue }
-    case 'reply-partial':
-      return { text: t.replyPartial({ ms: requestAgeMs(self, request) }), isClue }
-    default:
-      return null
-  }
-}
 
 export const createView = (t: LatencyBudgetText): ViewDefinition<LatencyBudgetTypes> => ({
   student: self => studentView(self, t.view),

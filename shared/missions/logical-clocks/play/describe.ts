@@ -1,19 +1,17 @@
-// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
+// Puts a node's state, its messages, the facts and the violations into words.
 
 import type { BadgesText, EventsText, EvidenceText, LogicalClocksText, ViewText } from '#text/missions/logical-clocks'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
-import type { Mistake } from '../../../sim/model/mistake.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { messageOf } from '../../kit/protocol.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { earlierFirst, pairToCompare, orderBookOf } from '../protocol.ts'
+import { pairToCompare, orderBookOf } from '../protocol.ts'
 import { lamportClock, PURCHASE_ORDERS } from '../state.ts'
-import type { Action, Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
+import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
 
 const describeCommand = ({ verb, order }: Pick<Entry, 'verb' | 'order'>, t: ViewText): string =>
@@ -115,39 +113,6 @@ const withEvents = <Values>(
       second: describeEvent(values.second, values.secondNode, t),
     }),
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  mistake: Mistake | null,
-  { debrief: { botLog: t } }: LogicalClocksText,
-): BotLogLine | null {
-  if (action.kind === 'apply') {
-    const { entry } = messageOf(self, action.message).body
-    if (mistake?.code === 'earlyDelivery') return { text: t.applyEarly(entry), isClue: true }
-    return {
-      text: t.apply({
-        current: lamportClock(self.disk.timestamp),
-        received: lamportClock(entry.timestamp),
-        next: lamportClock(action.timestamp),
-      }),
-      // The entry shows only Lamport clocks.
-      isClue: mistake?.code === 'wrongClock',
-    }
-  }
-  const pair = pairToCompare(self)
-  if (action.kind !== 'answer' || pair === null) return null
-  const [first, second] = earlierFirst(pair, action.relation)
-  const describe = action.relation === 'concurrent' ? t.concurrent : t.before
-  return {
-    text: describe({
-      first: formatLogicalTimestamp(first.timestamp),
-      second: formatLogicalTimestamp(second.timestamp),
-    }),
-    isClue: mistake !== null,
-  }
-}
 
 export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTypes> => ({
   student: self => studentView(self, t.view),

@@ -1,17 +1,16 @@
-// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
+// Puts a node's state, its messages, the facts and the violations into words.
 
 import type { BadgesText, PaxosText, PlayText } from '#text/missions/paxos'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { Mistake } from '../../../sim/model/mistake.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { acceptorState, ballotOf, decisionOf, knownChosen } from '../protocol.ts'
-import type { AcceptorState, Action, Decision, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
+import { acceptorState, ballotOf, knownChosen } from '../protocol.ts'
+import type { AcceptorState, Action, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
 const studentView = (self: Self): StudentView => ({
   statePanel: [],
@@ -107,37 +106,6 @@ function invariantText({ invariants, play: { gates } }: PaxosText): ViewDefiniti
         validity.sentence({ ...values, value: gates[values.value] }),
     },
   }
-}
-
-function describeDecision(decision: Decision, { debrief, play: { gates } }: PaxosText): string {
-  const { entry } = debrief.botLog
-  switch (decision.kind) {
-    case 'propose':
-      return entry.propose({
-        promiseCount: decision.promiseCount,
-        reportedValue: decision.highestReport && gates[decision.highestReport.value],
-        requestedValue: gates[decision.requestedValue],
-        value: gates[decision.value],
-      })
-    case 'reply':
-      return entry.reply({ ...decision, value: gates[decision.value] })
-    default:
-      return formatByKind(entry, decision)
-  }
-}
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  mistake: Mistake | null,
-  t: PaxosText,
-): BotLogLine | null {
-  const decision = decisionOf(self, action)
-  if (decision === null) return null
-  const entry = describeDecision(decision, t)
-  const skipsPersisting = 'durable' in action && !action.durable
-  return { text: skipsPersisting ? `${entry} ${t.debrief.botLog.notPersisted}` : entry, isClue: mistake !== null }
 }
 
 export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({

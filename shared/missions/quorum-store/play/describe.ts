@@ -1,24 +1,17 @@
 // Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
 
 import type { KitText } from '#text/missions/kit'
-import type { BadgesText, DebriefText, InvariantsText, QuorumStoreText, ViewText } from '#text/missions/quorum-store'
+import type { BadgesText, InvariantsText, QuorumStoreText, ViewText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import {
-  activeRequests,
-  findActiveRequest,
-  localValue,
-  newestResponse,
-  replicaCount,
-  upToDateCount,
-} from '../protocol.ts'
+import { activeRequests, localValue, replicaCount } from '../protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
-import type { Action, Message, QuorumStoreTypes, Self } from '../state.ts'
+import type { Message, QuorumStoreTypes, Self } from '../state.ts'
 
 function studentView(self: Self, t: ViewText): StudentView {
   const { readQuorum, writeQuorum } = quorumSizes(self.timings)
@@ -118,29 +111,6 @@ const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['mono
       : t.sentence({ ...values, newestMs: Number(violation['newestMs']) })
   },
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  isClue: boolean,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  if (action.kind === 'ack') return { text: t.ack({ isDurable: action.durable }), isClue }
-  const active = 'request' in action ? findActiveRequest(self, action.request) : undefined
-  if (active === undefined) return null
-  switch (action.kind) {
-    case 'store':
-      // The entry does not say whether the value is persisted, so it gives no mistake away.
-      return { text: t.store({ version: newestResponse(active.coordination).version[0] }), isClue: false }
-    case 'store-with-timestamp':
-      return { text: t.storeWithTimestamp({ version: self.clockMs }), isClue }
-    case 'reply-value':
-      return { text: t.replyValue({ upToDate: upToDateCount(active.coordination), nodes: replicaCount(self) }), isClue }
-    default:
-      return null
-  }
-}
 
 export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<QuorumStoreTypes> => ({
   student: self => studentView(self, t.view),

@@ -1,4 +1,4 @@
-// Puts a node's state, its messages, the facts, the violations and a bot's moves into words.
+// Puts a node's state, its messages, the facts and the violations into words.
 
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, ReplicatedLogText, ViewText } from '#text/missions/replicated-log'
@@ -6,17 +6,16 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { majority, messageOf, requestOf } from '../../kit/protocol.ts'
+import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
-import { entryIdAt, lastEntryId, lastNewIndex, lengthAfterTruncation, termAt } from '../log.ts'
-import { appliedResult, isLeader, replicaCount } from '../protocol.ts'
+import { entryIdAt, lastEntryId, termAt } from '../log.ts'
+import { isLeader } from '../protocol.ts'
 import { timeoutMinMs } from '../timeouts.ts'
 import type {
-  Action,
   ActionInFact,
   Command,
   Disk,
@@ -197,51 +196,6 @@ function invariantText({ invariants: t, view }: ReplicatedLogText, kit: KitText)
     },
     linearizable: linearizabilityText(kit, t.linearizable),
   }
-}
-
-/** Returns a bot's explanation of its action, or null for a routine one. */
-function explainAction(self: Self, action: Action, { debrief: { botLog: t }, view }: ReplicatedLogText): string | null {
-  const { log, term } = self.disk
-  const ownLog = view.log(lastEntryId(log))
-  switch (action.kind) {
-    case 'grant-vote':
-    case 'deny-vote': {
-      const { from, body } = messageOf(self, action.message)
-      if (body.term < term) return null
-      const situation = t.compareLogs({ node: from, log: view.log(body.lastLog), ownLog })
-      return `${situation} ${action.kind === 'grant-vote' ? t.grant : t.deny}`
-    }
-    case 'accept':
-    case 'truncate-and-accept':
-    case 'reject': {
-      const { body } = messageOf(self, action.message)
-      const deletedCount = action.kind === 'truncate-and-accept' ? log.length - lengthAfterTruncation(log, body) : 0
-      if (body.commands.length === 0 && deletedCount === 0) return null
-      const situation = t.appendEntries({ ...body.prevLog, last: lastNewIndex(body), ownLog })
-      if (action.kind === 'reject') return `${situation} ${t.reject}`
-      if (deletedCount > 0) return `${situation} ${t.truncate({ length: deletedCount })}`
-      return `${situation} ${action.durable ? t.accept : t.acceptWithoutSync}`
-    }
-    case 'commit':
-      return t.commit({ ...entryIdAt(log, action.index), replicas: replicaCount(self, action.index), leaderTerm: term })
-    case 'reply': {
-      const request = requestOf(self, action.request)
-      return t.reply({ command: quote(request.operation, view), index: appliedResult(self, request)?.index ?? null })
-    }
-    default:
-      return null
-  }
-}
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  isClue: boolean,
-  t: ReplicatedLogText,
-): BotLogLine | null {
-  const text = explainAction(self, action, t)
-  return text === null ? null : { text, isClue }
 }
 
 export const createView = (t: ReplicatedLogText, kit: KitText): ViewDefinition<ReplicatedLogTypes> => ({

@@ -1,19 +1,18 @@
-// Puts a node's state, its messages, the facts and a bot's actions into words.
+// Puts a node's state, its messages and the facts into words.
 
 import type { KitText } from '#text/missions/kit'
-import type { BadgesText, DebriefText, ShardingText } from '#text/missions/sharding'
+import type { BadgesText, ShardingText } from '#text/missions/sharding'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { messageOf } from '../../kit/protocol.ts'
 import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
-import { heldShard, highestEpochOwned, queueOf, shardsOnMap, shouldMoveShard, storesShard } from '../protocol.ts'
-import type { Action, Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
+import { heldShard, queueOf, shardsOnMap, storesShard } from '../protocol.ts'
+import type { Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
 
 const ownedShardIds = ({ shards }: Disk): ShardId[] => shards.map(({ shardId }) => shardId)
 
@@ -76,55 +75,6 @@ const badge = ({ disk }: { disk: Disk }): NodeBadge<Coded<BadgesText>> => ({
   label: disk.shards.length === 0 ? '' : String(disk.shards.length),
   summary: { code: 'shards', ...shardList(ownedShardIds(disk)) },
 })
-
-/** Returns whether the node should have moved a shard at its last overload, and no message has arrived since. */
-function hasIgnoredOverload(self: Self): boolean {
-  const { overloadedAtMs } = self.memory
-  return (
-    overloadedAtMs !== null &&
-    overloadedAtMs < self.clockMs &&
-    self.inbox.every(({ atMs }) => atMs < overloadedAtMs) &&
-    shouldMoveShard(self)
-  )
-}
-
-/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
-export function describeBotAction(
-  self: Self,
-  action: Action | null,
-  isClue: boolean,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  if (action === null)
-    return hasIgnoredOverload(self) ? { text: t.keepAll({ shards: self.disk.shards.length }), isClue: true } : null
-  const outgoingId = self.disk.outgoingMove?.shard.shardId ?? 0
-  switch (action.kind) {
-    case 'move-shard':
-      // The entry does not mention any load, so it gives no mistake away.
-      return { text: t.move({ shard: action.shardId, to: action.to }), isClue: false }
-    case 'keep-serving':
-      return { text: t.keepServing({ shard: outgoingId }), isClue }
-    case 'delete-copy':
-      return {
-        text: t.deleteCopy({ shard: outgoingId, hasArrived: self.memory.moveAckedAtMs !== null }),
-        isClue,
-      }
-    case 'install-shard':
-    case 'ack-move': {
-      const { shard } = messageOf(self, action.message).body
-      return {
-        text: t[action.kind]({
-          shard: shard.shardId,
-          epoch: shard.epoch,
-          highestEpoch: highestEpochOwned(self, shard.shardId),
-        }),
-        isClue,
-      }
-    }
-    default:
-      return null
-  }
-}
 
 export const createView = (t: ShardingText, kit: KitText): ViewDefinition<ShardingTypes> => ({
   student: self => studentView(self, t),

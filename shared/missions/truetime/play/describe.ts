@@ -1,24 +1,17 @@
 // Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
 
-import type {
-  BadgesText,
-  DebriefText,
-  FactsText,
-  InvariantsText,
-  TruetimeText,
-  ViewText,
-} from '#text/missions/truetime'
+import type { BadgesText, FactsText, InvariantsText, TruetimeText, ViewText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { masterTimestamp, uncertaintyOf } from '../clock.ts'
 import type { Interval } from '../clock.ts'
-import { findTask, intervalNow, readableVersion, timestampFrom, uncommittedWrites } from '../queries.ts'
+import { intervalNow, uncommittedWrites } from '../queries.ts'
 import { isMaster, keyOf, mastersAmong, nodesOf } from '../state.ts'
-import type { Action, Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
+import type { Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
 
 const formatInterval = (interval: Interval | null, t: ViewText): string =>
   interval === null ? t.unknown : `[${interval.earliest}, ${interval.latest}]`
@@ -78,25 +71,6 @@ const snapshotText = (entry: InvariantsText['snapshot-read']): InvariantEntry =>
   sentence: (values: Parameters<typeof entry.sentence>[0]) =>
     entry.sentence({ ...values, isTooNew: values.value === values.other }),
 })
-
-/** Returns a bot's log entry about the action that it is about to take, or null. */
-export function describeBotAction(
-  self: Self,
-  action: Action,
-  isClue: boolean,
-  { botLog: t }: DebriefText,
-): BotLogLine | null {
-  const task = findTask(self, action)
-  if (action.kind === 'assign' && task?.step === 'assign') {
-    const timestamp = timestampFrom(self, task, action.source)
-    return { text: t.assign({ latest: task.interval.latest, lastUsed: self.disk.lastUsed, timestamp }), isClue }
-  }
-  if (action.kind === 'commit' && task?.step === 'commit')
-    return { text: t.commit({ earliest: intervalNow(self)?.earliest ?? 0, timestamp: task.timestamp }), isClue }
-  if (!('value' in action) || task?.step !== 'answer') return null
-  const describe = readableVersion(self, task.timestamp) === undefined ? t.answerDuringWait : t.answer
-  return { text: describe({ timestamp: task.timestamp, value: action.value }), isClue }
-}
 
 export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
   student: self => studentView(self, t.view),

@@ -143,9 +143,3 @@ export interface Bet<S extends MissionTypes = MissionTypes> {
 export interface MissionBet<S extends MissionTypes = MissionTypes> extends Bet<S> {
   describeActual(code: string): string
 }
-
-/** An entry of a bot log, in the first person. `isClue` marks an entry that correct rules would never produce. */
-export interface BotLogLine {
-  text: string
-  isClue: boolean
-}

@@ -140,7 +140,6 @@ test('the student in solo practice starts with the most shards, in a cluster of 
       minutes: 2,
       seed: 1,
       chaos: false,
-      hidden: false,
     })
     const { self } = startCluster(nodes)
     const counts = settings.playedBy.map((_, seat) => self(seat).disk.shards.length)

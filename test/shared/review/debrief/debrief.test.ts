@@ -3,22 +3,17 @@ import { missions } from '#shared/missions/index.ts'
 import { spanishMissions } from '../../missions/spanish-missions.ts'
 import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
 import type { Json } from '#shared/util/json.ts'
-import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
-import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { watchBotLogs } from '#shared/review/debrief/bot-logs.ts'
-import { sampleCases } from '../../../sample-sizes.ts'
-import { describeEachMission, levelsOf, sampleMissions, thresholds } from '../../../missions.ts'
+import { describeEachMission, levelsOf, thresholds } from '../../../missions.ts'
 import { parseReplayable } from '../../recording/parse-replayable.ts'
 import { replay } from '../../../recordings.ts'
 
@@ -156,47 +151,6 @@ describeEachMission(mission => {
     expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
     expect(debriefOf(mission, 0).reviews).toEqual([])
   })
-})
-
-describe.each(sampleMissions('election'))('a hidden misconception in $id', mission => {
-  test.each(sampleCases([1, 2], 1))('seed %i: only the peer with the misconception leaves clues', first => {
-    const choice = findPlayableChoice({
-      mission,
-      seed: first,
-      level: 'L2',
-      nodes: 5,
-      minutes: 3,
-      chaos: true,
-      hidden: true,
-    })!
-    const { node, misconception } = chooseHiddenMisconception(createPracticeRound(choice))!
-    const botLogs = watchBotLogs(mission, 0)
-    playWithStudents(mission, {
-      seed: choice.seed,
-      seats: [0],
-      durationMs: 180_000,
-      beliefs: { [NODE_IDS.indexOf(node)]: misconception },
-      onFact: botLogs.onFact,
-    })
-    const clues = botLogs.entries.filter(({ isClue }) => isClue)
-    expect(clues.length).toBeGreaterThanOrEqual(thresholds.cluesMin(mission.id))
-    expect(clues.filter(item => item.node !== node)).toEqual([])
-    expect(botLogs.entries.some(item => item.node !== node)).toBe(true)
-  })
-})
-
-test('generates no round if no misconception could show in it', () => {
-  expect(
-    findPlayableChoice({
-      mission: election,
-      seed: 1,
-      level: 'L2',
-      nodes: 3,
-      minutes: 0.25,
-      chaos: false,
-      hidden: true,
-    }),
-  ).toBeNull()
 })
 
 test('debriefs a round whose watermark is beyond its end', () => {
