@@ -1,6 +1,5 @@
 import type { Operation } from 'fast-json-patch'
 import type { Level, Self, Stage, MissionTypes } from '../sim/model/types.ts'
-import type { BetResult } from './bet.ts'
 import type { ClientTally } from './client-tally.ts'
 import type { VisibleFact } from './visibility.ts'
 
@@ -14,8 +13,6 @@ export interface SelfSnapshot {
   visibleFacts: VisibleFact[]
   /** What has become of the node's clients since the round began. */
   tally: ClientTally
-  /** The student's bets whose result the node could know by now. Absent if there are none. */
-  bets?: readonly BetResult[]
   frozen: boolean
   /**
    * Present while the node is paused: the simulated time since the pause began, and the student's queued actions. A
@@ -29,8 +26,8 @@ export interface SelfSnapshot {
 export interface SeatMessages {
   /** Everything that the student may know. Sent at the start of a round and after a gap in the updates. */
   self: SelfSnapshot
-  /** Sent after every step of the node: a patch of its state, the facts that it observed, and `bets` if changed. */
-  step: { patch: Operation[]; visibleFacts: VisibleFact[]; clockMs: number } & Pick<SelfSnapshot, 'bets'>
+  /** Sent after every step of the node: a patch of its state, and the facts that it observed. */
+  step: { patch: Operation[]; visibleFacts: VisibleFact[]; clockMs: number }
   /** The node was paused or has resumed. No reason is given. */
   frozen: { frozen: boolean }
   /** The node has crashed. `restartInMs` is the simulated time until it restarts, or null if that is not fixed. */

@@ -12,7 +12,6 @@ import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
 import { addToTally, EMPTY_TALLY } from './client-tally.ts'
 import type { ClientTally } from './client-tally.ts'
 import { diffJson } from './json-patch.ts'
-import type { BetResult } from './bet.ts'
 import { visibleTo, withoutHiddenFields } from './visibility.ts'
 import type { VisibleFact } from './visibility.ts'
 import type { SeatMessages, SelfSnapshot } from './messages.ts'
@@ -23,8 +22,6 @@ export interface LiveCluster {
   readonly header: { readonly round: number; readonly missionId: string }
   readonly mission: Mission
   readonly sim: Simulation
-  /** The cluster's `LiveBets`. Absent in a replay, which shows no bets. */
-  readonly bets?: { knownAt(seat: number): readonly BetResult[] }
 }
 /** The recipient of a seat's updates. */
 export interface SeatUpdateSink {
@@ -52,7 +49,6 @@ export class SeatView {
   #sentRestartCount = 0
   #sentFrozen = false
   #sentDown = false
-  #sentBetCount = 0
 
   /** `visibleFacts` and `tally` hold the node's past, for a view that is created in the middle of a round. */
   constructor(cluster: LiveCluster, seat: number, visibleFacts: readonly VisibleFact[] = [], tally = EMPTY_TALLY) {
@@ -134,14 +130,7 @@ export class SeatView {
 
   #sendStep(page: SeatUpdateSink, sentState: Self, visibleFacts: VisibleFact[]): void {
     const { patch, self } = diffSelf(sentState, this.#node.self, retained => this.#selfNow(retained))
-    const bets = this.#cluster.bets?.knownAt(this.#seat) ?? []
-    page.send('step', {
-      patch,
-      visibleFacts,
-      clockMs: self.clockMs,
-      ...(bets.length !== this.#sentBetCount && { bets }),
-    })
-    this.#sentBetCount = bets.length
+    page.send('step', { patch, visibleFacts, clockMs: self.clockMs })
     this.#sentState = self
   }
 
@@ -150,7 +139,6 @@ export class SeatView {
     const snapshot = this.snapshot()
     this.#sentState = snapshot.self
     this.#sentRestartCount = this.#node.restartCount
-    this.#sentBetCount = snapshot.bets?.length ?? 0
     this.#sentFrozen = snapshot.frozen
     this.#sentDown = snapshot.crashed !== null
     this.#stepped = false
@@ -165,7 +153,6 @@ export class SeatView {
 
   snapshot(): SelfSnapshot {
     const { header, sim } = this.#cluster
-    const bets = this.#cluster.bets?.knownAt(this.#seat) ?? []
     const node = this.#node
     return {
       round: header.round,
@@ -175,7 +162,6 @@ export class SeatView {
       self: this.#selfNow(),
       visibleFacts: this.#visibleFacts.slice(-RECENT_FACTS_MAX),
       tally: this.#tally,
-      ...(bets.length > 0 && { bets }),
       frozen: node.pausedAtMs !== null,
       ...(node.pausedAtMs === null
         ? {}

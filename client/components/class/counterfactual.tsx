@@ -19,7 +19,7 @@ interface CounterfactualProps {
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ mission, recordings, clusterCount = recordings.length }: CounterfactualProps) {
   const {
-    debrief: { counterfactual },
+    play: { counterfactual },
   } = mission
   const variant = useLoaded(() => counterfactual?.load(), [counterfactual])
   const outcomes = useTimeSliced(

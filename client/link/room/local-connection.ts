@@ -10,7 +10,6 @@ import { SimClock } from '#shared/classroom/sim-clock.ts'
 import type { RetryScript } from '#shared/review/debrief/retry.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
-import { LiveBets } from '#shared/review/debrief/live-bets.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
@@ -98,18 +97,16 @@ export function createLocalConnection(
   const inputs: Input[] = []
   const moveTimesMs: number[] = []
   const leaders = watchLeaders(mission)
-  const bets = new LiveBets(mission, ids)
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
-    bets.onFact(fact)
     view.observe(fact)
     metrics.onFact(fact)
     onFact(fact)
   }
-  const sim: Simulation = bets.attach(startSimulation({ mission, faults, sink }, seed, settings))
+  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
   const metrics = watchMetrics(mission, sim.world)
   let metricsSentAtMs = -Infinity
-  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim, bets }, seat)
+  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim }, seat)
   const page = {
     send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
       on[type]?.(message)
@@ -296,18 +293,16 @@ export function createLocalConnection(
   function receive(body: RequestBodies[RequestType]): RequestResult | Promise<RequestResult> {
     if ('action' in body) return act(body.action as SentAction)
     if ('option' in body) return answer(body)
-    if (!('bet' in body)) return { ok: false, reason: '' }
-    submit({ kind: 'bet', seat, ...body })
-    return { ok: true }
+    return { ok: false, reason: '' }
   }
 
   /**
    * Replays recorded inputs, except faults and halts. The fault plan generates those again, which also restores how
-   * long it has been waiting for a leader.
+   * long it has been waiting for a leader. It also skips the bets in a round that version 1.1 saved.
    */
   function replayProgress({ inputs: recordedInputs, untilMs }: RoundProgress): void {
     for (const input of recordedInputs) {
-      if (input.kind === 'fault' || input.kind === 'halt') continue
+      if (input.kind === 'fault' || input.kind === 'halt' || input.kind === 'bet') continue
       clock.set(input.atMs, now())
       run()
       if (!sim.world.ended) applyInput(input)

@@ -31,8 +31,8 @@ interface BetPrompt {
 }
 
 /** Updates a prompt's values from the node's current state, so that it never contradicts the screen. */
-function refreshPrompt({ debrief: { bets } }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs): BetPrompt {
-  const spec = bets?.[prompt.bet]
+function refreshPrompt({ play: { bets } }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs): BetPrompt {
+  const spec = bets[prompt.bet]
   const values = prompt.isPast ? null : (spec?.values(self) ?? null)
   return values === null || (spec?.isAboutPeer === true && values[0] !== prompt.values[0])
     ? { ...prompt, isPast: true }
@@ -60,7 +60,7 @@ export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () =>
   let waitingSinceMs = Infinity
   /** Picks a bet, avoiding the previous one if there is another. */
   const nextBet = (self: Self, promptedAtMs: SimMs): BetPrompt | null => {
-    const possible = Object.entries(mission.debrief.bets ?? {}).flatMap(([bet, spec]) => {
+    const possible = Object.entries(mission.play.bets).flatMap(([bet, spec]) => {
       const values = spec.values(self)
       return values === null || promptedAtMs + (spec.offsetMs?.(values) ?? 0) > endMs()
         ? []

@@ -36,7 +36,6 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
   const outcomes = signal<readonly RequestOutcome[]>([])
   const tally = signal(EMPTY_TALLY)
   const isPaused = signal(false)
-  const bets = signal<StudentRound['bets']['value']>([])
   const crash = signal<CrashState | null>(null)
   const recording = signal<{ name: string; id: string } | null>(null)
   const notice = signal<StudentNotice | null>(null)
@@ -132,7 +131,6 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
     operations.clear()
     answerLabels.clear()
     packets.clear()
-    bets.value = snapshot.bets ?? []
     outcomes.value = []
     tally.value = snapshot.tally
     onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
@@ -171,7 +169,6 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
       setPaused(false)
       const current = { ...before, self }
       clock.sync(message.clockMs, now())
-      if (message.bets !== undefined) bets.value = message.bets
       for (const item of message.visibleFacts) applyFact(current, item, true)
       if (message.visibleFacts.some(item => item.kind === 'restarted')) crash.value = null
       updateClockSpeeds()
@@ -208,7 +205,6 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
     outcomes,
     tally,
     answerLabels,
-    bets,
     isPaused,
     lastResume,
     crash,

@@ -1,7 +1,6 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
-import type { BetResult } from '#shared/seat/bet.ts'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, Stage, MissionTypes } from '#shared/sim/model/types.ts'
@@ -53,8 +52,6 @@ interface RoundState {
   readonly outcomes: ReadonlySignal<readonly RequestOutcome[]>
   /** What has become of the node's clients since the round began. */
   readonly tally: ReadonlySignal<ClientTally>
-  /** The settled bets of this round, oldest first. */
-  readonly bets: ReadonlySignal<readonly BetResult[]>
   /** The label of the button that the student pressed for each message, by message number. */
   readonly answerLabels: ReadonlyMap<number, string>
   readonly isPaused: ReadonlySignal<boolean>

@@ -87,7 +87,6 @@ export function createStudentModel(
     seat: computed(() => round.value.seat.value),
     outcomes: computed(() => round.value.outcomes.value),
     tally: computed(() => round.value.tally.value),
-    bets: computed(() => round.value.bets.value),
     isPaused: computed(() => round.value.isPaused.value),
     lastResume: computed(() => round.value.lastResume.value),
     crash: computed(() => round.value.crash.value),

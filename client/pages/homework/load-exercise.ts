@@ -124,7 +124,7 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
     await Promise.all([
       import('../../stage/board/mount-board.ts'),
       import('../../screens/coach/coach.tsx'),
-      mission.debrief.counterfactual?.load(),
+      mission.play.counterfactual?.load(),
       preloadRecap(),
     ])
     return { ok: true, value: { ...details, task: { exercise, mission } } }

@@ -8,10 +8,10 @@ function describeOutcome({ answer, outcome }: SettledBet): string {
   const verdict = outcome.isWon
     ? texts.bets.right({ answer })
     : texts.bets.wrong({ answer, right: outcome.correctAnswer })
-  return `${verdict} ${outcome.explanation}`
+  return `${verdict} ${texts.bets.truthAt({ time: formatClock(outcome.atMs, 'm:ss'), truth: outcome.explanation })}`
 }
 
-/** Lists all of the student's bets, including those whose result the node never learned. */
+/** Lists the student's bets. Each answer names its instant, because it may have been false a moment later. */
 export function BetsScreen({ bets }: { bets: readonly SettledBet[] }) {
   const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
   return (

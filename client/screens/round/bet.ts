@@ -35,7 +35,7 @@ export function useBet(
   const isRunning = isEnabled && !student.isPaused.value && link.state.value === 'live'
   scheduler.update(seat.level, isRunning ? seat.self : null, nowMs, isWaiting)
   const prompt = scheduler.currentPrompt()
-  const bet = seat.mission.debrief.bets?.[prompt?.bet ?? '']
+  const bet = seat.mission.play.bets[prompt?.bet ?? '']
   // A question that no longer applies would contradict the board.
   if (prompt === null || prompt.isPast || bet === undefined) return null
   const { promptedAtMs, values } = prompt

@@ -25,7 +25,7 @@ import type { SeatState } from '../../model/student/student-types.ts'
 import { playSound } from '../../sound/index.ts'
 import { texts } from '#text/play'
 import { useBet } from './bet.ts'
-import { BetOffer, BetResults } from './bet-notices.tsx'
+import { BetOffer } from './bet-offer.tsx'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from './paused-overlay.tsx'
 import { ComplaintStrip } from './complaint.tsx'
 import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
@@ -183,8 +183,10 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
   const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
+  // Bets fill the waits in a class. A student alone skips ahead instead, and a practice round has no debrief.
+  const hasBets = !game.isSolo && !lobby.isPractice && !isReadOnly
   const bet = useBet(game, lobby, seat, {
-    isEnabled: !isReadOnly && !isCrashed && failure === undefined,
+    isEnabled: hasBets && !isCrashed && failure === undefined,
     isWaiting,
   })
 
@@ -338,7 +340,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
               <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
             )}
             {!isReadOnly && <StandInNotice game={game} />}
-            <BetResults mission={mission} results={student.bets.value} />
             {isWaiting && bet !== null && <BetOffer bet={bet} hasKeys={hasKeys} />}
           </div>
           <Toast game={game} />

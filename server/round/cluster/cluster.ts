@@ -11,7 +11,6 @@ import { roundMetricsOf } from '#shared/analysis/stored-metrics.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
-import { LiveBets } from '#shared/review/debrief/live-bets.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -78,7 +77,6 @@ export class Cluster {
   readonly header: RecordingHeader
   readonly mission: Mission
   readonly sim: Simulation
-  readonly bets: LiveBets
   readonly pace: SimClock
   readonly facts: Fact[] = []
   readonly footprint = new HeapFootprint()
@@ -135,10 +133,7 @@ export class Cluster {
     this.#digests = new LoggedDigests(entries)
     this.#leaders = watchLeaders(mission)
     this.results = watchResult(mission, header, () => this.sim)
-    this.bets = new LiveBets(mission, header.nodes)
-    this.sim = this.bets.attach(
-      startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings),
-    )
+    this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
@@ -263,7 +258,6 @@ export class Cluster {
   #onFact(fact: Fact): void {
     this.facts.push(fact)
     this.footprint.take(fact)
-    this.bets.onFact(fact)
     this.#leaders.onFact(fact)
     this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)

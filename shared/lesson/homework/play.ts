@@ -147,7 +147,7 @@ export function* replayAttemptInSteps(
   return { ok: true, outcome: yield* finishAttemptInSteps(mission, attempt) }
 }
 
-/** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */
+/** Extracts the moves from the recording of a solo round. */
 export function extractMoves(mission: Mission, recording: Recording): HomeworkMove[] {
   const { seed, settings } = recording.header
   const sim = startSimulation({ mission: mission, faults, sink: () => undefined }, seed, settings)

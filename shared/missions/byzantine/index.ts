@@ -7,14 +7,12 @@ import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { SecretRoles } from '../../sim/model/secret-roles.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -85,11 +83,8 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory({ ...t.story, orders: t.view.orders }),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const byzantine = createMission(texts, kitTexts)

@@ -7,14 +7,12 @@ import type { KitText } from '#text/missions/kit'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './incident.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -90,10 +88,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t.story),
   })
 

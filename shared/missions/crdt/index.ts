@@ -5,14 +5,12 @@ import type { CrdtText } from '#text/missions/crdt'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
-import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -57,11 +55,8 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const crdt = createMission(texts, kitTexts)

@@ -6,14 +6,12 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -79,11 +77,8 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
-    play: createPlay(t.play, kit),
+    play: createPlay(t, kit),
     story: createStory({ ...t.story, raft: kit.raft.story }),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const election = createMission(texts, kitTexts)

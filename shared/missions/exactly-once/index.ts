@@ -6,14 +6,12 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, couldExpose, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -108,11 +106,8 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const exactlyOnce = createMission(texts, kitTexts)

@@ -12,14 +12,12 @@ import type { KitText } from '#text/missions/kit'
 import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -142,11 +140,8 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play, t.debrief.actual),
+    play: createPlay(t),
     story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const heartbeat = createMission(texts, kitTexts)

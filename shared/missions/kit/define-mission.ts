@@ -101,7 +101,7 @@ export interface ViewDefinition<S extends MissionTypes> extends Omit<
 /** The parts of a mission. `Mission` documents the members. */
 interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends Pick<
   Mission<S>,
-  'id' | 'version' | 'workload' | 'faults' | 'story' | 'debrief'
+  'id' | 'version' | 'workload' | 'faults' | 'story'
 > {
   lesson: LessonPlan
   stages: StagesDefinition<S>

@@ -5,17 +5,11 @@ import type { KitText } from '#text/missions/kit'
 import { formatText } from '../../i18n/message.ts'
 import type { TextMessage } from '../../i18n/message.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { MissionView } from '../../sim/model/mission.ts'
+import type { Mission, MissionView } from '../../sim/model/mission.ts'
 import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
 import type { CauseExplanation, CauseScene, TracedCause } from '../../sim/model/view/cause.ts'
-import type {
-  BoardContext,
-  DebriefPanel,
-  DecisionExplanation,
-  MissionPlay,
-  ReviewedDecision,
-} from '../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
 
 type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
 
@@ -55,7 +49,7 @@ export interface CausePictures<S extends MissionTypes> extends WithOptional<
 
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
 export interface PlayDefinition<S extends MissionTypes, M extends Mistake> extends Omit<
-  MissionPlay<S>,
+  Mission<S>['play'],
   'explain' | 'explainCause'
 > {
   explain(decision: ReviewedDecision<S, M>, names: BoardContext['names']): DecisionPictures
@@ -85,7 +79,7 @@ export function withMistakeText<S extends MissionTypes>(
   play: PlayDefinition<S, Mistake>,
   describeMistake: DescribeMistake,
   { anyMistake }: KitText,
-): MissionPlay<S> {
+): Mission<S>['play'] {
   return {
     ...play,
     explain(decision, names) {

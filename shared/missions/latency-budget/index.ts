@@ -5,14 +5,12 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/latency-budget'
 import type { LatencyBudgetText } from '#text/missions/latency-budget'
 import type { Mission } from '../../sim/model/mission.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -53,10 +51,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t),
   })
 

@@ -6,14 +6,12 @@ import { texts } from '#text/missions/logical-clocks'
 import type { LogicalClocksText } from '#text/missions/logical-clocks'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -80,11 +78,8 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const logicalClocks = createMission(texts, kitTexts)

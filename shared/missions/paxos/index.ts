@@ -6,14 +6,12 @@ import { texts } from '#text/missions/paxos'
 import type { PaxosText } from '#text/missions/paxos'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -78,11 +76,8 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory({ ...t.story, gates: t.play.gates }),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const paxos = createMission(texts, kitTexts)

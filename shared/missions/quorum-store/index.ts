@@ -7,14 +7,12 @@ import type { QuorumStoreText } from '#text/missions/quorum-store'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
-import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -103,11 +101,8 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const quorumStore = createMission(texts, kitTexts)

@@ -6,14 +6,12 @@ import { texts } from '#text/missions/replicated-log'
 import type { ReplicatedLogText } from '#text/missions/replicated-log'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -97,11 +95,8 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
-    play: createPlay(t.play, kit),
+    play: createPlay(t, kit),
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const replicatedLog = createMission(texts, kitTexts)

@@ -6,14 +6,12 @@ import { texts } from '#text/missions/sharding'
 import type { ShardingText } from '#text/missions/sharding'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { involvedFacts } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -61,16 +59,15 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
-    play: createPlay(t.play),
-    story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
+    play: {
+      ...createPlay(t),
       counterfactual: {
         question: t.counterfactual.question,
         answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),
         load: async () => (await import('./replication.ts')).withReplication(mission),
       },
     },
+    story: createStory(t.story),
   })
   return mission
 }

@@ -7,7 +7,6 @@ import type { TruetimeText } from '#text/missions/truetime'
 import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId, Rng } from '../../sim/model/types.ts'
-import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
@@ -16,7 +15,6 @@ import { couldCause, involvedFacts, returnsWrongVersion } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
@@ -93,11 +91,8 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     buttons: createButtons(t),
     lesson: createLesson(t.lesson),
     view: createView(t),
-    play: createPlay(t.play),
+    play: createPlay(t),
     story: createStory(t.story),
-    debrief: {
-      bets: defineBets(t.debrief, createBets),
-    },
   })
 
 export const trueTime = createMission(texts, kitTexts)

@@ -134,7 +134,7 @@ function* evaluateInSteps(
 
 /** As much of a debrief as its first screen needs. */
 interface DebriefOpening {
-  /** It has only the first review, and its bets may not be settled yet. */
+  /** It has only the first review. */
   debrief: Debrief
   trace: RoundTrace
   /** Computes the whole debrief. */
@@ -143,7 +143,7 @@ interface DebriefOpening {
 
 /**
  * Builds the opening of a seat's debrief incrementally. The recording must be from this version. Passing the
- * `liveEvaluation` of a round that ran in this page saves the first replay.
+ * `liveEvaluation` of a round that ran in this page, and so has no bets, saves the first replay.
  */
 export function* openDebriefInSteps(
   mission: Mission,
@@ -175,7 +175,7 @@ export function* openDebriefInSteps(
     brokenAssumption,
     history,
   })
-  const replay = replayWithObservers(mission, recording, [reviews, bets])
+  const replay = replayWithObservers(mission, recording, [reviews])
   while (!reviews.isFirstFinal() && replay.next().done !== true) yield
   const debrief: Debrief = {
     node,
@@ -193,8 +193,8 @@ export function* openDebriefInSteps(
     unmaskingFacts,
   }
   function* finish(): Generator<void, Debrief, void> {
-    while (!(reviews.isDone() && bets.isDone(endMs)) && replay.next().done !== true) yield
-    return { ...debrief, reviews: reviews.result(), bets: bets.result() }
+    while (!reviews.isDone() && replay.next().done !== true) yield
+    return { ...debrief, reviews: reviews.result() }
   }
   return { debrief, trace: results.trace, remainingSteps: finish() }
 }

@@ -1,4 +1,4 @@
-import { decidingMsOf, findBet } from '../../seat/bet.ts'
+import { findBet } from '../../seat/bet.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { SimMs } from '../../sim/model/types.ts'
@@ -10,8 +10,8 @@ export interface SettledBet {
   promptedAtMs: SimMs
   question: string
   answer: string
-  /** Null if the round ended before the time that the bet was about. */
-  outcome: { isWon: boolean; correctAnswer: string; explanation: string } | null
+  /** The truth at `atMs`, the instant that the bet was about. Null if the round ended before it. */
+  outcome: { atMs: SimMs; isWon: boolean; correctAnswer: string; explanation: string } | null
 }
 
 /**
@@ -22,7 +22,7 @@ export function watchBets(
   mission: Mission,
   inputs: readonly Input[],
   seat: number,
-): ReplayObserver & { result(): SettledBet[]; isDone(endMs: SimMs): boolean } {
+): ReplayObserver & { result(): SettledBet[] } {
   // Ignore bets placed by the seat's previous student.
   const from = inputs.findLastIndex(
     input => input.kind === 'seat' && input.seat === seat && input.reason === 'latecomer',
@@ -38,7 +38,7 @@ export function watchBets(
       answer: bet.answers[input.answer] ?? '',
       outcome: null,
     }
-    return [{ input, bet, settled, dueMs: decidingMsOf(bet, input) }]
+    return [{ input, bet, settled, dueMs: Math.max(0, promptedAtMs + (bet.offsetMs?.(input.values) ?? 0)) }]
   })
   return {
     extraSampleTimesMs: placed.map(({ dueMs }) => dueMs),
@@ -47,13 +47,13 @@ export function watchBets(
         if (dueMs !== sim.world.nowMs) continue
         const { answerIndex, actual } = bet.settle(groundTruthOf(sim), sim.self(seat), input.values)
         settled.outcome = {
+          atMs: dueMs,
           isWon: answerIndex === input.answer,
           correctAnswer: bet.answers[answerIndex] ?? '',
-          explanation: bet.describeActual(actual),
+          explanation: actual,
         }
       }
     },
-    result: () => placed.map(({ settled }) => ({ ...settled })),
-    isDone: endMs => placed.every(({ settled, dueMs }) => settled.outcome !== null || dueMs > endMs),
+    result: () => placed.map(({ settled }) => settled),
   }
 }

@@ -30,7 +30,7 @@ export function groundTruthOf(sim: Simulation): GlobalState {
 }
 
 /** Returns a copy of the state of the links that stays valid when the simulation advances. */
-export function snapshotLinks(sim: Simulation): GlobalState['link'] {
+function snapshotLinks(sim: Simulation): GlobalState['link'] {
   const { ids } = sim
   const { link } = groundTruthOf(sim)
   const links = ids.flatMap(from => ids.map(to => link(from, to)))

@@ -3,7 +3,7 @@
 // a node can do and rules say when to do it, so students and bots use the same actions. See
 // docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, MissionBet, Lesson, StudentView, TimedText } from './view/screen.ts'
+import type { NodeBadge, Lesson, StudentView, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
@@ -398,16 +398,6 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
   describeBadge(summary: NodeBadge['summary']): string
 }
 
-/** What students predict during a round and review after it. */
-interface MissionDebrief<S extends MissionTypes = MissionTypes> {
-  /**
-   * Questions about the true state of the cluster that an idle student can bet on, the most instructive first. At any
-   * time, at least one must apply.
-   */
-  bets?: { readonly [id: string]: MissionBet<S> }
-  counterfactual?: Counterfactual<Mission>
-}
-
 /** A mission: a playable protocol with its invariants, metrics, faults and lesson. Build one with `defineMission`. */
 export interface Mission<S extends MissionTypes = MissionTypes> {
   id: string
@@ -422,7 +412,6 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   stages: Stages<S>
   scoring: Scoring<S>
   view: MissionView<S>
-  play: MissionPlay<S>
+  play: MissionPlay<S> & { counterfactual?: Counterfactual<Mission> }
   story: MissionStory<S>
-  debrief: MissionDebrief<S>
 }

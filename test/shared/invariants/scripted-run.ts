@@ -106,7 +106,6 @@ function scriptedMission(
   const text = choiceField('Text', textsOf(steps))
   const mission: Mission<ScriptedShape> = {
     id: 'puppets',
-    debrief: {},
     title: 'Puppets',
     version: 1,
     lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },

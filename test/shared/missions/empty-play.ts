@@ -4,6 +4,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 /** The `play` of a mission that exists only for tests of the engine, and is never shown to a student. */
 export const EMPTY_PLAY = {
   goal: '',
+  bets: {},
   board: () => ({ summary: '', marks: [] }),
   situations: () => [],
   coach: () => [],

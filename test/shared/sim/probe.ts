@@ -66,7 +66,6 @@ const rules: { [id: string]: Rule<Probe> } = {
 
 export const probe: Mission<Probe> = {
   id: 'probe',
-  debrief: {},
   title: 'Probe',
   version: 1,
   lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
@@ -196,7 +195,7 @@ export const probe: Mission<Probe> = {
   },
 }
 
-type Group = 'setup' | 'protocol' | 'workload' | 'faults' | 'scoring' | 'view' | 'debrief'
+type Group = 'setup' | 'protocol' | 'workload' | 'faults' | 'scoring' | 'view'
 export type MissionOverrides<S extends MissionTypes = MissionTypes> = { [G in Group]?: Partial<Mission<S>[G]> }
 
 /** Returns the workload of a mission whose clients are not scripted. */
@@ -217,7 +216,6 @@ export function withOverrides<S extends MissionTypes>(
     faults: { ...mission.faults, ...overrides.faults },
     scoring: { ...mission.scoring, ...overrides.scoring },
     view: { ...mission.view, ...overrides.view },
-    debrief: { ...mission.debrief, ...overrides.debrief },
   }
 }
 

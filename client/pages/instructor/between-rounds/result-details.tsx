@@ -33,7 +33,7 @@ export function ResultDetails({ session, played }: { session: InstructorSession;
     <>
       <MetricsTable session={session} />
       {position !== undefined && <LazyPositionSummary mission={mission} position={position} ids={ids} />}
-      {mission.debrief.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
+      {mission.play.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
       <ViolationList session={session} />
     </>
   )

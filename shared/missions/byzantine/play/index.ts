@@ -1,7 +1,8 @@
-import type { PlayText } from '#text/missions/byzantine'
+import type { ByzantineText } from '#text/missions/byzantine'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ByzantineTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
@@ -11,10 +12,11 @@ import { illustrateLimits } from './limits.ts'
 import { describeStatus } from './status.ts'
 import { unmask } from './unmask.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<ByzantineTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: ByzantineText): PlayDefinition<ByzantineTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
+  bets: createBets(debrief),
   idleStatus: self => describeStatus(self, t.status),
   tallyLabels: t.tally,
   resultLabels: t.result,

@@ -1,7 +1,8 @@
-import type { PlayText } from '#text/missions/cap'
+import type { CapText } from '#text/missions/cap'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { CapTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawPicture } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
@@ -9,10 +10,11 @@ import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { livePicture } from './picture.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<CapTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: CapText): PlayDefinition<CapTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawPicture(livePicture(self, context, t), context, t),
   situations: self => listSituations(self, t),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),

@@ -1,18 +1,23 @@
-import type { PlayText } from '#text/missions/election'
+import type { ElectionText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ElectionTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<ElectionTypes, Mistake> => ({
+export const createPlay = (
+  { play: t, debrief }: ElectionText,
+  kit: KitText,
+): PlayDefinition<ElectionTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t, kit),
+  bets: createBets(debrief),
   tallyLabels: { declined: t.redirected },
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

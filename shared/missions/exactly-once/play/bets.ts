@@ -59,7 +59,6 @@ const answerForCount = (count: number): number => (count === 0 ? 0 : count <= 2 
 /** The first two bets are for a till, and the other two for the bank. */
 export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ExactlyOnceTypes> } => ({
   story: {
-    dependsOn: { role: 'bank' },
     values(self) {
       const operation = unconfirmedPayments(self)[0]?.request.operation
       return operation === undefined ? null : [operation.client, operation.purchaseNumber]
@@ -72,7 +71,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   line: {
-    dependsOn: { role: 'bank' },
     values: self => (isBank(self) ? null : []),
     question: () => bets.queueLength,
     answers: bets.howMany,

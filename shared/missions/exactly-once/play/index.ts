@@ -1,8 +1,9 @@
-import type { PlayText } from '#text/missions/exactly-once'
+import type { ExactlyOnceText } from '#text/missions/exactly-once'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import { isBank } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBank } from './bank-board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
@@ -10,10 +11,11 @@ import { createBankLessons, createTillLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { drawTill } from './till-board.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<ExactlyOnceTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: ExactlyOnceText): PlayDefinition<ExactlyOnceTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => (isBank(self) ? drawBank(self, context, t) : drawTill(self, context, t)),
   situations: self => listSituations(self, t),
+  bets: createBets(debrief),
   coach: role => (role === 'bank' ? createBankLessons(t) : createTillLessons(t)),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),

@@ -26,7 +26,6 @@ const nodesSuspecting = (global: GlobalState<HeartbeatTypes>, node: NodeId): Nod
 
 export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<HeartbeatTypes> } => ({
   silence: {
-    dependsOn: 'peer',
     isAboutPeer: true,
     values(self) {
       const [peer = ''] = self.peers.toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))

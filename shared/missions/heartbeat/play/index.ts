@@ -1,20 +1,22 @@
-import type { DebriefText, PlayText } from '#text/missions/heartbeat'
+import type { HeartbeatText } from '#text/missions/heartbeat'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
 
-/** Creates the student's screens. `actual` describes the causes of a silence. */
-export const createPlay = (t: PlayText, actual: DebriefText['actual']): PlayDefinition<HeartbeatTypes, Mistake> => ({
+/** Creates the student's screens. `debrief.actual` describes the causes of a silence. */
+export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<HeartbeatTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
-  explain: (decision, names) => explainDecision(decision, names, t, actual),
+  explain: (decision, names) => explainDecision(decision, names, t, debrief.actual),
   costOf,
   complaintCauses: {
     ranTwice: ['earlySuspicion', 'hastySuspicion', 'shortTimeout'],

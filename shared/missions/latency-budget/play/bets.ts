@@ -19,7 +19,6 @@ const findRunningNode = (cluster: Cluster, id: NodeId): Self | undefined =>
 
 export const createBets = (t: DebriefText): { readonly [id: string]: Bet<LatencyBudgetTypes> } => ({
   closed: {
-    dependsOn: 'peer',
     isAboutPeer: true,
     // Picks a peer that the oldest request is waiting for, or else the peer that has been silent longest.
     values(self) {

@@ -1,17 +1,19 @@
-import type { PlayText } from '#text/missions/latency-budget'
+import type { LatencyBudgetText } from '#text/missions/latency-budget'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { LatencyBudgetTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<LatencyBudgetTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: LatencyBudgetText): PlayDefinition<LatencyBudgetTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),

@@ -23,7 +23,6 @@ const selfDeclaredHolders = ({ nodes }: Global): GlobalNodeState<LeaseTypes>[] =
 
 export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: string]: Bet<LeaseTypes> } => ({
   awake: {
-    dependsOn: 'peer',
     values(self) {
       const grant = activeGrant(self)
       return grant === null ? null : [NODE_IDS.indexOf(grant.node)]
@@ -37,7 +36,6 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
     },
   },
   newer: {
-    dependsOn: { role: 'lock' },
     values: self => (self.role === 'file' ? [self.disk.fence] : null),
     question: ([token = 0]) => t.newerToken({ token }),
     answers: t.noYes,
@@ -47,7 +45,6 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
     },
   },
   taken: {
-    dependsOn: { role: 'lock' },
     values: self => (self.role === 'worker' && self.memory.lease === null ? [] : null),
     question: () => t.lockHeld,
     answers: t.noYes,

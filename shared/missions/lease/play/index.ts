@@ -1,19 +1,21 @@
-import type { PlayText } from '#text/missions/lease'
+import type { LeaseText } from '#text/missions/lease'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: LeaseText): PlayDefinition<LeaseTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
+  bets: createBets(debrief),
   idleStatus: self => describeIdle(self, t.idle),
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),

@@ -11,7 +11,6 @@ const hasOperation = ({ disk }: Self, origin: NodeId, seq = 0): boolean =>
 
 export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<LogicalClocksTypes> } => ({
   held: {
-    dependsOn: 'self',
     isAboutPeer: true,
     values(self) {
       const heldBack = self.inbox

@@ -1,18 +1,20 @@
-import type { PlayText } from '#text/missions/paxos'
+import type { PaxosText } from '#text/missions/paxos'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { PaxosFactTypes, PaxosTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<PaxosTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: PaxosText): PlayDefinition<PaxosTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: (cause: TracedCause<PaxosFactTypes, Mistake>) => explainCause(cause, t),

@@ -56,7 +56,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Replica
     },
   },
   fate: {
-    dependsOn: 'self',
     values: lastUncommittedEntry,
     question: ([index = 0]) => t.bets.survives({ index, ms: SURVIVAL_BET_MS }),
     answers: t.bets.noYes,

@@ -24,7 +24,6 @@ const staleMapEntries = (self: Self, global: GlobalState<ShardingTypes>): { shar
 
 export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ShardingTypes> } => ({
   arrived: {
-    dependsOn: 'peer',
     values: ({ disk: { outgoingMove }, memory }) =>
       outgoingMove === null || memory.moveAckedAtMs !== null
         ? null
@@ -40,7 +39,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   line: {
-    dependsOn: 'peer',
     values: self => [NODE_IDS.indexOf(rankOfferRecipients(self)[0] ?? '')],
     isAboutPeer: true,
     question: ([seat]) => bets.queueLength({ peer: nodeAtSeat(seat) }),

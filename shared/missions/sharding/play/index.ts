@@ -1,17 +1,19 @@
-import type { PlayText } from '#text/missions/sharding'
+import type { ShardingText } from '#text/missions/sharding'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ShardingTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<ShardingTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: ShardingText): PlayDefinition<ShardingTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),

@@ -37,7 +37,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   middle: {
-    dependsOn: 'unobservable',
     values: fromInterval(middleOf),
     question: ([middle = 0]) => bets.hasReached({ middle }),
     answers: bets.noYes,

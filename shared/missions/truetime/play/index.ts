@@ -1,7 +1,8 @@
-import type { PlayText } from '#text/missions/truetime'
+import type { TruetimeText } from '#text/missions/truetime'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import type { TrueTimeTypes } from '../state.ts'
+import { createBets } from './bets.ts'
 import { explainBadClock } from './bad-clock.ts'
 import { drawBoard, drawBriefing } from './board.ts'
 import { listSituations } from './cards.ts'
@@ -9,11 +10,12 @@ import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): PlayDefinition<TrueTimeTypes, Mistake> => ({
+export const createPlay = ({ play: t, debrief }: TruetimeText): PlayDefinition<TrueTimeTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   briefingBoard: () => drawBriefing(t.board),
   situations: self => listSituations(self, t.cards),
+  bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: ({ violation, ...decision }) =>
     violation !== null && decision.mistake === null

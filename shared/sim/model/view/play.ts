@@ -6,7 +6,7 @@ import type { Mistake } from '../mistake.ts'
 import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
 import type { CauseExplanation, TracedCause } from './cause.ts'
-import type { GlobalState } from './screen.ts'
+import type { Bet, GlobalState } from './screen.ts'
 
 /** A button on a decision card. */
 export interface DecisionOption<S extends MissionTypes = MissionTypes> {
@@ -197,6 +197,11 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   situations(self: Self<S>, level: Level): Situation<S>[]
   /** Says what the node waits for, or how its last task ended, in place of the page's general sentence. */
   idleStatus?(self: Self<S>): IdleStatus
+  /**
+   * Questions about the true state of the cluster, on which a student bets while waiting in a class. The most
+   * instructive comes first. At any time, at least one must apply.
+   */
+  bets: { readonly [id: string]: Bet<S> }
   /** Labels the counts of requests where "served", "gave up" or "declined" does not fit. */
   tallyLabels?: { [name in 'served' | 'gaveUp' | 'declined']?: (values: { count: number }) => string }
   /**

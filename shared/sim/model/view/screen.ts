@@ -114,8 +114,8 @@ export interface GlobalState<S extends MissionTypes = MissionTypes> {
 
 /**
  * A question about the true state of the cluster, which a student can bet on while idle. It is built from the node's
- * own state, so it leaks nothing. `values` come back from the browser untrusted, so every function must accept any list
- * of integers.
+ * own state and settled only in the debrief, so it leaks nothing. `values` come back from the browser untrusted, so
+ * every function must accept any list of integers.
  */
 export interface Bet<S extends MissionTypes = MissionTypes> {
   /** Returns the question's current parameters, at most three, or null if the question does not apply now. */
@@ -125,21 +125,8 @@ export interface Bet<S extends MissionTypes = MissionTypes> {
   question(values: readonly number[]): string
   /** Two or three options. */
   answers: readonly string[]
-  /**
-   * The nodes from which the student's node must have heard before it gets the result: itself, the peer whose seat is
-   * the first value, or those with a role. An `unobservable` result waits for the debrief. Default: all nodes.
-   */
-  dependsOn?: 'self' | 'peer' | { role: string } | 'unobservable'
-  /**
-   * Returns the instant that decides the answer, relative to the time of the question. Default: 0. Of an instant in the
-   * past, `settle` may read only the links and each node's `state`.
-   */
+  /** Returns the instant that decides the answer, relative to the time of the question. Default: 0. */
   offsetMs?(values: readonly number[]): number
   /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
   settle(truth: GlobalState<S>, self: Self<S>, values: readonly number[]): { answerIndex: number; actual: string }
-}
-
-/** A bet as `defineBets` returns it. Its `settle` gives `actual` as a code, which a page words in its own language. */
-export interface MissionBet<S extends MissionTypes = MissionTypes> extends Bet<S> {
-  describeActual(code: string): string
 }

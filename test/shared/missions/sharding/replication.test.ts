@@ -16,7 +16,7 @@ import { playWithStudents } from '../../review/debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
 const sharding = missions['sharding']!
-const replication = await sharding.debrief.counterfactual!.load()
+const replication = await sharding.play.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
@@ -87,7 +87,7 @@ test(
 
 test('the answer gives both results in both languages', () => {
   for (const {
-    debrief: { counterfactual },
+    play: { counterfactual },
   } of [sharding, spanishMissions['sharding']!])
     expect(counterfactual?.answer({ right: 301, wrong: 2 }, { right: 275, wrong: 4 }).match(/\d+/g)).toEqual([
       '301',

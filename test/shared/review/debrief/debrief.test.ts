@@ -28,18 +28,18 @@ const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recordin
   ])
 const debriefOf = (...round: Parameters<typeof recorded>): Debrief =>
   runToCompletion(buildDebriefInSteps(round[0], recorded(...round), 0))
-const fault = (atMs: number, type: string, params: Json): Input => ({
+const fault = (atMs: number, type: string, params: Json, durationMs = 30_000): Input => ({
   kind: 'fault',
   atMs,
   id: type,
   type,
   params,
-  durationMs: 30_000,
+  durationMs,
 })
 const crashB = fault(10_000, 'crash', { nodes: ['B'] })
 const isolateA = fault(10_000, 'partition', { side: ['A'] })
 const suspectB = (atMs: number): Input => ({ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } })
-const bet = (atMs: number, overrides: Partial<PlacedBet> = {}): Input => ({
+const bet = (atMs: number, overrides: Partial<PlacedBet & { seat: number }> = {}): Input => ({
   kind: 'bet',
   atMs,
   seat: 0,
@@ -64,6 +64,29 @@ describe('bets', () => {
   ])('settles a silence as "%s" at the time of the question, even if answered late', (correctAnswer, cause) => {
     expect(debriefOf(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
       { promptedAtMs: 20_000, outcome: { correctAnswer, isWon: correctAnswer === 'Crashed' } },
+    ])
+  })
+
+  test('tells an isolated leader whether it had a rival at the instant of each bet', () => {
+    const settings = createSettings(election, 1, 5, 300_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
+    const record = (...inputs: Input[]) =>
+      recordInputs(election, 1, settings, [...inputs, { kind: 'end', atMs: 180_000 }])
+    const electionsOf = (recording: Recording) =>
+      replay(recording).facts.filter(fact => fact.kind === 'acted' && fact.action.kind === 'become-leader')
+    const first = electionsOf(record())[0]!
+    const isolate = fault(first.atMs + 5_000, 'partition', { side: [first.node] }, 120_000)
+    const { atMs, node } = electionsOf(record(isolate))[1]!
+    const seat = nodeIds(5).indexOf(first.node!)
+    const bets = [atMs - 1, atMs].map(betMs => bet(betMs, { seat, bet: 'leads', values: [] }))
+    expect(runToCompletion(buildDebriefInSteps(election, record(isolate, ...bets), seat)).bets).toMatchObject([
+      { outcome: { atMs: atMs - 1, correctAnswer: 'No', explanation: 'No other node led.' } },
+      { outcome: { atMs, correctAnswer: 'Yes', explanation: expect.stringContaining(`${node} led term`) } },
+    ])
+  })
+
+  test('dates the answer to a prediction at the instant that it predicts', () => {
+    expect(debriefOf(election, 60_000, bet(10_000, { bet: 'follows' })).bets).toMatchObject([
+      { promptedAtMs: 10_000, outcome: { atMs: 40_000 } },
     ])
   })
 
@@ -144,7 +167,7 @@ describeEachMission(mission => {
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {
-    const all = Object.keys(mission.debrief.bets!).flatMap(name =>
+    const all = Object.keys(mission.play.bets).flatMap(name =>
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
     const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)

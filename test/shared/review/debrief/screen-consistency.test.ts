@@ -9,7 +9,7 @@ test('never offers a bet that cannot be settled before the round ends', { tags: 
   const leftMs = Array.from({ length: 12 }, (_, seed) =>
     inputsOf(playWithStudents(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
       input.kind === 'bet'
-        ? 100_000 - (input.atMs - 3_000) - (election.debrief.bets![input.bet]!.offsetMs?.(input.values) ?? 0)
+        ? 100_000 - (input.atMs - 3_000) - (election.play.bets[input.bet]!.offsetMs?.(input.values) ?? 0)
         : [],
     ),
   ).flat()

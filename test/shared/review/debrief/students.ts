@@ -156,7 +156,7 @@ export function playWithStudents(
         seat,
         bet: prompt.bet,
         values: prompt.values,
-        answer: pick(mission.debrief.bets![prompt.bet]!.answers.length),
+        answer: pick(mission.play.bets[prompt.bet]!.answers.length),
         agoMs: atMs - prompt.aboutMs,
       })
     const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)
