@@ -1,5 +1,5 @@
 // Draws a mission's boards, coach, debrief and cause pictures on sheets, without building the pages:
-// `npm run shots:boards -- MISSION FOLDER [--es] [--light] [--nodes N] [--seed N] [--only SHEET]`.
+// `npm run shots -- boards MISSION FOLDER [--es] [--light] [--nodes N] [--seed N] [--only SHEET]`.
 
 import type * as PictureModule from '#client/components/stage/board-picture.tsx'
 import { readFileSync } from 'node:fs'

@@ -1,5 +1,5 @@
 // Draws puzzles before the stored attack, after it and with the fix, without building the pages:
-// `npm run shots:puzzles -- ID[,ID]|all FOLDER [--es] [--light] [--size WxH]`.
+// `npm run shots -- puzzles ID[,ID]|all FOLDER [--es] [--light] [--size WxH]`.
 
 import { parseArgs } from 'node:util'
 import { formatAddress } from '#client/model/puzzle/address.ts'

@@ -1,5 +1,5 @@
 // Draws the stories of a violation and of a safe round, and prints their sentences, without building the pages:
-// `npm run shots:stories -- MISSION[,MISSION] FOLDER [--seed N] [--count N] [--steps] [--es] [--light] [--size WxH]`.
+// `npm run shots -- stories MISSION[,MISSION] FOLDER [--seed N] [--count N] [--steps] [--es] [--light] [--size WxH]`.
 
 import { parseArgs } from 'node:util'
 import { fail } from '#shared/sim/model/assert.ts'

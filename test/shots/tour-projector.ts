@@ -85,7 +85,7 @@ export async function tourProjector(tour: TourContext): Promise<void> {
   await capture('home')
 }
 
-/** Tours the screens of 60 clusters, and a violation in every mission. Only `npm run shots` runs this part. */
+/** Tours the screens of 60 clusters, and a violation in every mission. Only `npm run shots -- pages` runs this part. */
 export async function tourCauses({ url, visit, wants, captureLayout }: TourContext): Promise<void> {
   const page = await visit('/healthz')
   if (wants('hall-')) for await (const name of walkHall(page, url, 60, 5)) await captureLayout(`hall-${name}`, page, [])

@@ -1,5 +1,5 @@
 // The tour visits each screen of the product once, with time stopped, and checks its layout and accessibility there.
-// The tests in test/e2e/layout fail on what it finds, and `npm run shots` saves what it sees.
+// The tests in test/e2e/layout fail on what it finds, and `npm run shots -- pages` saves what it sees.
 import type { Browser, Page } from 'playwright-core'
 import { closeLater } from '../cleanup.ts'
 import { tourTerm } from '../e2e/grading/tour-term.ts'

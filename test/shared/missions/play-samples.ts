@@ -1,5 +1,5 @@
 // Samples what a mission shows to students, from rounds in which they make mistakes. The contract test checks the
-// samples, and `npm run shots:boards` draws them.
+// samples, and `npm run shots -- boards` draws them.
 
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { snapshotGroundTruth } from '#shared/review/debrief/truth.ts'

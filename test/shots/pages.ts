@@ -1,5 +1,5 @@
 // Saves a screenshot of everything that the tour checks, and prints its problems:
-// `npm run shots -- [TEXT] [--part NAME] [--to FOLDER]`. TEXT selects stops by name, and adds a contact sheet.
+// `npm run shots -- pages [TEXT] [--part NAME] [--to FOLDER]`. TEXT selects stops by name, and adds a contact sheet.
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
