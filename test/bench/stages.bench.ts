@@ -4,7 +4,7 @@
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { playChallenge, surveyCards } from '../shared/missions/stages.ts'
-import type { AnsweredCard } from '../shared/missions/stages.ts'
+import type { AnsweredCard, CentralDecision } from '../shared/missions/stages.ts'
 import type { Metric } from './baseline.ts'
 import { parsePlayCommand, report } from './command.ts'
 
@@ -29,13 +29,16 @@ function bestKeys(cards: readonly AnsweredCard[]) {
   })
 }
 
-function measure(mission: Mission) {
+async function measure(mission: Mission) {
+  const { isCentralDecision }: { isCentralDecision: CentralDecision } = await import(
+    `../shared/missions/${mission.id}/central-decision.ts`
+  )
   const lessons = seeds.map(seed => ({
-    first: surveyCards(mission, { seed, paceMs, stage: 'guided', turn: seed % SEATS }),
-    second: surveyCards(mission, { seed, paceMs, stage: 'unguided', turn: (seed + 1) % SEATS }),
+    first: surveyCards(mission, isCentralDecision, { seed, paceMs, stage: 'guided', turn: seed % SEATS }),
+    second: surveyCards(mission, isCentralDecision, { seed, paceMs, stage: 'unguided', turn: (seed + 1) % SEATS }),
   }))
   const alone = (['guided', 'unguided'] as const).flatMap(stage =>
-    seeds.map(seed => surveyCards(mission, { seed, paceMs, stage, isSolo: true })),
+    seeds.map(seed => surveyCards(mission, isCentralDecision, { seed, paceMs, stage, isSolo: true })),
   )
   const rounds = [...alone, ...lessons.flatMap(({ first, second }) => [first, second])]
   const centralSeats = lessons.flatMap(({ first, second }) => [
@@ -70,7 +73,7 @@ function measure(mission: Mission) {
   }
 }
 
-const results = missions.map(measure)
+const results = await Promise.all(missions.map(measure))
 const keys = results.flatMap(result => result.keys)
 report(command, {
   data: { keys },

@@ -4,10 +4,8 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { scoutingArmies as clients } from './adversary.ts'
-import { correctDecisionOf } from './protocol.ts'
-import { isCommander, isTraitor, SCHEDULE } from './state.ts'
+import { SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
-import { orderToRelay } from './votes.ts'
 
 const SUGGESTION_SHIFT_MAX = 15
 
@@ -43,10 +41,4 @@ export const stages: StagesDefinition<ByzantineTypes> = {
   },
   // Agreement has no trade-off. This is the only start position in which loyal generals can always win.
   challenge: { clients, position: 'signed', minutes: 4, plans: [], goal: { decided: { atLeast: 90 } }, solution: {} },
-  // The votes overrule the order that a loyal lieutenant received.
-  isCentralDecision(self, { event }) {
-    if (event.on !== 'request' || isCommander(self) || isTraitor(self)) return false
-    const [decision, order] = [correctDecisionOf(self), orderToRelay(self)]
-    return decision !== null && order !== null && decision !== order
-  },
 }

@@ -5,7 +5,7 @@ import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, shoppingClients } from './adversary.ts'
-import { heardAndSilentShares, nextRequestStep } from './protocol.ts'
+import { heardAndSilentShares } from './protocol.ts'
 import type { CapTypes } from './state.ts'
 
 export const stages: StagesDefinition<CapTypes> = {
@@ -54,11 +54,5 @@ export const stages: StagesDefinition<CapTypes> = {
         return (operation.price ?? 0) > heard + silent / 3 ? 'refuse' : undefined
       },
     },
-  },
-  // A client wants a balance that the node cannot confirm.
-  isCentralDecision(self, situation) {
-    const request = requestOnCard(situation)
-    const step = request?.operation.kind === 'balance' ? nextRequestStep(self, request) : null
-    return step === 'reply-marked' || step === 'refuse'
   },
 }

@@ -4,9 +4,6 @@
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { covers, latestAdds } from './or-set.ts'
-import { openQuestion } from './protocol.ts'
-import { stateOf } from './state.ts'
 import type { CrdtTypes } from './state.ts'
 
 export const stages: StagesDefinition<CrdtTypes> = {
@@ -43,13 +40,4 @@ export const stages: StagesDefinition<CrdtTypes> = {
   },
   // A merge has one right result, so there is nothing to trade.
   challenge: { position: 'five-lists', plans: [], goal: { agreement: { atLeast: 100 } }, solution: {} },
-  // An add meets a concurrent remove: neither replica has seen the other's update.
-  isCentralDecision(self, { group }) {
-    const question = group === 'merge' ? openQuestion(self) : undefined
-    const [received] = self.memory.queue
-    if (question === undefined || received === undefined || question.isSeen) return false
-    const own = stateOf(self.disk, question.item)
-    const [adding, removing] = question.holder === 'own' ? [own, received.state] : [received.state, own]
-    return latestAdds(removing.observedByRemoves).some(tag => !covers(adding.observedByRemoves, tag))
-  },
 }

@@ -6,7 +6,6 @@ import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { onceLeaderExists } from '../kit/defaults.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { holdsLease, isLeader } from './protocol.ts'
 import type { ElectionTypes } from './state.ts'
 
 const timings = { timeoutMarginMs: 5_000, votingTimeMs: 15_000 }
@@ -53,6 +52,4 @@ export const stages: StagesDefinition<ElectionTypes> = {
     goal: { deposed: { atMost: 1 }, detection: { atMost: 60_000 } },
     solution: { settings: () => [{ kind: 'set-timeout', timeoutMs: 46_000 }] },
   },
-  // A client asks a leader that has no lease.
-  isCentralDecision: (self, { event }) => event.on === 'request' && isLeader(self) && !holdsLease(self),
 }

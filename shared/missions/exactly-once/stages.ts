@@ -4,10 +4,9 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { hasKey, isBank, nextStepOf, readyCharge } from './protocol.ts'
+import { isBank } from './protocol.ts'
 import type { ExactlyOnceTypes } from './state.ts'
 
 const TO_BANK = { from: ['all'], to: ['bank'] }
@@ -58,12 +57,5 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
     solution: {
       settings: self => (isBank(self) ? [] : [{ kind: 'set-backoff', initialTimeoutMs: 22_000, backoffMultiplier: 2 }]),
     },
-  },
-  // A till has timed out, or the bank has a duplicate.
-  isCentralDecision(self, situation) {
-    const request = requestOnCard(situation)
-    if (request !== undefined) return nextStepOf(self, request.n) === 'retry'
-    const head = readyCharge(self)
-    return situation.event.on === 'timer' && head !== undefined && hasKey(self.disk.ledger, head.key)
   },
 }

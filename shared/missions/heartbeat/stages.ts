@@ -7,7 +7,7 @@ import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { busyClients as clients, usualStallMs } from './adversary.ts'
-import { peerOfTimer, peerState, silenceLimitMs, silenceMs } from './protocol.ts'
+import { peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
 const STOP_MS = 30_000
@@ -101,10 +101,5 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
       settings: self =>
         self.peers.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: fittingTimeoutMs(self, peer, 'challenge') })),
     },
-  },
-  // A timeout has expired, and the node must act without knowing why.
-  isCentralDecision(self, { event }) {
-    const peer = event.on === 'timer' ? peerOfTimer(event.name) : null
-    return peer !== null && silenceMs(self, peer) >= silenceLimitMs(self, peer)
   },
 }

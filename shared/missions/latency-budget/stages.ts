@@ -2,10 +2,8 @@
 
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { homeClients as clients } from './adversary.ts'
-import { dueHedges } from './protocol.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, tunedPolicy } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 
@@ -86,10 +84,5 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
         { kind: 'set-queue-limit', queueLimit },
       ],
     },
-  },
-  // A part is late enough to hedge.
-  isCentralDecision(self, situation) {
-    const request = requestOnCard(situation)
-    return request !== undefined && dueHedges(self, request).length > 0
   },
 }

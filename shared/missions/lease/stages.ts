@@ -5,10 +5,8 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { messageOnCard } from '../kit/play.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { activeGrant, leaseRemainingMs } from './queries.ts'
 import type { LeaseTypes } from './state.ts'
 
 const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['file'], share: 100 })
@@ -55,12 +53,5 @@ export const stages: StagesDefinition<LeaseTypes> = {
     plans: [withPauses([], { 30: 45, 130: 45, 230: 45 }), withPauses([], { 50: 45, 140: 45, 240: 45 })],
     goal: { stall: { atMost: 32_000 }, unused: { atMost: 25 } },
     solution: { settings: ({ role }) => (role === 'lock' ? [{ kind: 'set-lease', leaseMs: 24_000 }] : []) },
-  },
-  // A lease has run out while somebody still acts on it.
-  isCentralDecision(self, situation) {
-    if (self.role === 'lock') return self.disk.grant?.releasedAtMs === null && activeGrant(self) === null
-    if (self.role === 'worker') return leaseRemainingMs(self) < 0
-    const body = messageOnCard(situation)?.body
-    return body?.kind === 'write' && body.token < self.disk.fence
   },
 }

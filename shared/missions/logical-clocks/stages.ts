@@ -3,10 +3,8 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, steadyClient } from './adversary.ts'
-import { pairToCompare, relationByVectors } from './protocol.ts'
 import type { LogicalClocksTypes } from './state.ts'
 
 /** The adversary rests for this long on either side of a partition. An operation that it held would block one side. */
@@ -52,10 +50,5 @@ export const stages: StagesDefinition<LogicalClocksTypes> = {
     plans: [[lossBetween(0, LAP_MS, 30)], [lossBetween(0, 150_000, 25), lossBetween(150_000, LAP_MS, 35)]],
     goal: { spreading: { atMost: 11_000 }, messages: { atMost: 14 } },
     solution: { settings: () => [{ kind: 'set-retransmit-interval', retransmitIntervalMs: 4_000 }] },
-  },
-  // A client asks about two concurrent operations.
-  isCentralDecision(self, situation) {
-    const pair = requestOnCard(situation)?.operation.kind === 'compare' ? pairToCompare(self) : null
-    return pair !== null && relationByVectors(pair) === 'concurrent'
   },
 }

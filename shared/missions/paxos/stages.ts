@@ -2,10 +2,8 @@
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, steadyClients } from './adversary.ts'
-import { highestReport, phaseOf, reportsOf } from './protocol.ts'
 import type { PaxosTypes } from './state.ts'
 
 const powerFailsAt = (atMs: number, nodes: string) => faultBetween(atMs, atMs + 4_000, 'power-cut', { nodes: [nodes] })
@@ -41,12 +39,5 @@ export const stages: StagesDefinition<PaxosTypes> = {
     ]),
     goal: { 'in-time': { atLeast: 85 }, tries: { atMost: 2.3 } },
     solution: { settings: () => [{ kind: 'set-backoff', backoffMs: 13_000, jitterMs: 3_000 }] },
-  },
-  // A majority has promised, and reports another value than the client wants.
-  isCentralDecision(self, situation) {
-    const operation = requestOnCard(situation)?.operation
-    if (operation === undefined || phaseOf(self, operation.flight) !== 'prepared') return false
-    const report = highestReport(reportsOf(self, operation.flight))
-    return report !== null && report.value !== operation.requestedValue
   },
 }

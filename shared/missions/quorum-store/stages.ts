@@ -3,10 +3,9 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { writers, writersAndWatcher } from './adversary.ts'
-import { activeRequests, preconditions, replicaCount } from './protocol.ts'
+import { replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
 /** The adversary stops just after the partition begins. What it has held would otherwise reach both sides. */
@@ -55,9 +54,4 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
     goal: { 'write-time': { atMost: 18_000 }, served: { atLeast: 75 } },
     solution: { settings: self => [{ kind: 'set-quorum-sizes', readQuorum: replicaCount(self) - 1, writeQuorum: 2 }] },
   },
-  // A read has its quorum, but too few replicas hold the newest value.
-  isCentralDecision: (self, situation) =>
-    activeRequests(self).some(
-      active => active.request.n === requestOnCard(situation)?.n && preconditions['write-back'](active),
-    ),
 }

@@ -4,10 +4,8 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { messageOnCard } from '../kit/play.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { correctResponse } from './protocol.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 
 const timings = { patienceMs: 3_000, votingTimeMs: 18_000 }
@@ -48,10 +46,4 @@ export const stages: StagesDefinition<ReplicatedLogTypes> = {
   },
   // Raft has no setting that trades safety for anything, so the challenge is its hardest position.
   challenge: { position: 'figure-8', minutes: 3, plans: [], goal: { repaired: { atLeast: 5 } }, solution: {} },
-  // Whether an entry is permanent: a leader decides to commit it, or a follower to delete it.
-  isCentralDecision(self, situation) {
-    const body = messageOnCard(situation)?.body
-    if (body?.kind === 'append-entries') return correctResponse(self, body) === 'truncate-and-accept'
-    return situation.event.on === 'timer' && situation.event.name === 'commit'
-  },
 }

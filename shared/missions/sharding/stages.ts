@@ -1,11 +1,8 @@
 // The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { messageOnCard } from '../kit/play.ts'
-import { isMessage } from '../kit/protocol.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, rushingClients } from './adversary.ts'
-import { hasNewEpoch } from './protocol.ts'
 import type { ShardingTypes } from './state.ts'
 
 const peerCrashesAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] })
@@ -41,10 +38,5 @@ export const stages: StagesDefinition<ShardingTypes> = {
     plans: [[lossAt(40_000)], [lossAt(190_000)]],
     goal: { slow: { atMost: 13 }, moves: { atMost: 14 } },
     solution: { settings: () => [{ kind: 'set-overload-threshold', overloadThreshold: 5 }] },
-  },
-  // An old copy of a shard arrives.
-  isCentralDecision(self, situation) {
-    const message = messageOnCard(situation)
-    return isMessage(message, 'move') && !hasNewEpoch(self, message.body.shard)
   },
 }

@@ -4,7 +4,6 @@
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { driftStep, opposedDrifts, outageStep } from './positions/faults.ts'
-import { findTaskFor, mayCommit } from './queries.ts'
 import type { TrueTimeTypes } from './state.ts'
 import { writingClients } from './workload.ts'
 
@@ -43,10 +42,5 @@ export const stages: StagesDefinition<TrueTimeTypes> = {
     plans: [[driftStep(['odd-seats'], 5, 290_000)], [driftStep(['odd-seats'], -5, 290_000)]],
     goal: { 'write-time': { atMost: 12_500 }, polls: { atMost: 32 } },
     solution: { settings: () => [{ kind: 'set-poll-interval', intervalMs: 45_000 }] },
-  },
-  // A write is in commit wait.
-  isCentralDecision(self, { event }) {
-    const task = findTaskFor(self, event)
-    return task?.step === 'commit' && !mayCommit(self, task)
   },
 }

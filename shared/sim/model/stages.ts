@@ -79,8 +79,6 @@ export interface StagesDefinition<S extends MissionTypes = MissionTypes> {
   guided: StageSetup<S>
   unguided: StageSetup<S>
   challenge: ChallengeSetup<S>
-  /** Returns whether a card poses the decision that the mission is about, which every seat should meet in a lesson. */
-  isCentralDecision(self: Self<S>, situation: Situation<S>): boolean
 }
 
 export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDefinition<S> {

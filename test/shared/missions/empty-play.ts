@@ -18,7 +18,6 @@ export const EMPTY_STAGES = {
   guided: { plans: [] },
   unguided: { plans: [] },
   challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '', hints: {} },
-  isCentralDecision: () => false,
 }
 
 export const EMPTY_STORY = {

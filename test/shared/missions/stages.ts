@@ -6,9 +6,16 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ChallengeOutcome } from '#shared/sim/model/results.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
-import type { NodeId } from '#shared/sim/model/types.ts'
+import type { MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
 import { answerCorrectly, answersOf, judgeOption, runDecisionCards } from './card-students.ts'
 import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
+
+/**
+ * Returns whether a card poses the decision that its mission is about, which every seat should meet in a lesson. Each
+ * mission has one in MISSION/central-decision.ts.
+ */
+export type CentralDecision<S extends MissionTypes = MissionTypes> = (self: Self<S>, situation: Situation<S>) => boolean
 
 /** An answered card that had a wrong option. Cards are of one kind if they offer the same kinds of actions. */
 export interface AnsweredCard {
@@ -18,7 +25,7 @@ export interface AnsweredCard {
 }
 
 /** Plays a round without a mistake, and returns what its students met. */
-export function surveyCards(mission: Mission, options: DecisionCardRoundOptions) {
+export function surveyCards(mission: Mission, isCentral: CentralDecision, options: DecisionCardRoundOptions) {
   const cards: AnsweredCard[] = []
   const centralNodes = new Set<NodeId>()
   let firstDecisionMs = Infinity
@@ -29,7 +36,7 @@ export function surveyCards(mission: Mission, options: DecisionCardRoundOptions)
     },
     strategy(turn) {
       const { self, situation } = turn
-      if (mission.stages.isCentralDecision(self, situation)) centralNodes.add(self.id)
+      if (isCentral(self, situation)) centralNodes.add(self.id)
       const rightKeys = situation.options.flatMap((option, index) => {
         const isRight = judgeOption(turn, option).some(({ mistake }) => mistake === null)
         return isRight ? [option.choice === 'wait' ? 'wait' : `key ${index + 1}`] : []

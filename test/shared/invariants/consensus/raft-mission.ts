@@ -1,4 +1,5 @@
-import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
+import { quorumToLead } from '#shared/invariants/index.ts'
+import { quorumBeforeAck } from '../replication/quorum-before-ack.ts'
 import { votesDelivered } from '#shared/missions/election/invariants.ts'
 import { leaderEvents, persistedLogs } from '#shared/missions/replicated-log/invariants.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'

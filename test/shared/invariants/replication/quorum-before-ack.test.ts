@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { quorumBeforeAck } from '#shared/invariants/index.ts'
+import { quorumBeforeAck } from './quorum-before-ack.ts'
 import { createInvariantHarness } from '../../missions/invariant-harness.ts'
 import { mission, reported, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'

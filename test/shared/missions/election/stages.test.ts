@@ -4,6 +4,8 @@ import { missions } from '#shared/missions/index.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 import { playChallenge } from '../stages.ts'
+import type { CentralDecision } from '../stages.ts'
+import { isCentralDecision } from './central-decision.ts'
 import { nodeA } from './node.ts'
 
 const anomalyAfter = (...replies: [node: string, term: number][]) =>
@@ -63,7 +65,7 @@ test.each(['guided', 'unguided'] as const)('a lone student who serves without a 
     untilMs: 140_000,
     strategy(turn) {
       const { mission, self, situation } = turn
-      return situation.event.on === 'request' && mission.stages.isCentralDecision(self, situation)
+      return situation.event.on === 'request' && (isCentralDecision as CentralDecision)(self, situation)
         ? { kind: 'serve', request: situation.event.request.n }
         : answerCorrectly(turn)
     },

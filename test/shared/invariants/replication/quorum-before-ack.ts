@@ -1,13 +1,13 @@
-import type { InvariantCheck, CoverageState } from '../../sim/model/invariant.ts'
-import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { unchangedPrefixLength } from '../consensus/disks.ts'
-import type { DiskContents, PersistedEntry } from '../consensus/disks.ts'
-import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { Extractor } from '../common/extractors.ts'
-import { getOrCreate, getEntry } from '../common/json-map.ts'
-import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
-import { sortWitness } from '../common/witness.ts'
+import type { InvariantCheck, CoverageState } from '#shared/sim/model/invariant.ts'
+import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
+import { unchangedPrefixLength } from '#shared/invariants/consensus/disks.ts'
+import type { DiskContents, PersistedEntry } from '#shared/invariants/consensus/disks.ts'
+import { createEventHandlers, combineFactHandlers } from '#shared/invariants/common/extractors.ts'
+import type { Extractor } from '#shared/invariants/common/extractors.ts'
+import { getOrCreate, getEntry } from '#shared/invariants/common/json-map.ts'
+import type { JsonMap } from '#shared/invariants/common/json-map.ts'
+import { defineCoverage } from '#shared/invariants/common/coverage.ts'
+import { sortWitness } from '#shared/invariants/common/witness.ts'
 
 /** A node's reply to a client. `dependsOn` is the entry that the reply depends on, as named by `nameOf`, or null. */
 export interface ReplyEvent {
