@@ -42,7 +42,7 @@ export function validateFaultParams(fault: Fault, params: Json, ids: readonly No
 }
 
 /** The fields of a mission that determine which faults it allows. */
-export type FaultPermissions = Pick<Mission, 'protocol' | 'faults'>
+export type FaultPermissions = Pick<Mission, 'faults'>
 
 /** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
 export function checkFaultAllowed(
@@ -52,8 +52,6 @@ export function checkFaultAllowed(
 ): ForbiddenCapability | null {
   const capability = fault.needs?.(params) ?? null
   switch (capability) {
-    case 'lies':
-      return mission.protocol.corrupt === undefined ? { code: capability } : null
     case 'bent-clocks':
       return mission.faults.allowsClockFaults ? null : { code: capability }
     // A mission that excludes power failures from random faults allows none at all.

@@ -1,5 +1,7 @@
 // `npm run shots -- SUBJECT ...` saves pictures for a person to look at. Each subject's file describes its arguments.
 
+import process from 'node:process'
+
 const subjects = new Map<string, () => Promise<unknown>>([
   ['pages', () => import('./pages.ts')],
   ['boards', () => import('./boards.ts')],

@@ -144,8 +144,7 @@ function describeLinkEffect(fault: ObservedFault, stats: FaultStats): string | n
   if (effect?.adversarial === true) return texts.done.aimed({ delayed: heldTotal, lost, sent })
   if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf({ lost, sent })
   if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf({ doubled: stats.duplicated, sent })
-  // Undetected corruption produces no fact.
-  if (effect?.corrupt !== undefined) return effect.corrupt.detected ? texts.done.damagedOf({ lost, sent }) : null
+  if (effect?.corruptionPpm !== undefined) return texts.done.damagedOf({ lost, sent })
   if (effect?.rate !== undefined) return texts.done.narrow({ heldCount: heldNow, lost })
   if (effect?.reorder !== undefined) return texts.done.overtakenOf({ overtaken: heldTotal, sent })
   return effect?.latency === undefined || stats.arriving === 0

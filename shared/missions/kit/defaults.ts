@@ -24,7 +24,7 @@ export const handlesMessagesManually = (level: Level): boolean => level === 'L0'
 /** Limits a random fault to last from two seconds to `maxMs`. */
 export const lastsUpTo = (maxMs: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, maxMs] })
 
-/** Allows every fault in random plans, except clock faults and undetected corruption. */
+/** Allows every fault in random plans, except clock faults. */
 export const DEFAULT_FAULT_LIMITS = {
   partition: lastsUpTo(60_000),
   'one-way': lastsUpTo(60_000),
@@ -36,7 +36,7 @@ export const DEFAULT_FAULT_LIMITS = {
   'burst-loss': lastsUpTo(60_000),
   duplicate: lastsUpTo(60_000),
   reorder: lastsUpTo(60_000),
-  corrupt: { ...lastsUpTo(60_000), params: { share: [5, 60], damage: ['caught by a checksum'] } },
+  corrupt: { ...lastsUpTo(60_000), params: { share: [5, 60] } },
   rate: { ...lastsUpTo(60_000), params: { perMinute: [12, 60], queue: [0, 12] } },
   hold: lastsUpTo(30_000),
   crash: lastsUpTo(30_000),

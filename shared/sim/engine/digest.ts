@@ -141,17 +141,15 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
         ),
         fact.arrivals,
       )
-    case 'delivered': {
-      const h = mix(
+    // The `sent` fact already covers the body.
+    case 'delivered':
+      return mix(
         mix(
           mix(mixCommonFields(DELIVERED, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.from)),
           fact.inboxNumber,
         ),
         fact.copy,
       )
-      // The `sent` fact already covers the body, unless a fault changed it.
-      return fact.because.length === 0 ? h : mixMessage(h, fact.body)
-    }
     case 'acted':
       return mixAction(
         mix(

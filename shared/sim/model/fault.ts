@@ -14,11 +14,8 @@ export interface LinkEffect {
   burst?: BurstLoss
   /** The probability of duplicating each message, in ppm. The copies travel independently. */
   duplicatePpm?: number
-  /**
-   * The probability of corrupting each copy, in ppm. If `detected`, a checksum catches the corruption on arrival and
-   * the copy is discarded.
-   */
-  corrupt?: { ppm: number; detected: boolean }
+  /** The probability of corrupting each copy, in ppm. A checksum detects that on arrival, and the copy is discarded. */
+  corruptionPpm?: number
   /** A rate limit. Of several on one link, the slowest applies. */
   rate?: RateLimit
   /** Extra latency, added to the base latency and to that of other faults. */
@@ -122,8 +119,8 @@ export interface Fault {
    * catalogue, or null if the parameters are valid.
    */
   validate?(params: FaultParams, ids: readonly NodeId[]): string | null
-  /** Returns what the mission must allow: undetected corruption (`lies`), clock faults, or loss of unsynced writes. */
-  needs?(params: FaultParams): 'lies' | 'bent-clocks' | 'lost-writes' | null
+  /** Returns what the mission must allow: clock faults, or loss of unsynced writes. */
+  needs?(params: FaultParams): 'bent-clocks' | 'lost-writes' | null
   /** Returns the interval at which an intermittent fault toggles. Null or absent for a constant fault. */
   phaseMs?(params: FaultParams): number | null
   link?(params: FaultParams, from: NodeId, to: NodeId, context: FaultContext): LinkEffect | null

@@ -277,11 +277,6 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
    */
   hiddenFields?: readonly HiddenField[]
   messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
-  /**
-   * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
-   * such fault, and corrupted messages are always discarded.
-   */
-  corrupt?(message: S['message'], rng: Rng): S['message']
   /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */
   onDelivery(self: Self<S>, from: NodeId, message: S['message']): void
   /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */

@@ -35,8 +35,8 @@ export type ActionRefusal =
 /** A reason for refusing an action, either shared or specific to the mission. */
 export type Refusal = ActionRefusal | MissionTypes['refusal']
 
-/** A fault capability that the mission does not allow. `lies` is undetected message corruption. */
-export type ForbiddenCapability = { code: 'lies' } | { code: 'bent-clocks' } | { code: 'lost-writes' }
+/** A fault capability that the mission does not allow. */
+export type ForbiddenCapability = { code: 'bent-clocks' } | { code: 'lost-writes' }
 
 /** Why a fault cannot be started. */
 export type FaultRefusal =

@@ -25,7 +25,7 @@ export interface LinkFaultEffects {
   losses: { ppm: number; purpose: number; fact: FactNo }[]
   bursts: { burst: BurstLoss; channel: Channel; purpose: number; fact: FactNo }[]
   duplicates: { ppm: number; purpose: number; fact: FactNo }[]
-  corruptions: { ppm: number; detected: boolean; purpose: number; fact: FactNo }[]
+  corruptions: { ppm: number; purpose: number; fact: FactNo }[]
   rate: (RateLimit & { fact: FactNo }) | null
   latencies: {
     shape: LatencyDistribution

@@ -119,12 +119,11 @@ export interface Packet {
   message: MessageId
   from: number
   to: number
-  /** The body as it will arrive. It differs from the one sent after undetected corruption. */
   body: MissionTypes['message']
   sentFact: FactNo
   copy: number
-  /** Set if the copy is corrupted: whether a checksum detects that on arrival, and the fault's fact. */
-  corrupted?: { detected: boolean; because: FactNo }
+  /** Set if the copy is corrupted, with the fault's fact. */
+  corrupted?: { because: FactNo }
   /** Set if the copy was duplicated manually. */
   isDuplicated?: true
   /** Set once the adversary has decided on the copy, so that it does not hold it again after releasing it. */

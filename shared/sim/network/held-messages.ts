@@ -195,7 +195,7 @@ export function applyArrivalFaults(run: Run, packet: Packet): 'handle' | 'gone' 
   }
   if ((run.links !== null || packet.reorder !== undefined) && tryHold(run, packet)) return 'gone'
   if (run.world.heldMessages.length > 0) countOvertaking(run, packet)
-  if (packet.corrupted?.detected === true) {
+  if (packet.corrupted !== undefined) {
     dropPacket(run, packet, 'corrupted', [packet.corrupted.because])
     return 'gone'
   }

@@ -82,7 +82,8 @@ function addEffect(
     link.bursts.push({ burst: effect.burst, channel: channel('spell'), purpose: purpose('burst'), fact })
   if (effect.duplicatePpm !== undefined)
     link.duplicates.push({ ppm: effect.duplicatePpm, purpose: purpose('copy'), fact })
-  if (effect.corrupt !== undefined) link.corruptions.push({ ...effect.corrupt, purpose: purpose('corrupt'), fact })
+  if (effect.corruptionPpm !== undefined)
+    link.corruptions.push({ ppm: effect.corruptionPpm, purpose: purpose('corrupt'), fact })
   if (effect.rate !== undefined && (link.rate === null || effect.rate.intervalMs > link.rate.intervalMs))
     link.rate = { ...effect.rate, fact }
   if (effect.latency !== undefined) {
@@ -149,14 +150,10 @@ export function linkAt(table: LinkTable | null, nodes: number, from: number, to:
   return table === null ? null : (table[from * nodes + to] ?? null)
 }
 
-/**
- * The outcome drawn for one copy of a message: its latency, corruption and reordering. `key` distinguishes the copy's
- * random draws, and is 0 for the original.
- */
+/** The outcome drawn for one copy of a message: its latency, corruption and reordering. */
 export interface CopyOutcome {
-  key: number
   ms: number
-  corrupted: { detected: boolean; because: FactNo } | null
+  corrupted: { because: FactNo } | null
   reorder: Reordering | null
 }
 /**
@@ -202,9 +199,8 @@ function drawCopyOutcome(world: World, link: LinkFaultEffects, message: string, 
   const corruption = link.corruptions.find(applies)
   const reorder = link.reorderings.find(applies)
   return {
-    key: copy,
     ms: drawBaseLatencyMs(world, message, copy) + drawExtraLatencyMs(world, link, key, copy),
-    corrupted: corruption === undefined ? null : { detected: corruption.detected, because: corruption.fact },
+    corrupted: corruption === undefined ? null : { because: corruption.fact },
     reorder: reorder === undefined ? null : { fault: reorder.fault, gap: reorder.gap, because: reorder.fact },
   }
 }

@@ -4,7 +4,6 @@ import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageSpec } from '../model/mission.ts'
 import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
-import { cloneJson } from '../../util/json.ts'
 import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
 import type { CopyOutcome } from './links.ts'
 import { sendRateLimited } from './rate-limit.ts'
@@ -110,33 +109,13 @@ function emitSent({ run, node, target, message, body }: SendContext, latenciesMs
 
 /** Builds one in-flight copy of a message, with the corruption and reordering that were drawn for it. */
 function createPacket(
-  { run, seat, to, message, body }: SendContext,
+  { seat, to, message, body }: SendContext,
   sentFact: FactNo,
   copy: number,
-  { key, corrupted, reorder }: CopyOutcome,
+  { corrupted, reorder }: CopyOutcome,
 ): Packet {
   const packet: Packet = { message, from: seat, to, body, sentFact, copy }
-  if (corrupted !== null) {
-    packet.corrupted = corrupted
-    if (!corrupted.detected) packet.body = corruptBody(run, seat, message, body, key)
-  }
+  if (corrupted !== null) packet.corrupted = corrupted
   if (reorder !== null) packet.reorder = reorder
   return packet
-}
-
-function corruptBody(
-  run: Run,
-  seat: number,
-  message: string,
-  body: MissionTypes['message'],
-  copyKey: number,
-): MissionTypes['message'] {
-  const {
-    protocol: { corrupt },
-  } = run.mission
-  const rng = run.nodeRngs[seat]
-  assert(corrupt !== undefined && rng !== undefined, `mission ${run.mission.id} allows no undetected corruption`)
-  return corrupt.call(run.mission.protocol, cloneJson(body) as never, {
-    between: (purpose, key, min, max) => rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, min, max),
-  })
 }

@@ -205,7 +205,7 @@ export function deliverToInbox(run: Run, packet: Packet): void {
     inboxNumber: message.n,
     copy: packet.copy,
     before: predecessorsOf(node, packet.sentFact),
-    because: packet.corrupted === undefined ? [] : [packet.corrupted.because],
+    because: [],
   })
   run.mission.protocol.onDelivery(self, from, packet.body)
   handleEvent(run, packet.to, { on: 'message', message })

@@ -305,9 +305,6 @@ describe('clocks', () => {
     expect(await fault('clock-bump', { nodes: ['A'], byMs: 4_000 })).toEqual(
       refusedWith(formatRejection({ code: 'bent-clocks' })),
     )
-    expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
-      refusedWith(formatRejection({ code: 'lies' })),
-    )
     await server.apply(instructor.command({ kind: 'set-clocks', cluster: null }))
     expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
       ok: false,

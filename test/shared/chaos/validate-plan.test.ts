@@ -22,7 +22,6 @@ const election = missions['election'] as Mission
 const lenient: Mission = {
   ...election,
   faults: { ...election.faults, allowsClockFaults: true },
-  protocol: { ...election.protocol, corrupt: message => message },
 }
 
 const partitionStep: PlannedFault = {

@@ -47,7 +47,6 @@ export const faultRefusalSamples: readonly FaultRefusal[] = [
     invalid: { why: 'ring-too-small' },
     endless: { maxMs: 9 },
     lasts: { maxMs: 600_000 },
-    lies: {},
     'bent-clocks': {},
     'lost-writes': {},
   }),

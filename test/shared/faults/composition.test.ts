@@ -169,7 +169,7 @@ describe('order of effects', () => {
   test('duplication precedes corruption: each copy is corrupted independently', () => {
     const wire = createTestNetwork(faults, [
       onAllLinks('duplicate', 100),
-      onAllLinks('corrupt', 50, { damage: 'let through' }),
+      onAllLinks('corrupt', 50, { damage: 'caught by a checksum' }),
     ])
     const damaged = messages.map(message => wire.copies(message, 0).filter(copy => copy.corrupted !== null).length)
     // A quarter of the pairs have no corrupted copy, half have one, and a quarter have two.

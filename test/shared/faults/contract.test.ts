@@ -2,13 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { describeFault, labelledFaults } from '#shared/describe/faults.ts'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { checkFaultAllowed } from '#shared/sim/validate-fault.ts'
 import * as contract from './contract.ts'
 import { withMutant } from './definitions/definition.ts'
 import { definitions } from './definitions/index.ts'
 import { Deviation } from './statistics.ts'
-import { probe } from '../sim/probe.ts'
 
 /** Returns whether the check throws `Deviation`. */
 
@@ -60,17 +58,12 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
   })
 })
 
-test('a mission without corruption, clock faults or power failures refuses exactly those faults', () => {
-  const { corrupt: _corrupt, ...protocol } = (probe as unknown as Mission).protocol
-  const mission = { protocol, faults: { plan: [], allowsClockFaults: false, randomLimits: {} } }
+test('a mission without clock faults or power failures refuses exactly those faults', () => {
+  const mission = { faults: { plan: [], allowsClockFaults: false, randomLimits: {} } }
   const refused = Object.entries(faultRegistry)
     .filter(
       ([id, fault]) => checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, mission) !== null,
     )
     .map(([id]) => id)
-  expect(refused).toEqual(['corrupt', 'power-cut', 'clock-bump', 'clock-strobe', 'clock-drift'])
-  const { corrupt } = faults
-  expect(checkFaultAllowed(corrupt, { ...definitions.corrupt.sample, damage: 'caught by a checksum' }, mission)).toBe(
-    null,
-  )
+  expect(refused).toEqual(['power-cut', 'clock-bump', 'clock-strobe', 'clock-drift'])
 })

@@ -140,11 +140,8 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
   function checkDelivered(fact: FactOf<'delivered'>, atNode: NodeTracker): void {
     const from = consumeCopy(fact)
     ensure(from.to === fact.node, fact, `it was sent to ${from.to}`)
-    const isCorrupted = fact.because.length === 1 && fact.because.every(n => corrupting.has(n))
     ensure(
-      isCorrupted ||
-        (fact.because.length === 0 &&
-          (from.body === fact.body || JSON.stringify(from.body) === JSON.stringify(fact.body))),
+      fact.because.length === 0 && (from.body === fact.body || JSON.stringify(from.body) === JSON.stringify(fact.body)),
       fact,
       'its content changed in transit',
     )
@@ -503,7 +500,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         if (
           fact.links.some(
             ([from, to]) =>
-              registry[fact.type]?.link?.(fact.params as FaultParams, from, to, { ids, phase: 0 })?.corrupt !==
+              registry[fact.type]?.link?.(fact.params as FaultParams, from, to, { ids, phase: 0 })?.corruptionPpm !==
               undefined,
           )
         )

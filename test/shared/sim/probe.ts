@@ -164,7 +164,6 @@ export const probe: Mission<Probe> = {
     rules,
     levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
     misconceptions: { silent: { statement: '', replaces: { answer: null }, violates: [], heldBy: 'one' } },
-    corrupt: message => ({ ...message, text: `not ${message.text}` }),
     judge: () => null,
   },
   scoring: {

@@ -29,7 +29,8 @@ function recordState<State>(timeline: StateTimeline<State>, atMs: SimMs, state: 
 function linkStateOf(effects: readonly LinkEffect[]): LinkState {
   const blocking = effects.filter(blocksLink)
   if (blocking.length > 0) return blocking.every(({ hold }) => hold === true) ? 'held' : 'cut'
-  if (effects.some(({ lossPpm, burst, corrupt }) => (lossPpm ?? burst ?? corrupt) !== undefined)) return 'loses'
+  if (effects.some(({ lossPpm, burst, corruptionPpm }) => (lossPpm ?? burst ?? corruptionPpm) !== undefined))
+    return 'loses'
   return effects.some(
     ({ latency, rate, reorder, adversarial }) => (latency ?? rate ?? reorder ?? adversarial) !== undefined,
   )

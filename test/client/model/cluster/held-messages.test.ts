@@ -276,9 +276,6 @@ describe('fault statistics on a chip', () => {
       ),
     ).toBe('1 of 1 damaged')
     expect(
-      statsText(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, link), sent(1, 0, [500])),
-    ).toBeNull()
-    expect(
       statsText(
         started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, link),
         sent(1, 0, [500]),

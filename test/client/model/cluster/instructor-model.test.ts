@@ -284,7 +284,6 @@ describe('fault form', () => {
   const open: Mission = {
     ...election,
     faults: { ...election.faults, allowsClockFaults: true },
-    protocol: { ...election.protocol, corrupt: message => message },
   }
   const sizes = (fault: LabelledFault): number[] => [3, 5, 7].filter(size => fault.type !== 'ring' || size >= 4)
 
@@ -361,10 +360,6 @@ describe('fault form', () => {
       'clock-strobe',
       'clock-drift',
     ])
-    expect(
-      previewFault(faultOf('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
-        .refusal,
-    ).toMatch(/there are no Byzantine faults/)
     expect(
       previewFault(
         faultOf('corrupt'),

@@ -68,70 +68,40 @@ export const duplicate: FaultDefinition = {
 }
 
 const DETECTED = 'caught by a checksum'
-const UNDETECTED = 'let through'
-const corruptionParams = (share: number, damage: string): FaultParams => ({ ...link, share, damage })
+const corruptionParams = (share: number): FaultParams => ({ ...link, share, damage: DETECTED })
 
 /** Checks what happens to corrupted messages in a running cluster with a latency of 100 ms. */
 function checkCorruptedDelivery(registry: FaultRegistry): void {
   const messages = 500
-  for (const damage of [DETECTED, UNDETECTED]) {
-    const { sim, act, fault, factsOfKind } = createHarness({ registry })
-    fault(500, 'f', 'corrupt', corruptionParams(40, damage), null)
-    for (let n = 0; n < messages; n++) act(1_000 + n, 0, { kind: 'say', to: 'B', text: 'x' })
-    sim.runUntil(10_000)
-    ensure(
-      factsOfKind('lost').every(
-        fact => fact.reason === 'corrupted' && damage === DETECTED && fact.because.length === 1,
-      ),
-      'only messages with detected corruption are dropped',
-    )
-    const sentAtMs = (message: string): number => 1_000 + Number(message.split('#')[1]) - 1
-    for (const fact of [...factsOfKind('lost'), ...factsOfKind('delivered')])
-      ensureEqual(fact.atMs, sentAtMs(fact.message) + 100, 'corruption is detected on arrival')
-    const corrupted = factsOfKind('delivered').filter(
-      fact => JSON.stringify(fact.body) === '{"kind":"note","text":"not x"}',
-    )
-    const intact = factsOfKind('delivered').filter(fact => JSON.stringify(fact.body) === '{"kind":"note","text":"x"}')
-    ensure(
-      corrupted.every(fact => fact.because.length === 1) && intact.every(fact => fact.because.length === 0),
-      'only corrupted messages cite the fault as a cause',
-    )
-    ensureEqual(
-      factsOfKind('lost').length + corrupted.length + intact.length,
-      messages,
-      'each message is dropped, corrupted or intact',
-    )
-    ensureProportion(
-      damage === DETECTED ? factsOfKind('lost').length : corrupted.length,
-      messages,
-      0.4,
-      `corrupted and ${damage}`,
-    )
-  }
+  const { sim, act, fault, factsOfKind } = createHarness({ registry })
+  fault(500, 'f', 'corrupt', corruptionParams(40), null)
+  for (let n = 0; n < messages; n++) act(1_000 + n, 0, { kind: 'say', to: 'B', text: 'x' })
+  sim.runUntil(10_000)
+  const lost = factsOfKind('lost')
+  ensure(
+    lost.every(fact => fact.reason === 'corrupted' && fact.because.length === 1),
+    'only corrupted messages are dropped',
+  )
+  const sentAtMs = (message: string): number => 1_000 + Number(message.split('#')[1]) - 1
+  for (const fact of [...lost, ...factsOfKind('delivered')])
+    ensureEqual(fact.atMs, sentAtMs(fact.message) + 100, 'corruption is detected on arrival')
+  const intact = factsOfKind('delivered').filter(fact => JSON.stringify(fact.body) === '{"kind":"note","text":"x"}')
+  ensureEqual(lost.length + intact.length, messages, 'each message is dropped or intact')
+  ensureProportion(lost.length, messages, 0.4, 'corrupted')
 }
 
 function checkCorruptionRate(registry: FaultRegistry): void {
-  for (const [share, damage] of [
-    [1, DETECTED],
-    [40, UNDETECTED],
-    [90, DETECTED],
-  ] as const) {
-    const wire = createTestNetwork(registry, [{ type: 'corrupt', params: corruptionParams(share, damage) }])
+  for (const share of [1, 40, 90]) {
+    const wire = createTestNetwork(registry, [{ type: 'corrupt', params: corruptionParams(share) }])
     const outcomes = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, n)[0]?.corrupted ?? null)
     ensureProportion(outcomes.filter(item => item !== null).length, DRAWS, share / 100, `${share}% are corrupted`)
-    ensure(
-      outcomes.every(item => item === null || item.detected === (damage === DETECTED)),
-      `corruption is ${damage}`,
-    )
   }
 }
 
-const asLoss = withLinkEffect(({ corrupt: corruption }) =>
-  corruption === undefined ? null : { lossPpm: corruption.ppm },
-)
+const asLoss = withLinkEffect(({ corruptionPpm }) => (corruptionPpm === undefined ? null : { lossPpm: corruptionPpm }))
 
 export const corrupt: FaultDefinition = {
-  sample: { from: ['C'], to: ['A', 'D'], share: 80, damage: UNDETECTED },
+  sample: { from: ['C'], to: ['A', 'D'], share: 80, damage: DETECTED },
   scope: linkScope,
   checks: {
     'proportion of affected messages': {
@@ -141,8 +111,6 @@ export const corrupt: FaultDefinition = {
     'handling of corrupted messages': {
       verify: checkCorruptedDelivery,
       mutants: {
-        'corruption is always detected': withParams(params => ({ ...params, damage: DETECTED })),
-        'corruption is never detected': withParams(params => ({ ...params, damage: UNDETECTED })),
         'drops messages on sending': asLoss,
       },
     },

@@ -64,7 +64,7 @@ test.each(['guided', 'unguided'] as const)('a lone student who serves without a 
     isSolo: true,
     untilMs: 140_000,
     strategy(turn) {
-      const { mission, self, situation } = turn
+      const { self, situation } = turn
       return situation.event.on === 'request' && (isCentralDecision as CentralDecision)(self, situation)
         ? { kind: 'serve', request: situation.event.request.n }
         : answerCorrectly(turn)

@@ -131,7 +131,7 @@ function firstDifference(mission: Mission, from: number, count: number): string 
   return null
 }
 
-/** The probe mission allows clock faults and undetected corruption, which others may forbid. */
+/** The probe mission allows clock faults, which others may forbid. */
 const probeMission = probe as unknown as Mission
 
 const title = `${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`

@@ -4,7 +4,6 @@ import { faults } from '#shared/faults/index.ts'
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { createHarness } from '../probe.ts'
 
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -22,19 +21,6 @@ describe('the digest', () => {
       expect(mixValue(1, other)).not.toBe(digest)
     }
     expect(mixValue(1, { a: undefined })).toBe(mixValue(1, {}))
-  })
-
-  test('distinguishes two corruptions of the same message', () => {
-    const digests = ['1', '2'].map(text => {
-      const { sim, fault, act } = createHarness({
-        mission: { protocol: { corrupt: message => ({ ...message, text }) } },
-      })
-      fault(0, 'c', 'corrupt', { from: ['A'], to: ['B'], share: 100, damage: 'let through' }, null)
-      act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
-      sim.runUntil(2_000)
-      return sim.digest()
-    })
-    expect(digests[0]).not.toBe(digests[1])
   })
 
   test('is formatted as sixteen digits with leading zeros', () => expect(digestHex([0, 255])).toBe('00000000000000ff'))

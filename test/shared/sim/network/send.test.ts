@@ -118,34 +118,6 @@ describe('loss, duplication and latency', () => {
     expect(none).toEqual(both.map(([original]) => [original]))
   })
 
-  test('a mission that corrupts a message in place does not change what was sent', () => {
-    const harness = createHarness({
-      mission: { protocol: { corrupt: message => Object.assign(message, { text: 'corrupted' }) } },
-    })
-    harness.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
-    sendMany(harness, 1)
-    expect(harness.factsOfKind('sent')).toMatchObject([{ body: { text: 'x' } }])
-    expect(harness.factsOfKind('delivered')).toMatchObject([{ body: { text: 'corrupted' } }])
-  })
-
-  test('removing one duplication fault does not change how other copies are corrupted', () => {
-    const corruptedBodies = (...ids: string[]): string[] => {
-      const harness = createHarness({
-        mission: {
-          protocol: { corrupt: (message, rng) => ({ ...message, text: `lie ${rng.between('lie', '', 0, 999_999)}` }) },
-        },
-      })
-      harness.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
-      for (const id of ids) harness.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
-      sendMany(harness, 20)
-      return harness.factsOfKind('delivered').map(fact => JSON.stringify(fact.body))
-    }
-    const [both, first, second] = [corruptedBodies('d', 'e'), corruptedBodies('d'), corruptedBodies('e')]
-    expect(new Set(both).size).toBe(60)
-    expect(first).toEqual(both.filter((_, n) => n % 3 !== 2))
-    expect(second).toEqual(both.filter((_, n) => n % 3 !== 1))
-  })
-
   test('each copy is a separate inbox message that can be answered on its own', () => {
     const harness = createHarness()
     harness.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
