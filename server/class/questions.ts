@@ -1,5 +1,4 @@
 import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
-import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import {
   answerWithoutSeat,
   openQuestion,
@@ -128,17 +127,16 @@ export class Questions {
   async answer(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    response: Answer & { question: number | null },
+    response: Answer & { question: number },
   ): Promise<ServerError | null> {
     const context = this.#context
     const before = context.log.priorAppend(requestId.author, requestId.seq)
     if (before !== undefined) return before.then(() => null)
-    if (response.question === null) return this.#recordCrashPrediction(id, requestId, response)
     const { question, phase } = context.record
     const place = seatOf(context.record, id)
     // A student who answered while waiting, and has got a seat since, must not count twice.
     if (phase !== 'round' || place === null || question?.answers?.[id] !== undefined)
-      return this.#answerWithoutSeat(id, { ...response, question: response.question })
+      return this.#answerWithoutSeat(id, response)
     const cluster = context.round?.clusters[place.cluster]
     if (question === undefined || question.n !== response.question || !question.open) return { code: 'question-closed' }
     const answer = question.options[response.option]
@@ -187,25 +185,6 @@ export class Questions {
     }
     this.#queuedAnswers.set(id, queued)
     return queued
-  }
-
-  /**
-   * Records a student's prediction about their own node's crash. It appears only in the replay; no page is notified.
-   */
-  async #recordCrashPrediction(
-    id: string,
-    requestId: NonNullable<IdempotencyKey>,
-    response: Answer,
-  ): Promise<ServerError | null> {
-    const { round, record } = this.#context
-    const place = seatOf(record, id)
-    const cluster = round?.clusters[place?.cluster ?? -1]
-    if (place === null || round === null || cluster === undefined || cluster.ended) return { code: 'not-seated' }
-    const nodeState = round.seatPages.lastSentState(place.cluster, place.seat)
-    const input = nodeState === null ? null : toCrashPredictionInput(cluster, place.seat, nodeState, response)
-    if (input === null) return { code: 'question-closed' }
-    await round.submit([cluster], atMs => ({ ...input, atMs }), requestId)
-    return null
   }
 
   /** Restores the answers to the current question from the log when a round is reloaded. */

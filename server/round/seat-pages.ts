@@ -1,6 +1,5 @@
 import { SeatView } from '#shared/seat/seat-view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Self } from '#shared/sim/model/types.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
@@ -52,10 +51,5 @@ export class SeatPages {
   /** Returns the snapshot that a student who took this seat now would receive, or null if there is no such seat. */
   snapshotOf(cluster: number, seat: number): SelfSnapshot | null {
     return this.#views[cluster]?.[seat]?.snapshot() ?? null
-  }
-
-  /** Returns the node's state as last sent to its student, or null if none is connected. */
-  lastSentState(cluster: number, seat: number): Self | null {
-    return this.#views[cluster]?.[seat]?.sentState ?? null
   }
 }

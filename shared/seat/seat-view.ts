@@ -58,11 +58,6 @@ export class SeatView {
     this.#visibleFacts = visibleFacts.slice(-RECENT_FACTS_MAX)
   }
 
-  /** The state that the page holds, or null if there is no page. After a crash, it is the state from before. */
-  get sentState(): Self | null {
-    return this.#sentState
-  }
-
   /** Whether the node has taken a step since the last `flush`. */
   get hasUpdates(): boolean {
     return this.#stepped

@@ -59,10 +59,10 @@ export interface MessagesToServer {
    */
   act: { seq: number; round?: number | undefined; action: { kind: string; [field: string]: Json | undefined } }
   /**
-   * A student's answer to the open question or, if `question` is null, their prediction about their own crash. A later
-   * answer replaces an earlier one. `confidence` is in percent, or null if the student chose none.
+   * A student's answer to the open question. A later answer replaces an earlier one. `confidence` is in percent, or
+   * null if the student chose none.
    */
-  answer: { seq: number; question: number | null; option: number; confidence: number | null }
+  answer: { seq: number; question: number; option: number; confidence: number | null }
   /** A student's bet, a prediction about the true state. It does not affect the simulation. */
   bet: { seq: number } & PlacedBet
   /** A student's winning attack on the lesson's puzzle, as the codes of its moves. Each student counts once. */

@@ -168,7 +168,7 @@ const messageSchemas = {
   bet: z.strictObject({ seq, ...betFieldSchemas }),
   answer: z.strictObject({
     seq,
-    question: z.int().min(1).max(999).nullable(),
+    question: z.int().min(1).max(999),
     option: optionIndexSchema,
     confidence: z.int().min(0).max(100).nullable(),
   }),

@@ -5,11 +5,9 @@ import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
-import type { Answer } from '#shared/classroom/questions/question.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import type { RetryScript } from '#shared/review/debrief/retry.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
-import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
@@ -280,19 +278,8 @@ export function createLocalConnection(
     return { ok: true }
   }
 
-  /** Answers the only question of a local round: the prediction about the node's own crash. */
-  const answer = (choice: Answer): RequestResult => {
-    run()
-    const input =
-      view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, choice)
-    if (input === null) return { ok: false, reason: '' }
-    submit(input)
-    return { ok: true }
-  }
-
   function receive(body: RequestBodies[RequestType]): RequestResult | Promise<RequestResult> {
     if ('action' in body) return act(body.action as SentAction)
-    if ('option' in body) return answer(body)
     return { ok: false, reason: '' }
   }
 

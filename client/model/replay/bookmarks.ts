@@ -1,6 +1,5 @@
 import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
 import { z } from 'zod'
-import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
 import { encodeLine, inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -22,6 +21,8 @@ export interface RecordedQuestion {
 /** Most local bookmarks per round. */
 export const BOOKMARKS_MAX = 100
 export const BOOKMARK_CHARS_MAX = 80
+/** Recordings up to version 1.1 also have questions to one student about their crash, numbered from here. */
+const FIRST_CRASH_QUESTION_NUMBER = 1_000
 /** Toggling within this distance of a bookmark removes it. */
 const TOGGLE_DISTANCE_MS = 500
 

@@ -51,11 +51,8 @@ export interface StudentSession {
   readonly actions: ActionQueue
   readonly cards: DecisionCardController
   readonly sliders: SliderController
-  /**
-   * Answers an open question, or the crash prediction if `question` is null. Resolves to null, or to the reason for a
-   * refusal.
-   */
-  answer(question: number | null, option: number, confidence: number | null): Promise<string | null>
+  /** Answers an open question. Resolves to null, or to the reason for a refusal. */
+  answer(question: number, option: number, confidence: number | null): Promise<string | null>
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
   /** Returns the token with which the page joins, or null if it has none. */
@@ -145,7 +142,7 @@ export function createStudentSession({
       student.setSpeed(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
     }),
   ]
-  const answer = (question: number | null, option: number, confidence: number | null): Promise<string | null> =>
+  const answer = (question: number, option: number, confidence: number | null): Promise<string | null> =>
     link
       .request('answer', { question, option, confidence })
       .then(result => (result.ok ? null : describeRequestFailure(result.reason)))

@@ -49,7 +49,6 @@ export function Drawer({ drawer: { id, title, content }, onClose }: { drawer: Dr
 /** Lists the messages that the node has received and its latest answers to clients, newest first. */
 export function MessageList({ game: { student }, seat: { mission, self } }: { game: StudentSession; seat: SeatState }) {
   if (student.crash.value !== null) return <p>{texts.inboxDown}</p>
-  const { incorrectReplies = [] } = mission.view.student(self)
   const outcomes = student.outcomes.value
   return (
     <div class="drawer-columns">
@@ -83,7 +82,7 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
               <time class="mono">{formatClock(clockMs, 'm:ss')}</time>
               <span>
                 {kind !== 'replied' && <span class="mono">{command} </span>}
-                {incorrectReplies.includes(text) ? <del>{text}</del> : text}
+                {text}
               </span>
             </li>
           ))}

@@ -9,8 +9,8 @@ import { shortcutOf } from '../../model/read-key.ts'
 import { optionOfKey, voteKeysOf } from '../../model/vote-keys.ts'
 
 /** The three selectable confidence levels, in percent. */
-export const confidences = [50, 75, 95] as const
-export type Confidence = (typeof confidences)[number]
+const confidences = [50, 75, 95] as const
+type Confidence = (typeof confidences)[number]
 
 interface ConfidencePickerProps {
   /** Null until the student chooses. */

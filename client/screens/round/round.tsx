@@ -28,7 +28,7 @@ import { useBet } from './bet.ts'
 import { BetOffer } from './bet-offer.tsx'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from './paused-overlay.tsx'
 import { ComplaintStrip } from './complaint.tsx'
-import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
+import { CrashedCard, CrashedOverlay } from './crashed.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
 import type { DrawerSpec } from './drawers.tsx'
 import { GlossaryTooltip } from './glossary-text.tsx'
@@ -242,7 +242,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
 
   function renderCard() {
     if (failure !== undefined) return <Rethrow error={failure.error} />
-    if (isCrashed) return <RestartPredictionCard game={game} seat={lastStep} hasKeys={hasKeys} />
+    if (isCrashed) return <CrashedCard />
     if (level === 'L3' && card.prompt === null)
       return (
         <PolicyCard

@@ -114,7 +114,6 @@ function recordMoves(self: Self, change: Partial<Self['disk']['moves']>): void {
 }
 
 function onDelivery(self: Self, from: NodeId, { battle, order, isSigned }: Message): void {
-  self.memory.lastHeard[from] = self.clockMs
   if (battle !== battleOf(self)) return
   const isTimely = messageFrom(self, from).status === 'due'
   self.memory.notes = notesOf(self)

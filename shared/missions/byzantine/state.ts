@@ -2,7 +2,6 @@
 
 import { CLOCK_START_MS } from '../../sim/model/limits.ts'
 import type { ClockMs, NodeId, Self as NodeSelf } from '../../sim/model/types.ts'
-import type { LastHeard } from '../kit/view.ts'
 
 export interface ByzantineTypes {
   disk: Disk
@@ -91,7 +90,6 @@ interface Memory {
   /** Shifts the lies that are suggested to a traitor, so that they hit others than in the last round. */
   suggestionShift?: number
   notes: Notes
-  lastHeard: LastHeard
 }
 
 /** `isSigned` says whether the message bears the commander's signature, which nobody else can produce. */
@@ -243,5 +241,5 @@ export const hasSent = (self: Self): boolean => movesOf(self).sent !== null || m
 
 export const initialState = (): { disk: Disk; memory: Memory } => ({
   disk: { variant: 'oral', attackThreshold: null, moves: noMoves(1) },
-  memory: { past: [], notes: noNotes(1), lastHeard: {} },
+  memory: { past: [], notes: noNotes(1) },
 })

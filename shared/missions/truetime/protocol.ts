@@ -466,9 +466,7 @@ export const protocol: ProtocolDefinition<TrueTimeTypes, Mistake> = {
     'read-reply': { family: 'answer', subject: ({ readId }) => readId },
   },
   initialState,
-  onDelivery(self, from) {
-    self.memory.lastHeard[from] = self.clockMs
-  },
+  onDelivery() {},
   timers,
   actions,
   rules,

@@ -3,7 +3,6 @@
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { ClockMs, Level, NodeId, PendingRequest, Rng, Self as NodeSelf } from '../../sim/model/types.ts'
 import type { MessageRef } from '../kit/protocol.ts'
-import type { LastHeard } from '../kit/view.ts'
 import { INITIAL_UNCERTAINTY_MS, initialBounds } from './clock.ts'
 import type { Bounds, Interval, Timestamp } from './clock.ts'
 
@@ -58,7 +57,6 @@ interface Memory {
   committedAtMs: ClockMs
   /** That write's timestamp, and how long its client had waited. Only the board uses it. */
   lastCommit: { timestamp: Timestamp; tookMs: number } | null
-  lastHeard: LastHeard
 }
 
 export interface Poll {
@@ -188,7 +186,6 @@ export function initialState(
       answers: [],
       committedAtMs: 0,
       lastCommit: null,
-      lastHeard: {},
     },
   }
 }

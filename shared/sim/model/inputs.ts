@@ -55,7 +55,7 @@ export type Input =
       n: number
       question: string
       answer: string
-      /** The index of the answer to the question after a crash. Version 1.0 recorded only its English text. */
+      /** Unused. Version 1.1 recorded it for its question after a crash. */
       option?: number
       confidence: number | null
     }

@@ -3,7 +3,7 @@
 // a node can do and rules say when to do it, so students and bots use the same actions. See
 // docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, Lesson, StudentView, TimedText } from './view/screen.ts'
+import type { NodeBadge, Lesson, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
@@ -373,7 +373,6 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
 
 /** What the screens show during a round. */
 export interface MissionView<S extends MissionTypes = MissionTypes> {
-  student(self: Self<S>): StudentView
   chart?: Chart
   describeMessage(self: Self<S>, message: InboxMessage<S['message']>): string
   describeRequest(self: Self<S>, request: PendingRequest<S['operation']>): string

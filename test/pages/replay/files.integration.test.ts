@@ -69,7 +69,7 @@ describe('a recording of an older mission version', () => {
     await waitForDigest(tab)
     await tab.findByRole('region', { name: /Majority to lead/ })
     await showView(tab, 'explore')
-    await tab.waitForText(texts.noState)
+    await tab.find('.seq-drawing')
     await expectNoWhatIf(tab)
   })
 

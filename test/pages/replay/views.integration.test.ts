@@ -1,10 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { texts as playText } from '#text/play'
 import { texts } from '#text/replay'
 import { texts as sequenceText } from '#text/sequence'
@@ -22,26 +20,6 @@ import { waitForDebrief } from '../student/steps.ts'
 import { chooseFile, openReplay, openTool, showView, visitAsInstructor } from './steps.ts'
 
 const site = setUpSite()
-
-test("Explore offers a crashed node's disk as JSON, and shows none of its field names as text", async () => {
-  const recording = recordHeadlessRound(missions['election']!, {
-    seed: 1,
-    nodes: 3,
-    durationMs: 10_000,
-    rules: 'good',
-    chaos: {
-      format: PLAN_FORMAT,
-      title: 'A crash',
-      missionId: null,
-      seed: null,
-      steps: [{ do: 'fault', id: 'down', atMs: 1_000, type: 'crash', params: { nodes: ['A'] }, durationMs: 8_000 }],
-    },
-  })
-  const tab = await openReplay(site, recording, '#t=5000')
-  await showView(tab, 'explore')
-  await tab.user.click(await tab.find('.node-state summary', texts.node.disk))
-  expect(JSON.parse((await tab.find('.node-state [open] pre')).textContent)).toHaveProperty('votedFor')
-})
 
 describe('a replay with violations', () => {
   const mission = missions['quorum-store']!
@@ -111,11 +89,10 @@ describe('Explore', () => {
     return tab
   }
 
-  test("shows a chosen node's events and what it knew", async () => {
+  test("shows a chosen node's events", async () => {
     const tab = await exploreAt(41_500)
     await tab.select(texts.explore.node, 'B')
     await tab.findByRole('region', { name: texts.explore.eventsAt({ node: 'B' }) })
-    expect(tab.getByRole('region', { name: texts.node.knew({ node: 'B' }) }).textContent).toContain('Term')
   })
 
   test("steps from the link's time with the arrows, and plays with Space", async () => {

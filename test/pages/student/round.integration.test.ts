@@ -96,7 +96,7 @@ describe('a student in a round', () => {
     await second.find('.play-board', playText.youAre({ node: 'A' }))
   })
 
-  test('sees a countdown and a prediction question after a crash, and restarts with the persisted state', async () => {
+  test('sees a countdown after a crash, and restarts with the persisted state', async () => {
     const story = await startAlone()
     const { a } = story
     await startElection(story)
@@ -104,9 +104,7 @@ describe('a student in a round', () => {
     await story.runToElement(a, '.play-board', playText.crashed)
     await a.waitForText('You restart in')
     expect(a.all('.board-handle')).toEqual([])
-    for (const id of ['Term', '95']) await chooseOption(a, id, story)
     await story.runToElement(a, BOARD_SUMMARY, /You are a follower.*in term [1-9]/)
-    await a.find('.toast', /(Votes|Timeout).* You were certain\./)
   })
 
   test('has a bet settled that survived a reload, and a retry interrupted by a question', async () => {

@@ -45,7 +45,6 @@ beforeAll(() => {
   registry['faulty'] = {
     ...election,
     id: 'faulty',
-    view: { ...election.view, student: election.view.student },
     protocol: {
       ...election.protocol,
       timers: self => {

@@ -177,10 +177,6 @@ function scriptedMission(
       metrics: {},
     },
     view: {
-      student: () => ({
-        statePanel: [],
-        peers: {},
-      }),
       describeMessage: () => '',
       describeRequest: () => '',
       describeReply: () => '',

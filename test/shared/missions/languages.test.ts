@@ -16,13 +16,8 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { tierOf } from '../../missions.ts'
 
-/**
- * Returns every text on a student's screen: the view, messages, requests, and buttons with their warnings and
- * refusals.
- */
+/** Returns every text on a student's screen: messages, requests, and buttons with their warnings and refusals. */
 function screenTexts(mission: Mission, self: Self): string[] {
-  const view = mission.view.student(self)
-  const peers = Object.values(view.peers)
   const targets = [null, ...self.inbox, ...self.requests]
   const refusalOf = (refusal: Refusal | null): string | null =>
     refusal === null ? null : describeRefusal(refusal, mission)
@@ -41,8 +36,6 @@ function screenTexts(mission: Mission, self: Self): string[] {
     }),
   )
   return [
-    ...view.statePanel.flatMap(({ label, value, note }) => [label, value, note]),
-    ...peers.map(({ note }) => note),
     ...self.inbox.map(message => mission.view.describeMessage(self, message)),
     ...self.requests.map(request => mission.view.describeRequest(self, request)),
     ...buttonTexts,

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
@@ -33,7 +32,6 @@ describe('anonymising a recording', () => {
 
   test('returns entries without free text unchanged', () => {
     const entries = [
-      answer(FIRST_CRASH_QUESTION_NUMBER + 1, 'A has crashed. Which of these will be kept?', 'term'),
       entry({ kind: 'bookmark', atMs: 1, text: '' }),
       entry({ kind: 'act', atMs: 5, seat: 0, action: { kind: 'start-election' } }),
       { t: 'watermark', toMs: 9 },

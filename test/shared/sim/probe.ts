@@ -171,10 +171,6 @@ export const probe: Mission<Probe> = {
     metrics: {},
   },
   view: {
-    student: () => ({
-      statePanel: [],
-      peers: {},
-    }),
     describeMessage: () => '',
     describeRequest: () => '',
     describeReply: () => '',

@@ -1,5 +1,5 @@
 // The whole round around one cursor: as a sequence diagram, as the moving cluster, or on a student's screen. Beside it
-// are the events and what one node knew.
+// are the events.
 
 import { useSignal } from '@preact/signals'
 import { useMemo, useState } from 'preact/hooks'
@@ -17,7 +17,6 @@ import { FigureMenu } from '../figure-menu.tsx'
 import type { MomentsState } from '../use-moments.ts'
 import { ClusterStage } from './cluster-stage.tsx'
 import { PagedDiagram } from './diagram.tsx'
-import { NodeStatePanel } from './node-state.tsx'
 import { Playback } from './playback.tsx'
 import { StudentScreen } from './student-screen.tsx'
 import { usePageCursor } from './use-cursor.ts'
@@ -26,8 +25,8 @@ import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './explore.css'
 
 const texts = all.explore
-const EVENTS_BEFORE = 2
-const EVENTS_AFTER = 3
+const EVENTS_BEFORE = 4
+const EVENTS_AFTER = 5
 
 function Events({ round: { replayed, mission }, cursor: { index, playing }, node }: CursorViewProps) {
   const { facts } = replayed
@@ -110,9 +109,6 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
         <div class="explore-side" role="group" tabIndex={0} aria-label={texts.details}>
           <ErrorBoundary>
             <Events {...props} />
-          </ErrorBoundary>
-          <ErrorBoundary>
-            <NodeStatePanel round={round} node={screenNode} state={state} nowMs={cursor.nowMs} />
           </ErrorBoundary>
         </div>
       </div>

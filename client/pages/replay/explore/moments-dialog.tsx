@@ -1,7 +1,5 @@
-import { useMemo } from 'preact/hooks'
 import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { CrashPrediction } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '#text/replay'
@@ -12,8 +10,6 @@ const texts = all.moments
 export interface MomentsDialogProps {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
-  /** Returns the students' crash predictions. Called only once, because it has to seek through the round. */
-  getCrashPredictions: () => readonly CrashPrediction[]
   nowMs: SimMs
   errorText: string
   onToggle: () => void
@@ -23,11 +19,10 @@ export interface MomentsDialogProps {
   onClose: () => void
 }
 
-/** Lists the round's bookmarks, the questions put to the class, and students' crash predictions. */
+/** Lists the round's bookmarks and the questions put to the class. */
 export function MomentsDialog({
   bookmarks,
   questions,
-  getCrashPredictions,
   nowMs,
   errorText,
   onToggle,
@@ -36,7 +31,6 @@ export function MomentsDialog({
   onSeek,
   onClose,
 }: MomentsDialogProps) {
-  const predictions = useMemo(getCrashPredictions, [])
   return (
     <Dialog name="moments" title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
@@ -101,27 +95,6 @@ export function MomentsDialog({
           </div>
         ))}
       </section>
-      {predictions.length > 0 && (
-        <section class="moments" aria-label={texts.foreseen}>
-          <h3>{texts.foreseen}</h3>
-          <ul>
-            {predictions.map(({ atMs, node, asks, answer, isCorrect, confidencePercent }) => (
-              <li key={`${node} ${atMs}`}>
-                <button type="button" class="moment-go" onClick={() => onSeek(atMs)}>
-                  <time class="mono">{formatClock(atMs)}</time>
-                </button>
-                <span>
-                  <b>{texts.foresaw[asks ?? 'said']({ node, value: answer })}</b>{' '}
-                  {confidencePercent !== null && <small>{texts.sure({ percent: confidencePercent })}</small>}
-                </span>
-                {isCorrect !== null && (
-                  <Icon name={isCorrect ? 'check' : 'cross'} label={isCorrect ? texts.right : texts.wrong} />
-                )}
-              </li>
-            ))}
-          </ul>
-        </section>
-      )}
     </Dialog>
   )
 }

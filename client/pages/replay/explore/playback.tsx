@@ -4,7 +4,6 @@ import { texts as all } from '#text/replay'
 import { Button, Icon } from '../../../components/index.ts'
 import type { IconName } from '../../../components/index.ts'
 import { PLAYBACK_SPEEDS } from '../../../model/replay/playback-clock.ts'
-import { crashPredictions } from '../../../model/replay/predictions.ts'
 import { useReplayKeys } from '../keys.ts'
 import { RoundTimeline } from '../timeline.tsx'
 import type { MomentsState } from '../use-moments.ts'
@@ -102,7 +101,6 @@ export function Playback({ round, cursor, moments }: Omit<CursorViewProps, 'node
         <MomentsDialog
           bookmarks={moments.bookmarks}
           questions={moments.questions}
-          getCrashPredictions={() => crashPredictions(round)}
           nowMs={nowMs}
           errorText={moments.errorText}
           onToggle={toggleBookmark}

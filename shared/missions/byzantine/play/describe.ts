@@ -1,31 +1,15 @@
-// Puts a node's state, its messages, the facts and the violations into words.
+// Puts a node's badge, its messages, the facts and the violations into words.
 
-import type { BadgesText, ByzantineText, FactsText, ViewText } from '#text/missions/byzantine'
+import type { BadgesText, ByzantineText, FactsText } from '#text/missions/byzantine'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat } from '../../kit/debrief.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
-import { battleOf, isCommander, movesOf } from '../state.ts'
+import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import { isCommander, movesOf } from '../state.ts'
 import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
-import { tallyOf } from '../votes.ts'
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { sent, decision } = movesOf(self)
-  const { attacks, total } = tallyOf(self)
-  const votes = { label: t.attackVotes, value: t.outOf({ count: attacks, total }), where: 'memory' } as const
-  return {
-    statePanel: [
-      { label: t.battle, value: String(battleOf(self)), where: null },
-      { label: t.sent, value: t.orders[sent ?? 'none'], where: 'disk' },
-      ...(isCommander(self) ? [] : [votes]),
-      { label: t.decision, value: t.orders[decision ?? 'none'], where: 'disk' },
-    ],
-    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
-  }
-}
 
 /** Shows only who commands and what the army does, because students may see the instructor's screen. */
 function badge(self: Self): NodeBadge<Coded<BadgesText>> {
@@ -68,7 +52,6 @@ const withTraitorCount = <Values>(
 })
 
 export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => ({
-  student: self => studentView(self, t.view),
   describeMessage: (_self, { from, body }) => t.view.message({ ...body, from }),
   describeRequest: (_self, { operation }) => t.view.request(operation),
   describeReply: ({ order }) => t.view.orders[order ?? 'none'],

@@ -1,35 +1,16 @@
-// What the screens show of a node: its state, its peers, its messages and requests, and the facts.
+// What the screens show of a node: its badge, its messages and requests, and the facts.
 
-import type { BadgesText, CapText, FactsText, InvariantsText, ViewText } from '#text/missions/cap'
+import type { BadgesText, CapText, FactsText, InvariantsText } from '#text/missions/cap'
 import { formatByKind, messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
+import { describeFactByKind } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
-import { balanceOf, isSilent, ledgerOf, localShare, shareOf } from '../protocol.ts'
+import { ledgerOf, localShare, shareOf } from '../protocol.ts'
 import type { CapTypes, Self } from '../state.ts'
-
-function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
-  const share = shareOf(self.disk.ledgers, peer)
-  return lastHeardView(
-    self.memory.lastHeard,
-    peer,
-    isSilent(self, peer) ? t.lastKnownShare({ share }) : t.share({ share }),
-  )
-}
-
-function studentView(self: Self, t: ViewText): StudentView {
-  return {
-    statePanel: [
-      { label: t.statePanel.share, value: String(localShare(self)), where: 'disk' },
-      { label: t.statePanel.balance, value: String(balanceOf(self.disk.ledgers)), where: 'disk' },
-    ],
-    peers: peerViews(self, peer => peerView(self, peer, t)),
-  }
-}
 
 function badge({ disk }: Pick<Self, 'disk'>, { id }: Self): NodeBadge<Coded<BadgesText>> {
   const share = localShare({ id, disk })
@@ -65,7 +46,6 @@ const livenessText = <Values>(t: LivenessText<Values>, withinMs: number): Invari
 })
 
 export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinition<CapTypes> => ({
-  student: self => studentView(self, t),
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, peer: from }),
   describeRequest: (_self, { operation }) => formatByKind(t.operation, operation),
   describeReply: reply => (containsOrphan(reply) ? t.replyWithOrphan : formatByKind(t.reply, reply)),

@@ -1,12 +1,12 @@
-// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
+// Puts a node's badge, its messages, the facts and the violations into words, for the instructor and the replay.
 
 import type { BadgesText, CrdtText, PlayText } from '#text/missions/crdt'
 import { formatText } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import type { Tag } from '../or-set.ts'
 import { itemsOf, stateOf } from '../state.ts'
@@ -18,21 +18,6 @@ export const holdingOf = (item: Item, tags: readonly Tag[], { items }: PlayText)
   tags: tags.map(tagName),
   tagCount: tags.length,
 })
-
-function studentView(self: Self, { view: t, play }: CrdtText): StudentView {
-  const { disk, memory, peers } = self
-  return {
-    statePanel: [
-      ...itemsOf(disk).map(item => ({
-        label: t.tagsOf(play.items[item]),
-        value: stateOf(disk, item).tags.map(tagName).join(', ') || t.noTags,
-        where: 'disk' as const,
-      })),
-      { label: t.queued, value: String(memory.queue.length), where: 'memory' },
-    ],
-    peers: Object.fromEntries(peers.map(peer => [peer, lastHeardView(memory.lastHeard, peer)])),
-  }
-}
 
 function summarizeList([first, second, third]: readonly Item[]): Coded<BadgesText> {
   if (first === undefined) return { code: 'empty' }
@@ -101,7 +86,6 @@ const withItemNames = <Values>(
 })
 
 export const createView = (t: CrdtText): ViewDefinition<CrdtTypes> => ({
-  student: self => studentView(self, t),
   describeMessage: (_self, { from, body }) =>
     t.view.message({ from, ...holdingOf(body.item, body.state.tags, t.play) }),
   describeRequest: (_self, { operation }) => describeOperation(operation, t),

@@ -1,23 +1,16 @@
-// Puts a node's state, its messages and the facts into words.
+// Puts a node's badge, its messages and the facts into words.
 
 import type { BadgesText, ExactlyOnceText, FactsText, InvariantsText, ViewText } from '#text/missions/exactly-once'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
+import { describeFactByKind } from '../../kit/view.ts'
 import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
-
-const studentView = (self: Self, t: ViewText): StudentView => ({
-  statePanel: [],
-  peers: peerViews(self, peer =>
-    lastHeardView(self.memory.lastHeard, peer, self.roles?.[peer] === 'bank' ? t.peerRole.bank : t.peerRole.till),
-  ),
-})
 
 /** Returns whether the bank confirmed `key` after another key of the same purchase. The client may have left. */
 function isDoubleCharge(self: Self, key: string): boolean {
@@ -87,7 +80,6 @@ export function createView({
   const command = ({ kind, item }: Operation): string =>
     kind === 'get-statement' ? t.getStatement : t.command({ item: t.items[item], amount: ITEM_PRICES[item] })
   return {
-    student: self => studentView(self, t),
     describeMessage: (self, message) => describeMessage(self, message, t),
     describeRequest: (_self, request) => command(request.operation),
     describeReply: reply => t.replies[reply.kind]({ purchase: purchaseId(reply) }),

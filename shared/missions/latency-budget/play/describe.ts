@@ -1,16 +1,15 @@
-// Puts a node's state, its messages and the facts into words.
+// Puts a node's badge, its messages and the facts into words.
 
-import type { BadgesText, ChartText, LatencyBudgetText, ViewText } from '#text/missions/latency-budget'
+import type { BadgesText, ChartText, LatencyBudgetText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
 import type { Chart } from '../../../sim/model/view/chart.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { isStalled, outstandingGets, queueLimit } from '../protocol.ts'
+import { describeFactByKind } from '../../kit/view.ts'
+import { isStalled, queueLimit } from '../protocol.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
 import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
 import { createLatencyTracker, goalStatusOf, P99_SAMPLES_MIN, summarizeLatency, trackLatency } from '../tracking.ts'
@@ -19,19 +18,6 @@ import { roundLatencyMs } from './histogram.ts'
 
 const queueFill = (length: number, limit: number): NodeBadge['fill'] =>
   length === 0 ? 'empty' : length >= limit ? 'full' : 'third'
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { lastHeard } = self.memory
-  const outstanding = outstandingGets(self)
-  const noteFor = (peer: NodeId): string | null => {
-    const count = outstanding.filter(get => get.peer === peer).length
-    return count === 0 ? null : t.partsOutstanding({ count })
-  }
-  return {
-    statePanel: [],
-    peers: peerViews(self, peer => lastHeardView(lastHeard, peer, noteFor(peer))),
-  }
-}
 
 /** Returns a message's fields, with the name of its part in the catalogue's language. */
 const messageArguments = ({ kind, page, part }: Message, t: LatencyBudgetText) => ({
@@ -115,7 +101,6 @@ const createChart = (t: ChartText): Chart<LatencyTracker, LatencySummary> => ({
 })
 
 export const createView = (t: LatencyBudgetText): ViewDefinition<LatencyBudgetTypes> => ({
-  student: self => studentView(self, t.view),
   chart: createChart(t.chart),
   describeMessage: (_self, { from, body }) => t.view.message[body.kind]({ ...messageArguments(body, t), peer: from }),
   describeRequest: (_self, { operation }) => t.view.command(operation),

@@ -1,21 +1,14 @@
 // Puts a node's role, its messages and the facts into words, for the instructor and the replay.
 
-import type { BadgesText, FactsText, LeaseText, ViewText } from '#text/missions/lease'
+import type { BadgesText, FactsText, LeaseText } from '#text/missions/lease'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer } from '../../kit/view.ts'
 import { parseRole } from '../state.ts'
-import type { LeaseTypes, Self } from '../state.ts'
-
-function studentView(self: Self, t: ViewText): StudentView {
-  return {
-    statePanel: [],
-    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer, t.role[parseRole(self.roles?.[peer])])),
-  }
-}
+import type { LeaseTypes } from '../state.ts'
 
 function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
   if (fact.kind !== 'timer') return describeFactByKind(t, fact)
@@ -23,7 +16,6 @@ function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
 }
 
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
-  student: self => studentView(self, t),
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
   describeRequest: (_self, { operation }) => t.operations[operation.kind],
   describeReply: reply => formatByKind(t.replies, reply),

@@ -1,4 +1,4 @@
-// Puts a node's state, its messages, the facts and the violations into words.
+// Puts a node's badge, its messages, the facts and the violations into words.
 
 import type { BadgesText, EventsText, EvidenceText, LogicalClocksText, ViewText } from '#text/missions/logical-clocks'
 import { formatByKind } from '../../../i18n/message.ts'
@@ -6,37 +6,16 @@ import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { pairToCompare, orderBookOf } from '../protocol.ts'
-import { lamportClock, PURCHASE_ORDERS } from '../state.ts'
+import { describeFactByKind } from '../../kit/view.ts'
+import { pairToCompare } from '../protocol.ts'
+import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
 
 const describeCommand = ({ verb, order }: Pick<Entry, 'verb' | 'order'>, t: ViewText): string =>
   t.command({ verb: t.verbs[verb], order })
-
-function peerView({ disk, memory }: Self, peer: NodeId, t: ViewText): PeerView {
-  const unacknowledged = disk.outbox.filter(({ acks }) => !acks.includes(peer)).length
-  return lastHeardView(memory.lastHeard, peer, unacknowledged === 0 ? null : t.mayLack({ count: unacknowledged }))
-}
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { disk } = self
-  return {
-    statePanel: [
-      { label: t.statePanel.clock, value: String(lamportClock(disk.timestamp)), where: 'disk' },
-      ...[...orderBookOf(disk.log)].slice(-PURCHASE_ORDERS.length).map(([order, status]) => ({
-        label: t.statePanel.order({ order }),
-        value: t.statuses[status],
-        where: 'disk' as const,
-      })),
-      { label: t.statePanel.outbox, value: String(disk.outbox.length), where: 'disk' },
-    ],
-    peers: peerViews(self, peer => peerView(self, peer, t)),
-  }
-}
 
 /** Returns a message's fields as its text names them. */
 const argumentsOf = (message: Message, t: ViewText) =>
@@ -115,7 +94,6 @@ const withEvents = <Values>(
 })
 
 export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTypes> => ({
-  student: self => studentView(self, t.view),
   describeMessage: (_self, { from, body }) =>
     formatByKind(t.view.message, { ...argumentsOf(body, t.view), peer: from }),
   describeRequest: (self, { operation }) => describeRequest(self, operation, t.view),

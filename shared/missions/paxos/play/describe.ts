@@ -1,21 +1,16 @@
-// Puts a node's state, its messages, the facts and the violations into words.
+// Puts a node's badge, its messages, the facts and the violations into words.
 
 import type { BadgesText, PaxosText, PlayText } from '#text/missions/paxos'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
+import { describeFactByKind } from '../../kit/view.ts'
 import { acceptorState, ballotOf, knownChosen } from '../protocol.ts'
 import type { AcceptorState, Action, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
-
-const studentView = (self: Self): StudentView => ({
-  statePanel: [],
-  peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
-})
 
 const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>
   accepted === null ? { code: 'promised', flight, ballot: promisedBallot } : { code: 'accepted', flight, ...accepted }
@@ -109,7 +104,6 @@ function invariantText({ invariants, play: { gates } }: PaxosText): ViewDefiniti
 }
 
 export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
-  student: studentView,
   describeMessage: (_self, { from, body }) =>
     formatByKind(t.view.message, { ...argumentsOf(body, t.play.gates), from }),
   describeRequest: (_self, { operation }) => t.view.flight(operation),

@@ -1,39 +1,17 @@
-// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
+// Puts a node's badge, its messages, the facts and the violations into words, for the instructor and the replay.
 
 import type { KitText } from '#text/missions/kit'
-import type { BadgesText, InvariantsText, QuorumStoreText, ViewText } from '#text/missions/quorum-store'
+import type { BadgesText, InvariantsText, QuorumStoreText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
-import { activeRequests, localValue, replicaCount } from '../protocol.ts'
+import { describeFactByKind } from '../../kit/view.ts'
+import { activeRequests } from '../protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { Message, QuorumStoreTypes, Self } from '../state.ts'
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { readQuorum, writeQuorum } = quorumSizes(self.timings)
-  const replicas = replicaCount(self)
-  return {
-    statePanel: [
-      { label: t.statePanel.readQuorum, value: t.outOf({ count: readQuorum, total: replicas }), where: null },
-      {
-        label: t.statePanel.writeQuorum,
-        value: t.outOf({ count: writeQuorum, total: replicas }),
-        note: readQuorum + writeQuorum > replicas ? t.overlap : t.noOverlap,
-        where: null,
-      },
-      ...keysInEpoch(currentEpoch(self.timings)).map(key => ({
-        label: t.statePanel.localValue({ key }),
-        value: localValue(self, key).value,
-        where: 'disk' as const,
-      })),
-    ],
-    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
-  }
-}
 
 /** Returns a message's fields as its text names them. The screens call a version's counter the version. */
 function argumentsOf(message: Message) {
@@ -113,7 +91,6 @@ const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['mono
 })
 
 export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<QuorumStoreTypes> => ({
-  student: self => studentView(self, t.view),
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
   describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
   describeReply: reply => formatByKind(t.view.reply, reply),

@@ -1,4 +1,4 @@
-// Puts a node's state, its messages, the facts and the violations into words.
+// Puts a node's badge, its messages, the facts and the violations into words.
 
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, ReplicatedLogText, ViewText } from '#text/missions/replicated-log'
@@ -6,15 +6,13 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, termAt } from '../log.ts'
-import { isLeader } from '../protocol.ts'
-import { timeoutMinMs } from '../timeouts.ts'
 import type {
   ActionInFact,
   Command,
@@ -43,39 +41,6 @@ function quote(command: Command, t: ViewText, other: Command = null): string {
 
 const describeReply = ({ operation, value, index }: Reply, t: ViewText): string =>
   formatByKind(t.reply, { ...operation, result: value ?? 0, index })
-
-/** Infers a peer's role from its latest message. Followers do not message each other, so they never suspect another. */
-function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
-  const { lastMessage, leader } = self.memory
-  const last = lastMessage[peer]
-  const suspectAfterMs = timeoutMinMs(self)
-  if (last === undefined) return { belief: 'silent', lastHeardAtMs: null, note: null }
-  const isKnownLeader = leader === peer
-  const lastRole = last.kind === 'append-entries' ? 'leader' : last.kind === 'request-vote' ? 'candidate' : 'follower'
-  const isLastRoleOutdated = last.term < self.disk.term || leader !== null
-  const role = isKnownLeader ? 'leader' : isLastRoleOutdated ? 'follower' : lastRole
-  const expectsMessages = isKnownLeader || isLeader(self)
-  return {
-    belief: self.clockMs - last.atMs <= suspectAfterMs ? 'alive' : expectsMessages ? 'suspected' : 'silent',
-    lastHeardAtMs: last.atMs,
-    note: t.peerRole[role](last),
-  }
-}
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { disk, memory } = self
-  return {
-    statePanel: [
-      { label: t.statePanel.term, value: String(disk.term), where: 'disk' },
-      { label: t.statePanel.entries, value: String(disk.log.length), where: 'disk' },
-      { label: t.statePanel.commitIndex, value: String(memory.commitIndex), where: 'memory' },
-    ],
-    peers: peerViews(self, peer => peerView(self, peer, t)),
-    incorrectReplies: memory.recentReplies.flatMap(({ reply, isTruncated }) =>
-      isTruncated ? describeReply(reply, t) : [],
-    ),
-  }
-}
 
 function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
   switch (body.kind) {
@@ -199,7 +164,6 @@ function invariantText({ invariants: t, view }: ReplicatedLogText, kit: KitText)
 }
 
 export const createView = (t: ReplicatedLogText, kit: KitText): ViewDefinition<ReplicatedLogTypes> => ({
-  student: self => studentView(self, t.view),
   describeMessage: (_self, message) => describeMessage(message, t.view),
   describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
   describeReply: reply => describeReply(reply, t.view),

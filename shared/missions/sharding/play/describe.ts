@@ -1,4 +1,4 @@
-// Puts a node's state, its messages and the facts into words.
+// Puts a node's badge, its messages and the facts into words.
 
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, ShardingText } from '#text/missions/sharding'
@@ -6,33 +6,18 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
-import { heldShard, queueOf, shardsOnMap, storesShard } from '../protocol.ts'
-import type { Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
+import { heldShard, storesShard } from '../protocol.ts'
+import type { Disk, Message, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
 
 const ownedShardIds = ({ shards }: Disk): ShardId[] => shards.map(({ shardId }) => shardId)
 
 /** Returns the arguments of the message that lists shards. */
 const shardList = (shardIds: readonly ShardId[]) => ({ count: shardIds.length, shardIds: shardIds.join(' ') })
-
-const peerView = (self: Self, peer: NodeId, t: BadgesText): PeerView =>
-  lastHeardView(self.memory.lastHeard, peer, t.shards(shardList(shardsOnMap(self, peer))))
-
-const studentView = (self: Self, { view: t, badges }: ShardingText): StudentView => ({
-  statePanel: [
-    {
-      label: t.statePanel.shards,
-      value: ownedShardIds(self.disk).join(' ') || '-',
-      where: 'disk',
-    },
-    { label: t.statePanel.queue, value: String(queueOf(self).length), where: 'memory' },
-  ],
-  peers: peerViews(self, peer => peerView(self, peer, badges)),
-})
 
 /** Returns a message's fields as its text names them. */
 const argumentsOf = (message: Message) => (message.kind === 'move' ? { kind: message.kind, ...message.shard } : message)
@@ -77,7 +62,6 @@ const badge = ({ disk }: { disk: Disk }): NodeBadge<Coded<BadgesText>> => ({
 })
 
 export const createView = (t: ShardingText, kit: KitText): ViewDefinition<ShardingTypes> => ({
-  student: self => studentView(self, t),
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
   describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
   describeReply: reply => formatByKind(t.view.reply, reply),

@@ -1,38 +1,16 @@
-// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
+// Puts a node's badge, its messages, the facts and the violations into words, for the instructor and the replay.
 
-import type { BadgesText, FactsText, InvariantsText, TruetimeText, ViewText } from '#text/missions/truetime'
+import type { BadgesText, FactsText, InvariantsText, TruetimeText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
-import { masterTimestamp, uncertaintyOf } from '../clock.ts'
-import type { Interval } from '../clock.ts'
+import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import { uncertaintyOf } from '../clock.ts'
 import { intervalNow, uncommittedWrites } from '../queries.ts'
-import { isMaster, keyOf, mastersAmong, nodesOf } from '../state.ts'
+import { isMaster } from '../state.ts'
 import type { Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
-
-const formatInterval = (interval: Interval | null, t: ViewText): string =>
-  interval === null ? t.unknown : `[${interval.earliest}, ${interval.latest}]`
-
-function statePanelOf(self: Self, t: ViewText): StudentView['statePanel'] {
-  if (isMaster(self)) return [{ label: t.trueTime, value: String(masterTimestamp(self.clockMs)), where: null }]
-  return [
-    { label: t.interval, value: formatInterval(intervalNow(self), t), where: 'memory' },
-    { label: t.lastUsed, value: String(self.disk.lastUsed), where: 'disk' },
-    { label: t.ownKey({ key: keyOf(self.id) }), value: String(self.disk.versions.at(-1)?.value), where: 'disk' },
-  ]
-}
-
-function studentView(self: Self, t: ViewText): StudentView {
-  const { lastHeard } = self.memory
-  const masters = mastersAmong(nodesOf(self))
-  return {
-    statePanel: statePanelOf(self, t),
-    peers: peerViews(self, peer => lastHeardView(lastHeard, peer, masters.includes(peer) ? t.master : null)),
-  }
-}
 
 /** Returns a message's fields as its text names them. */
 function argumentsOf(message: Message) {
@@ -73,7 +51,6 @@ const snapshotText = (entry: InvariantsText['snapshot-read']): InvariantEntry =>
 })
 
 export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
-  student: self => studentView(self, t.view),
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
   describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
   // A read's own timestamp replaces that of its version.

@@ -1,32 +1,7 @@
-// The data that a mission supplies to the screens: the student's view, the lesson, prediction questions and the
+// The data that a mission supplies to the screens: a node's badge, the lesson, prediction questions and the
 // debrief.
 
-import type { ClockMs, NodeId, Self, MissionTypes } from '../types.ts'
-
-/** One value of a node's state, as the replay lists it. */
-export interface StatePanelValue {
-  label: string
-  value: string
-  note?: string
-  where: 'disk' | 'memory' | null
-}
-
-/** A node's belief about one peer. */
-export interface PeerView {
-  /** `silent` means no belief: the node has never heard from the peer, or expects no messages from it. */
-  belief: 'alive' | 'suspected' | 'silent'
-  lastHeardAtMs: ClockMs | null
-  /** A short annotation, e.g. `leads term 2`. */
-  note: string | null
-}
-
-/** What a node knows, computed from `self` alone. The replay and the question after a crash show it. */
-export interface StudentView {
-  statePanel: StatePanelValue[]
-  peers: { [id: NodeId]: PeerView }
-  /** This node's replies, as formatted by `describeReply`, that it now knows to be wrong. They are struck through. */
-  incorrectReplies?: readonly string[]
-}
+import type { NodeId, Self, MissionTypes } from '../types.ts'
 
 /** A node's summary in the instructor view. The server sends it, so it is the same in every language. */
 export interface NodeBadge<Summary = { code: string }> {

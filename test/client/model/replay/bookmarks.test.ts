@@ -18,6 +18,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
 import { parseRecording, replay } from '../../../recordings.ts'
 
 const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number | null): Input => ({
@@ -52,6 +53,14 @@ function fakeStorage(refuses = false): BookmarkStorage & { items: Map<string, st
 }
 
 describe('bookmarks and questions', () => {
+  test("replays a crash prediction of version 1.1, and does not list it as a class's question", () => {
+    const stored = { ...prediction(9_000, 0, 1_000, 'Timeouts', 95), option: 1 }
+    const recording = parseReplayable(encodeRecording(recordWith([stored])))!
+    expect(recording.entries).toContainEqual({ t: 'input', input: stored })
+    expect(replay(recording).digest).toBe(replay(recordWith([])).digest)
+    expect(recordedQuestions(recording)).toEqual([])
+  })
+
   test('averages only the confidences that students chose', () => {
     const recording = recordWith([
       prediction(9_000, 0, 1, 'yes', 95),

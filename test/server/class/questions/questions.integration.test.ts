@@ -12,7 +12,7 @@ afterAll(stopRecordingFrames)
 const answer = async (
   page: TestPage,
   seq: number,
-  question: number | null,
+  question: number,
   option: number,
   confidence: number | null = 75,
 ) => {
@@ -129,45 +129,6 @@ describe('class questions', () => {
     await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 1))
     await expectOk(instructor.command({ kind: 'brief' }))
     await until('the question to be gone', () => [instructor, ...students].every(page => lastQuestion(page) === null))
-  })
-
-  test('records crash predictions under one question number per crash, without notifying others', async () => {
-    const { instructor, students } = await createTestClass(server.url, 2)
-    const [ann, bob] = students as [TestPage, TestPage]
-    await startRound(instructor, 3)
-    // A prediction is refused while the node is up.
-    expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
-    const crash = async (): Promise<void> => {
-      const before = ann.all('crashed').length
-      await server.apply(
-        instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }),
-      )
-      await server.clock.advanceUntil('the crash', () => ann.all('crashed').length > before)
-    }
-    await crash()
-    const messageCount = bob.received.length
-    const snapshotCount = ann.all('self').length
-    expect([await answer(ann, 2, null, 0, 50), await answer(ann, 3, null, 2, 95)]).toEqual([{ ok: true }, { ok: true }])
-    expect(await answer(ann, 4, null, 4)).toMatchObject({ ok: false })
-    expect(await answer(bob, 1, null, 0)).toMatchObject({ ok: false })
-    expect(bob.received.slice(messageCount).map(({ type }) => type)).not.toContain('question')
-    await server.clock.advanceUntil('the restart', () => ann.all('self').length > snapshotCount)
-    await crash()
-    await expectOk(answer(ann, 5, null, 1))
-    await server.apply(instructor.command({ kind: 'end' }))
-    const { recordings } = await instructor.first('recordings')
-    const text = await (await fetch(`${server.url}/api/recordings/${recordings[0]!.id}`)).text()
-    const inputs = text
-      .split('\n')
-      .filter(line => line.includes('"prediction"'))
-      .map(line => (JSON.parse(line) as [string, { input: { n: number } }])[1].input)
-    expect(inputs).toMatchObject([
-      { seat: 0, answer: 'Term', confidence: 50 },
-      { seat: 0, answer: 'Timeout', confidence: 95 },
-      { seat: 0, answer: 'Voted for' },
-    ])
-    expect(inputs.map(({ n }) => n >= 1_000)).toEqual([true, true, true])
-    expect([inputs[0]?.n === inputs[1]?.n, inputs[1]?.n === inputs[2]?.n]).toEqual([true, false])
   })
 })
 

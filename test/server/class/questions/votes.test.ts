@@ -194,14 +194,3 @@ describe('an answer', () => {
     expect([instructor, ben].map(page => viewOf(page)?.answerCount)).toEqual([1, 1])
   })
 })
-
-test("a prediction about a crash is recorded once, and only while the student's node is down", async () => {
-  const { ada, run, request, logged } = await openSmallClass('round', { studentCount: 3 })
-  const predict = (seq: number) =>
-    request(ada, { type: 'answer', body: { seq, question: null, option: 0, confidence: null } })
-  await run({ kind: 'pause' })
-  expect(await predict(1)).toBe('question-closed')
-  await run({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 9_000 })
-  expect([await predict(2), await predict(2)]).toEqual([null, null])
-  expect(await logged('prediction')).toMatchObject([{ seat: 0 }])
-})

@@ -14,9 +14,9 @@ test('the same number of rounds detects a view that throws when a node in term 3
     ...election,
     view: {
       ...election.view,
-      student(self) {
+      describeRequest(self, request) {
         if (self.requests.length === 2 && (self.disk as { term: number }).term === 3) throw new Error('nothing to see')
-        return election.view.student(self)
+        return election.view.describeRequest(self, request)
       },
     },
   }

@@ -51,7 +51,6 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
             if (fact.kind !== 'acted') return
             const { self, isUp } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
             if (self === null || !isUp) throw new Error(`${fact.node} acted and is not there`)
-            mission.view.student(self)
             for (const message of self.inbox) mission.view.describeMessage(self, message)
             for (const request of self.requests) mission.view.describeRequest(self, request)
             mission.view.badge(self, self)

@@ -17,7 +17,6 @@ const SNAPSHOT_INTERVAL_MS = 1_000
 interface Snapshot {
   self: Self
   incarnation: string
-  view: ReturnType<Mission['view']['student']>
 }
 
 /**
@@ -41,7 +40,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
     for (const [seat, node] of sim.world.nodes.entries()) {
       if (!node.isUp) continue
       const self = cloneJson(sim.self(seat))
-      snapshots.push({ self, incarnation: `${seat} ${node.restartCount}`, view: mission.view.student(self) })
+      snapshots.push({ self, incarnation: `${seat} ${node.restartCount}` })
     }
   }
   return snapshots
@@ -66,16 +65,5 @@ describeEachMission(mission => {
     }
     const changed = [...textsByCard.values()].filter(cardTexts => cardTexts.size > 1)
     expect(changed.map(cardTexts => [...cardTexts])).toEqual([])
-  })
-
-  test("a peer's last-heard time never decreases", () => {
-    const lastHeardByPeer = new Map<string, number>()
-    for (const { view, incarnation } of snapshots) {
-      for (const [id, { lastHeardAtMs }] of Object.entries(view.peers)) {
-        expect(lastHeardAtMs ?? -1).toBeGreaterThanOrEqual(lastHeardByPeer.get(`${incarnation} ${id}`) ?? -1)
-        if (lastHeardAtMs !== null) lastHeardByPeer.set(`${incarnation} ${id}`, lastHeardAtMs)
-      }
-    }
-    expect(lastHeardByPeer.size).toBeGreaterThan(0)
   })
 })

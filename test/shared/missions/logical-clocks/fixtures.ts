@@ -87,7 +87,7 @@ export function node({
     clockMs,
     timings: logicalClocks.setup.timings('L2'),
     disk: { timestamp, log, outbox, retransmitIntervalMs },
-    memory: { retransmitTimerStartedAtMs, lastHeard: Object.fromEntries(inbox.map(({ from, atMs }) => [from, atMs])) },
+    memory: { retransmitTimerStartedAtMs },
     inbox,
     requests,
   }

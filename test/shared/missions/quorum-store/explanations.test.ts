@@ -20,7 +20,7 @@ function createNode(id: string, counter: number, coordination?: Coordination): S
     disk: { registers: { x: versioned(counter) } },
     inbox: [],
     requests: coordination === undefined ? [] : [{ n: 1, operation, atMs: 0, deadlineAtMs: 40_000 }],
-    memory: { coordinations: coordination === undefined ? {} : { 1: coordination }, lastHeard: {} },
+    memory: { coordinations: coordination === undefined ? {} : { 1: coordination } },
   }
 }
 

@@ -132,7 +132,6 @@ describe('a coordinator', () => {
       coordinations: {
         1: { operationId: 'A1', phase: 'query', responses: {}, acks: [], valueToStore: null, sentAtMs: 0, ...change },
       },
-      lastHeard: {},
     },
   })
   const sent: unknown[] = []

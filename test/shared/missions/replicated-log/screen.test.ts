@@ -58,7 +58,6 @@ describe('what a student is offered', () => {
       durable: true,
     })
     const isLost = truncateAt === 2
-    expect(mission.view.student(a.self).incorrectReplies).toEqual(isLost ? ['put x=59: ok, entry 2'] : [])
     for (const size of [WIDE_BOARD, COMPACT_BOARD]) {
       const board = mission.play.board(a.self, { size, situation: null, explored: {}, names: {} })
       const labels = board.marks.flatMap(({ shapes }) =>

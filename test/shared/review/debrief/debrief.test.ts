@@ -113,7 +113,7 @@ describe('debrief', () => {
     ).reviews[0]!
     expect([atMs, decision.action]).toMatchObject([26_000, { kind: 'suspect', peer: 'B' }])
     expect(decision.violation?.invariant).toBe('suspicion-earned')
-    expect(heartbeat.view.student(decision.self).peers['B']?.belief).not.toBe('suspected')
+    expect(decision.self.memory).toMatchObject({ peers: { B: { belief: 'alive' } } })
     expect([decision.truth.link('A', 'B'), decision.truth.link('A', 'E')]).toEqual(['open', 'cut'])
   })
 

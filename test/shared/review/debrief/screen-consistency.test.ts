@@ -16,20 +16,3 @@ test('never offers a bet that cannot be settled before the round ends', { tags: 
   expect(leftMs.length).toBeGreaterThan(12)
   expect(Math.min(...leftMs)).toBeGreaterThanOrEqual(0)
 })
-
-test('a follower suspects only the leader', () => {
-  let silent = 0
-  playWithStudents(election, {
-    seed: 3,
-    seats: [0],
-    onFact({ kind, node }, sim) {
-      if (kind !== 'timer') return
-      const self = sim.self(sim.ids.indexOf(node))
-      const { statePanel, peers } = election.view.student(self)
-      const others = statePanel[0]?.value === 'Leader' ? [] : Object.values(peers)
-      silent += others.filter(({ belief, lastHeardAtMs }) => belief === 'silent' && lastHeardAtMs !== null).length
-      expect(others.filter(peer => peer.belief === 'suspected' && !peer.note?.startsWith('leads'))).toEqual([])
-    },
-  })
-  expect(silent).toBeGreaterThan(0)
-})
