@@ -1,5 +1,5 @@
 import { missions } from '#platform'
-import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
+import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { findWaitingStudents, studentsToSeat } from '#shared/classroom/seats.ts'
 import { tablesOf } from '#shared/classroom/tables.ts'
@@ -58,8 +58,7 @@ export function lobbyFields({
     stage: record.setup.stage ?? '',
     level: record.setup.level,
     clusterSize: record.setup.clusterSize,
-    minutes: record.setup.minutes ?? ROUND_MINUTES_DEFAULT,
-    sameSeed: record.setup.sameSeed === true,
+    minutes: roundMinutesOf(record.setup),
     position: record.setup.position ?? '',
     paused,
     loadState,

@@ -7,7 +7,7 @@ import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
 import { CLUSTERS_MAX } from './limits.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
-import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
+import { minutesToSimulatedMs, roundMinutesOf } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { formClusters } from './form-clusters.ts'
 import { moveToPreferredSeats } from './seats.ts'
@@ -50,9 +50,6 @@ export function configureRound(missions: MissionsById, record: ClassRecord, requ
   const { min, max } = clusterSizeRange(mission)
   if (setup.position === undefined && (setup.clusterSize < min || setup.clusterSize > max))
     return rejectChange({ code: 'cluster-size-out-of-range', min, max })
-  const minutesMax = maxRoundMinutes(mission, setup.level)
-  if ((setup.minutes ?? ROUND_MINUTES_DEFAULT) > minutesMax)
-    return rejectChange({ code: 'round-too-long', level: setup.level, maxMinutes: minutesMax })
   if (setup.position !== undefined) {
     const { position, clusterSize } = setup
     if (findStartPosition(mission, position) === undefined)
@@ -111,11 +108,11 @@ export function startBriefing(missions: MissionsById, record: ClassRecord, conne
 }
 
 /**
- * Returns whether all clusters of a round get the same seed. They never do in a mission with secret roles, which are
- * drawn from the seed: a neighbour's screen would name the traitor of one's own cluster.
+ * Returns whether all clusters of a round get the same seed, so that their results can be compared. They do unless the
+ * mission draws secret roles from the seed: a neighbour's screen would name the traitor of one's own cluster.
  */
-export const sharesSeed = (missions: MissionsById, { sameSeed, missionId }: RoundSetup): boolean =>
-  sameSeed === true && missions[missionId]?.setup.secretRoles === undefined
+export const sharesSeed = (missions: MissionsById, { missionId }: RoundSetup): boolean =>
+  missions[missionId]?.setup.secretRoles === undefined
 
 /**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
@@ -130,7 +127,7 @@ export function startRound(
 ): ClassChange {
   if (record.phase !== 'briefing') return rejectChange({ code: 'briefing-required' })
   const round = record.round + 1
-  const { missionId: id, stage, level, minutes = ROUND_MINUTES_DEFAULT } = record.setup
+  const { missionId: id, stage, level } = record.setup
   const mission = missions[id]
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const isChallenge = stage === 'challenge'
@@ -143,7 +140,7 @@ export function startRound(
     round,
     ...(record.practiceRounds === undefined ? {} : { roundNumber: roundNumberOf(record, round) }),
     setup: record.setup,
-    durationMs: minutesToSimulatedMs(mission, level, minutes),
+    durationMs: minutesToSimulatedMs(mission, level, roundMinutesOf(record.setup)),
     chaos: chaos || isChallenge,
     ...(record.plan === undefined || isChallenge ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {

@@ -137,9 +137,9 @@ export interface Student extends RosterEntry, StoredToken {
 }
 
 /**
- * The settings for the next round. `minutes` is its wall-clock length at the initial speed and defaults to five.
- * `sameSeed` gives all clusters the same seed. `chosen` holds the cluster-wide parameters that differ from their
- * defaults. `position` is the start position and defaults to the mission's initial state.
+ * The settings for the next round. `minutes` is its wall-clock length at the initial speed: read it with
+ * `roundMinutesOf`. `chosen` holds the cluster-wide parameters that differ from their defaults. `position` is the start
+ * position and defaults to the mission's initial state.
  */
 export interface RoundSetup {
   missionId: string
@@ -149,7 +149,6 @@ export interface RoundSetup {
   /** The number of seats for students. The mission's bot-only nodes are not counted. */
   clusterSize: number
   minutes?: number | undefined
-  sameSeed?: boolean | undefined
   chosen?: { readonly [name: string]: number } | undefined
   position?: string | undefined
 }

@@ -2,8 +2,6 @@
 // its own language with `shared/wire/error-text.ts`.
 // `shared/wire/errors.ts` defines the encoding.
 
-import type { Level } from '../sim/model/types.ts'
-
 /**
  * Why the server rejected a request or closed a connection. A `detail` is technical English text from validation and is
  * not translated. Codes must differ from those of a `Rejection`.
@@ -92,7 +90,6 @@ export type ServerError =
   | { code: 'mission-locked' }
   | { code: 'plan-locked' }
   | { code: 'cluster-size-out-of-range'; min: number; max: number }
-  | { code: 'round-too-long'; level: Level; maxMinutes: number }
   | { code: 'position-not-found'; mission: string; position: string; known: readonly string[] }
   | { code: 'position-size-mismatch'; position: string; required: number; actual: number }
   | { code: 'parameter-not-found'; mission: string; name: string }
@@ -111,7 +108,7 @@ export type ServerError =
   | { code: 'round-loading' }
   | { code: 'out-of-memory' }
   | { code: 'speed-not-allowed' }
-  | { code: 'round-at-max-length'; level: Level }
+  | { code: 'round-at-max-length'; maxMinutes: number }
   | { code: 'recording-full' }
   | { code: 'too-many-actions' }
   | { code: 'action-limit-reached' }

@@ -48,10 +48,10 @@ export const STAND_IN_S_DEFAULT = 30
 export const STAND_IN_OPTIONS_S: readonly number[] = [0, 15, STAND_IN_S_DEFAULT, 60, 120]
 
 /**
- * Maximum wall-clock length of a round: one lesson. The limit is lower for missions that run at a high speed (see
- * `round-length.ts`).
+ * Maximum wall-clock length of a round. At ten times normal speed, seven nodes produce up to 380,000 facts in that
+ * time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts of every cluster.
  */
-export const ROUND_MINUTES_MAX = 60
+export const ROUND_MINUTES_MAX = 10
 
 /** Maximum length of the key that a server may require for opening a class. */
 export const OPEN_CLASS_KEY_LENGTH_MAX = 200

@@ -7,20 +7,14 @@ import { ROUND_MINUTES_MAX } from './limits.ts'
 
 /** Default length of a round, in wall-clock minutes. */
 export const ROUND_MINUTES_DEFAULT = 5
-/**
- * Maximum simulated length of a round: ten minutes at ten times normal speed. Seven nodes at the highest heartbeat rate
- * produce about 380,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts
- * of every cluster.
- */
-export const ROUND_MS_MAX = 6_000_000
 
-/** Returns the maximum length of a round in wall-clock minutes, for a mission and help level. */
-export const maxRoundMinutes = ({ setup: { speed } }: Pick<Mission, 'setup'>, level: Level): number =>
-  Math.min(ROUND_MINUTES_MAX, Math.floor(ROUND_MS_MAX / 60_000 / speed(level)))
+/** Returns how many wall-clock minutes a round will last. A stored setup or lesson may ask for more than the limit. */
+export const roundMinutesOf = ({ minutes = ROUND_MINUTES_DEFAULT }: { minutes?: number | undefined }): number =>
+  Math.min(minutes, ROUND_MINUTES_MAX)
 
-/** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`, capped at `ROUND_MS_MAX`. */
+/** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`. */
 export const minutesToSimulatedMs = (
   { setup: { speed } }: Pick<Mission, 'setup'>,
   level: Level,
   minutes: number,
-): SimMs => Math.min(ROUND_MS_MAX, Math.round(minutes * 60_000 * speed(level)))
+): SimMs => Math.round(minutes * 60_000 * speed(level))

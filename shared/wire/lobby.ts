@@ -95,8 +95,6 @@ export const Lobby = schema(
     chosen: t.array(LobbyParameter),
     /** The start position of the next round, or '' for the mission's initial state. */
     position: t.string(),
-    /** Whether all clusters use the same seed in the next round. */
-    sameSeed: t.boolean(),
     paused: t.boolean(),
     /** Why the server paused the round by itself, if it did. */
     pauseReason: t.ref(LobbyPauseReason).optional(),

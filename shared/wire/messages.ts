@@ -88,10 +88,7 @@ export interface MessagesToServer {
 }
 
 export type InstructorCommand =
-  /**
-   * Configures the next round. `minutes` is its wall-clock length and defaults to five. `sameSeed` gives all clusters
-   * the same seed, so that they can be compared.
-   */
+  /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
   | {
       kind: 'set-up'
       missionId: string
@@ -100,7 +97,6 @@ export type InstructorCommand =
       level: Level
       clusterSize: number
       minutes?: number | undefined
-      sameSeed?: boolean | undefined
       /** Cluster-wide parameters. Omitted ones have their defaults. */
       chosen?: { readonly [name: string]: number } | undefined
       /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */

@@ -73,7 +73,6 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       level: z.enum(LEVELS),
       clusterSize: z.int().min(1).max(99),
       minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
-      sameSeed: z.boolean().optional(),
       position: id.optional(),
       chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
         .pipe(z.record(id, z.int()))

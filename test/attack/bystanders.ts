@@ -20,6 +20,7 @@ export interface BystanderStats {
 
 const STUDENTS = 5
 const PING_INTERVAL_MS = 100
+const NEXT_ROUND_INTERVAL_MS = 5_000
 const CHILD_FLAG = '--play'
 
 export class Bystanders {
@@ -57,12 +58,16 @@ async function play(url: string, measuresSpeed: boolean): Promise<void> {
   const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const pages: TestPage[] = [instructor]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
-  // Normal speed, and longer than any attack.
   await expectOk(
-    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
+    instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 10 }),
   )
-  await expectOk(instructor.command({ kind: 'brief' }))
-  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  async function startRound(): Promise<void> {
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  }
+  await startRound()
+  // The attacks on one server may outlast a round.
+  setInterval(() => void (instructor.lobby.phase === 'debrief' && startRound()), NEXT_ROUND_INTERVAL_MS)
   let latencies: number[] = []
   const pendingPings = new Map<string, number>()
   for (const [index, page] of pages.entries()) {

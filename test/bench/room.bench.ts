@@ -62,7 +62,7 @@ async function measure(): Promise<void> {
           clusterSize: CLUSTER_SIZE,
           speed: 1,
           faults: [],
-          minutes: 60,
+          minutes: 10,
           pings: true,
           actsPerMinute: isHumanPace ? HUMAN_ACTS_PER_MINUTE : undefined,
         }),

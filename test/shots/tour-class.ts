@@ -78,7 +78,7 @@ async function tourLobby({ student, view, command, stop, stopInLight }: ClassTou
   await command({ kind: 'show', slide: { kind: 'card', card: 'cap' } })
   await stop('student', 'slide', 'dialog .concept-card')
   await command({ kind: 'show', slide: null })
-  await command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3, minutes: 30 })
+  await command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 3, minutes: 10 })
   await command({ kind: 'stand-in', afterS: 0 })
   await command({ kind: 'brief' })
   await stop('student', 'goal', '.briefing-goal')

@@ -42,7 +42,6 @@ export interface LobbyView {
   level: Level
   clusterSize: number
   minutes: number
-  sameSeed: boolean
   chosen: { readonly [name: string]: number }
   /** The start position. Undefined for the mission's normal start. */
   position?: string | undefined
@@ -91,7 +90,6 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     missionId: state.missionId,
     clusterSize: state.clusterSize,
     minutes: state.minutes,
-    sameSeed: state.sameSeed,
     chosen: Object.fromEntries([...state.chosen].map(({ name, value }) => [name, value])),
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',

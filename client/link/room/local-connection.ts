@@ -130,7 +130,6 @@ export function createLocalConnection(
     level: settings.level,
     clusterSize: seatCountOf(mission, settings.nodes),
     minutes: durationMs / 60_000,
-    sameSeed: false,
     chosen: {},
     paused: false,
     loadState: '',

@@ -3,6 +3,7 @@
 import { signal } from '@preact/signals'
 import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
+import { upgradeLessonDraft } from '#shared/sim/model/stored-names.ts'
 import { tryOr } from './safe-storage.ts'
 
 /** A cue in a draft. `origin` is its index among all cues of the draft's base, and absent if it is new. */
@@ -20,7 +21,10 @@ export interface LessonDraft {
 const STORAGE_KEY = 'netsplit-lesson-drafts'
 
 const load = (fallback: readonly LessonDraft[]): readonly LessonDraft[] =>
-  tryOr<readonly LessonDraft[]>(() => [...JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]')], fallback)
+  tryOr<readonly LessonDraft[]>(
+    () => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]').map(upgradeLessonDraft),
+    fallback,
+  )
 
 /** The drafts, newest first. If storage is unavailable, they last until the page is closed. */
 export const lessonDrafts = signal(load([]))

@@ -42,7 +42,6 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     level: settings.level,
     clusterSize: seatCountOf(round.mission, nodes.length),
     minutes: durationMs / 60_000,
-    sameSeed: false,
     chosen: {},
     paused: false,
     loadState: '',

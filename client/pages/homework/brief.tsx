@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
 import { shortfallKeyOf } from '#shared/describe/results.ts'
-import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
+import { HOMEWORK_STAGE, homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
@@ -10,7 +10,7 @@ import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Notice } from '../../components/notice.tsx'
-import { texts as common } from '#text/common'
+import { texts as stageTexts } from '#text/stages'
 import { texts } from '#text/homework'
 import { texts as identityTexts } from '#text/identity'
 import { texts as playTexts } from '#text/play'
@@ -57,7 +57,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           <dd>
             {texts.roundIs({ minutes: exercise.minutes, bots: round.nodes - 1 })} {role?.description}
           </dd>
-          <dt>{common.levels[exercise.level]}</dt>
+          <dt>{stageTexts.names[HOMEWORK_STAGE]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>
           {exercise.sheets.filter(isSheetId).map((sheet, index) => (
             <>

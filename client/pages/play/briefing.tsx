@@ -76,9 +76,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               <p>
                 <b>{texts.youAre({ node: place.node })}</b>
                 {role && <strong translate>{role.description}</strong>}
-                <span>
-                  <b>{texts.levelName({ number: lobby.level.slice(1) })}</b> {texts.levels[lobby.level]}
-                </span>
+                <span>{texts.levels[lobby.level]}</span>
               </p>
             </div>
           )}

@@ -32,13 +32,13 @@ interface RoundPageProps {
   onFile: (file: File) => void
 }
 
-/** Names the round and its result. The tooltip has the seed and the digest. */
+/** Names the round and its result. The tooltip has the digest. */
 function RoundName({ round: { replayed, mission, result } }: { round: ReplayRound }) {
   const { header } = replayed.recording
   return (
     <h1
       class="replay-name"
-      title={`${texts.seed({ seed: header.seed })}, ${describeDigest(replayed)}`}
+      title={describeDigest(replayed)}
       data-digest={replayed.digest}
       data-digest-ok={replayed.digestOk}
       data-facts={replayed.facts.length}

@@ -24,14 +24,14 @@ import { reportOrigin } from './load-report.ts'
 /** The report for one cluster. */
 export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: (node: NodeId) => void }) {
   const { report, id } = loaded
-  const { nodes, level, seed, endMs } = report
+  const { nodes, endMs } = report
   const seats = visibleSeats(loaded)
   return (
     <>
       <ReportHeading
         title={reportOrigin(loaded)}
         heading={texts.heading({ cluster: report.cluster, round: report.round })}
-        details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000, level, seed })}
+        details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}
       >
         {id !== null && (
           <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">

@@ -137,9 +137,7 @@ export function RuleGuide({ mission, level, stage }: Pick<SeatState, 'mission' |
         <RuleList mission={mission} level={level} />
         <h3>{texts.briefing}</h3>
         <p>{brief}</p>
-        <h3>
-          {texts.levelName({ number: level.slice(1) })} {texts.levels[level]}
-        </h3>
+        <h3>{texts.levels[level]}</h3>
         <RuleAutomation mission={mission} level={level} />
       </section>
       <section>

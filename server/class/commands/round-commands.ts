@@ -14,7 +14,8 @@ import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
 import { faultIdSuffix } from './command-deduplicator.ts'
-import { maxRoundMinutes, minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { hasRoomForFacts } from '../../round/cluster/fact-budget.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import { startFaultPlan } from './plan-commands.ts'
@@ -35,8 +36,8 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return { code: 'round-over' }
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)
-  if (toMs > minutesToSimulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
-    return { code: 'round-at-max-length', level }
+  if (toMs > minutesToSimulatedMs(first.mission, level, ROUND_MINUTES_MAX))
+    return { code: 'round-at-max-length', maxMinutes: ROUND_MINUTES_MAX }
   if (!clusters.every(({ facts, nowMs }) => hasRoomForFacts({ facts: facts.length, leftMs: toMs - nowMs })))
     return { code: 'recording-full' }
   await round.submit(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)

@@ -26,9 +26,8 @@ export type SessionFaults = (typeof SESSION_FAULTS)[number]
 /** The mission settings for all rounds of a session. A challenge has its own level and faults. */
 export interface SessionMission {
   missionId: string
-  /** Default: the level of each round's stage. */
+  /** Only in a lesson of version 1.1 or earlier. Default: the level of each round's stage. */
   level?: Level
-  sameSeed: boolean
   faults: SessionFaults
 }
 

@@ -1,6 +1,7 @@
 // Navigates a session plan: finds the next cue, and applies the shortening of steps. A cue is one item of a step, such
 // as a slide or a round.
 
+import { roundMinutesOf } from '../../classroom/round-length.ts'
 import type {
   Cue,
   CuePosition,
@@ -54,7 +55,7 @@ export function cuePositionsFrom(
 
 /** Returns the length of a cue's short form: a round loses one minute, and a worksheet half its time. */
 export const shortenedCueMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
-  Math.max(1, kind === 'round' ? minutes - 1 : Math.floor(minutes / 2))
+  Math.max(1, kind === 'round' ? roundMinutesOf({ minutes }) - 1 : Math.floor(minutes / 2))
 
 /** Returns the stage in which a round of a plan is played. */
 export const stageOfCue = ({ stage = 'guided', isPractice }: RoundCue): Stage =>

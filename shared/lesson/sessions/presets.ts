@@ -53,7 +53,7 @@ const challengeStep = (...parts: ResultPart[]): SessionStep =>
 export const firstLesson: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'first',
-  mission: { missionId: 'quorum-store', sameSeed: true, faults: 'mission' },
+  mission: { missionId: 'quorum-store', faults: 'mission' },
   steps: [
     ...untilFirstDebrief(LESSON_PUZZLES['quorum-store'], { orient: 3, practice: 3, debrief: 9 }),
     step('concepts', 7, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
@@ -118,7 +118,7 @@ export function missionLesson(missionId: string): SessionPlan {
   return {
     format: SESSION_FORMAT,
     ready: 'mission',
-    mission: { missionId, sameSeed: true, faults: 'mission' },
+    mission: { missionId, faults: 'mission' },
     steps: [
       ...untilFirstDebrief(puzzle, minutes),
       step('concepts', minutes.concepts, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
@@ -139,7 +139,7 @@ export const lessonOfClass = ({ id, classNumber }: CourseEntry): SessionPlan =>
 export const conceptsLecture: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'lesson',
-  mission: { missionId: 'quorum-store', sameSeed: false, faults: 'cut' },
+  mission: { missionId: 'quorum-store', faults: 'cut' },
   steps: [
     step('orient', 5, { kind: 'code' }, optionalCard('definition')),
     step(

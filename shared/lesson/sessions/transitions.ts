@@ -195,7 +195,7 @@ function askPrepared(
 function configureCue(
   missions: MissionsById,
   record: ClassRecord,
-  { missionId, level, sameSeed }: SessionMission,
+  { missionId, level }: SessionMission,
   cue: RoundCue,
 ): ClassChange {
   const mission = findMission(missions, missionId)
@@ -213,7 +213,6 @@ function configureCue(
     minutes: cue.minutes,
     clusterSize,
     position,
-    sameSeed,
     chosen,
   }
   return configureRound(missions, record, setup)

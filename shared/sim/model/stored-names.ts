@@ -61,18 +61,25 @@ const resultParts = new Map<unknown, string>([
   ['clusters', 'chart'],
 ])
 const resultSlide = fields({ part: name => resultParts.get(name) ?? name })
-/** Steps used to name their built-in text in `script`. */
-const withoutScript: Upgrade = value =>
-  isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => key !== 'script')) : value
+const without =
+  (name: string): Upgrade =>
+  value =>
+    isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => key !== name)) : value
 /** The cue `replay` used to ask the instructor to open another page. The story replaces it, and has no short form. */
 const cue: Upgrade = value =>
   isObject(value) && value['kind'] === 'replay'
     ? fields({ late: replace('short', 'skip') })({ ...value, kind: 'result', part: 'story' })
     : resultSlide(value)
-const sessionStep: Upgrade = value => fields({ cues: each(cue) })(withoutScript(value))
+/** Steps used to name their built-in text in `script`. */
+const sessionStep: Upgrade = value => fields({ cues: each(cue) })(without('script')(value))
+/** Instructors used to choose whether clusters share a seed. */
+const sessionMission: Upgrade = value => without('sameSeed')(setup(value))
 
 /** Upgrades the parsed JSON of a session plan. */
-export const upgradeSessionPlan = fields({ mission: setup, steps: each(sessionStep) })
+export const upgradeSessionPlan = fields({ mission: sessionMission, steps: each(sessionStep) })
+
+/** Upgrades the parsed JSON of a lesson's unsaved draft. */
+export const upgradeLessonDraft = fields({ base: upgradeSessionPlan, plan: upgradeSessionPlan })
 
 /** Upgrades the result slides and session plan of a class record, which changed later without a database migration. */
 export const upgradeResultSlides = fields({

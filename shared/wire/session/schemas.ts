@@ -1,7 +1,7 @@
 // Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist.
 
 import { z } from 'zod'
-import { CLUSTERS_MAX, ROUND_MINUTES_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
+import { CLUSTERS_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
 import {
   CUES_MAX,
   SESSION_FAULTS,
@@ -89,7 +89,8 @@ const cue = z.discriminatedUnion('kind', [
   text,
   question,
   variant('round').extend({
-    minutes: z.int().min(1).max(ROUND_MINUTES_MAX),
+    // An older lesson may have a round above the limit, which `roundMinutesOf` shortens.
+    minutes,
     stage: z.enum(STAGES).exactOptional(),
     position: id.exactOptional(),
     isPractice: z.boolean().exactOptional(),
@@ -113,7 +114,6 @@ export const sessionPlanSchema = z.strictObject({
   mission: z.strictObject({
     missionId: id,
     level: z.enum(LEVELS).exactOptional(),
-    sameSeed: z.boolean(),
     faults: z.enum(SESSION_FAULTS),
   }),
   steps: z.array(step).min(1).max(STEPS_MAX),

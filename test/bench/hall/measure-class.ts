@@ -101,7 +101,7 @@ async function playClass(
   // The first round of the first lesson.
   const mission = missions['quorum-store'] ?? fail('the first lesson has a mission')
   const { position: _position, ...setup } = setupOfStage(mission, 'guided', CLUSTER_SIZE)
-  await control.command({ kind: 'set-up', ...setup, sameSeed: true })
+  await control.command({ kind: 'set-up', ...setup })
 
   const { page: instructor, cdp } = await openPage(browser)
   const { page: projector } = await openPage(browser)

@@ -106,7 +106,7 @@ describe('the npm package', () => {
     // With a student in every seat and no bot to stand in, the round changes only when the browser acts.
     for (const name of ['Ben', 'Cy']) await joinAt(server.url, code, { role: 'student', name })
     await expectOk(
-      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3, minutes: 30 }),
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3, minutes: 10 }),
     )
     await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
     await expectOk(instructor.command({ kind: 'brief' }))

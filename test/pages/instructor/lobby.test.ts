@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts } from '#text/instructor'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as playText } from '#text/play'
@@ -46,12 +47,36 @@ describe("the instructor's lobby", () => {
 
   test('remembers Advanced after a reload, and sets the number of nodes there', async () => {
     const { view, instructor } = await openLobby()
-    expect(view.queryByRole('radiogroup', { name: texts.setup.helpLevel })).toBeNull()
+    expect(view.queryByRole('radiogroup', { name: texts.setup.nodes })).toBeNull()
     await setAdvanced(view)
     await view.reload()
-    await view.findByRole('radiogroup', { name: texts.setup.helpLevel })
+    await view.findByRole('radiogroup', { name: texts.setup.nodes })
     await view.click('radio', '3')
     await expect.poll(() => instructor.lobby.clusterSize).toBe(3)
+  })
+
+  test('keeps the help level of an older class until the instructor removes it', async () => {
+    const { view, instructor, command } = await openLobby()
+    await command({ kind: 'set-up', missionId: 'election', stage: 'guided', level: 'L0', clusterSize: 5 })
+    await view.click('radio', new RegExp(texts.activities.single[0]))
+    await view.waitForText(texts.storedLevel.L0)
+    await setAdvanced(view)
+    await view.click('radio', '3')
+    await expect.poll(() => [instructor.lobby.clusterSize, instructor.lobby.level]).toEqual([3, 'L0'])
+    await view.click('button', texts.storedLevel.reset)
+    await expect.poll(() => instructor.lobby.level).toBe('L2')
+  })
+
+  test('finds a draft of version 1.1, whose help level survives another edit', { tags: 'slow' }, async () => {
+    const { view, startedPlan } = await openLobby()
+    const base = { ...firstLesson, mission: { ...firstLesson.mission, sameSeed: true } }
+    const plan = { ...base, mission: { ...base.mission, level: 'L1' } }
+    view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
+    await view.reload()
+    await view.click('button', sessionText.edit.openDraft)
+    await view.select(sessionText.edit.faults, 'none')
+    await view.click('button', sessionText.edit.start)
+    expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1', faults: 'none' })
   })
 
   test('preselects the first lesson, and the mission lesson when another mission is chosen', async () => {

@@ -141,7 +141,7 @@ describe('Explore', () => {
 describe("a replay of a class's round", () => {
   test('compares clusters that were given the same seed', async () => {
     const { opened, instructor } = await openClass(site, 6)
-    await startRound(instructor, 3, false, { sameSeed: true })
+    await startRound(instructor, 3)
     for (const kind of ['pause', 'end'] as const) await expectOk(instructor.command({ kind }))
     const { recordings } = await instructor.first('recordings')
     const files = await Promise.all(recordings.map(({ id }) => httpRequest(site.url, `/api/recordings/${id}`)))

@@ -66,7 +66,7 @@ describe('a student in a round', () => {
     for (const text of [
       'Only the leader may serve',
       'Vote once per term,',
-      'Level 2.',
+      'You take the decisions.',
       playText.leftToYou,
       'Otherwise deny the vote, and include your current term.',
       playText.byItself,

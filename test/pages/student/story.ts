@@ -28,7 +28,7 @@ export function setUpStories() {
   const site = setUpSite(() => ({ newSeed: () => nextSeed, gracePeriodMs: 1_000 }))
   const briefStory = ({ seed = 1, names = ['Ada', 'Bo'], ...setUp }: StoryOptions): Promise<Story> => {
     nextSeed = seed
-    return briefClass(site, names, { level: 'L2', clusterSize: 3, minutes: 20, ...setUp })
+    return briefClass(site, names, { level: 'L2', clusterSize: 3, minutes: 10, ...setUp })
   }
   return { site, briefStory }
 }

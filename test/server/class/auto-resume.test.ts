@@ -30,7 +30,7 @@ async function startClass() {
   const students: FakePage[] = []
   for (let n = 1; n <= 10; n++) students.push(await FakePage.student(session, `Student ${n}`))
   const command = async (sent: InstructorCommand) => expect(await instructor.command(sent)).toBeNull()
-  await command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5, minutes: 30 })
+  await command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5, minutes: 10 })
   await command({ kind: 'brief' })
   await command({ kind: 'start', chaos: false })
 

@@ -149,19 +149,15 @@ describe('a command in a running round', () => {
 
 describe('the start of a round', () => {
   test.each([
-    ['election', 3, true, 1],
-    ['election', 3, false, 2],
-    ['byzantine', 4, true, 2],
-  ])(
-    'of %s in two clusters of %i, with the same seed requested (%s), draws %i seeds',
-    async (missionId, clusterSize, sameSeed, count) => {
-      const { session } = await openSmallClass('round', {
-        studentCount: 5,
-        setup: { missionId, clusterSize, sameSeed },
-      })
-      expect(new Set(session.round?.clusters.map(({ header }) => header.seed)).size).toBe(count)
-    },
-  )
+    ['election', 3, 1],
+    ['byzantine', 4, 2],
+  ])('of %s in two clusters of %i draws %i seeds', async (missionId, clusterSize, count) => {
+    const { session } = await openSmallClass('round', {
+      studentCount: 5,
+      setup: { missionId, clusterSize },
+    })
+    expect(new Set(session.round?.clusters.map(({ header }) => header.seed)).size).toBe(count)
+  })
 
   test.each([
     ['A', true, null, ['own']],

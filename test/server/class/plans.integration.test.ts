@@ -254,18 +254,15 @@ describe('a replacing plan', () => {
 })
 
 describe("the mission's plan", () => {
-  test.each([
-    [false, 2],
-    [true, 1],
-  ])('with same seed %s, two clusters have %i sets of fault times', async (sameSeed, sets) => {
+  test('has the same fault times in all clusters', async () => {
     const { instructor } = await createTestClass(server.url, 6)
     // There are many random times, so two seeds practically never agree on all of them.
-    await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
+    await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2' })
     const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     const stepCount = missionSteps(registry['heartbeat']!, 1, 300_000).length
     expect(times.map(({ length }) => length)).toEqual([stepCount, stepCount])
-    expect(new Set(times.map(String)).size).toBe(sets)
+    expect(new Set(times.map(String)).size).toBe(1)
     await server.apply(instructor.command({ kind: 'end' }))
   })
 })

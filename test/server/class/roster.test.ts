@@ -117,7 +117,6 @@ describe('roster commands', () => {
         stage: 'unguided',
         level: 'L2',
         clusterSize: 5,
-        sameSeed: false,
       }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))

@@ -242,13 +242,9 @@ export async function startRound(
   instructor: TestPage,
   clusterSize = 5,
   chaos = false,
-  {
-    mission = 'election',
-    level = 'L0',
-    sameSeed = false,
-  }: { mission?: string; level?: Level; sameSeed?: boolean } = {},
+  { mission = 'election', level = 'L0' }: { mission?: string; level?: Level } = {},
 ): Promise<void> {
-  await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level, clusterSize, sameSeed }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: mission, level, clusterSize }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos }))
   await expectOk(instructor.command({ kind: 'speed', speed: 4 }))

@@ -307,7 +307,7 @@ describe('invalid WebSocket messages', () => {
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(
-      await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
+      await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5, minutes: 11 }),
     ).toMatchObject({ ok: false })
     expect(await instructor.command({ kind: 'set-up', missionId: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,

@@ -47,7 +47,7 @@ export class DrillClass {
     const drillClass = new DrillClass(url, await openClassAt(url))
     for (let n = 1; n <= studentCount; n++) drillClass.#addStudent(`Student ${n}`)
     await until('all pages to join', () => drillClass.#pages.every(({ state }) => state.value === 'live'))
-    const setUp = { missionId: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 } as const
+    const setUp = { missionId: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 10 } as const
     await drillClass.#command({ kind: 'set-up', ...setUp })
     await drillClass.#command({ kind: 'brief' })
     await drillClass.#command({ kind: 'start', chaos: false })

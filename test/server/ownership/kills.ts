@@ -155,7 +155,7 @@ export async function runKillTest(
             missionId: 'election',
             level: 'L0',
             clusterSize: CLUSTER_SIZE,
-            minutes: 60,
+            minutes: 10,
           }),
         )
       if (phase !== 'briefing') await expectOk(instructor.command({ kind: 'brief' }))

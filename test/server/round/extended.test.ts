@@ -109,10 +109,10 @@ test('reports a recording as damaged if an extension does not lengthen the round
 })
 
 test('refuses to extend past the maximum length or the replay limit, or once a cluster is ending', async () => {
-  const longest = await pausedRound(59)
+  const longest = await pausedRound(9)
   expect(await longest.instructor.command({ kind: 'extend' })).toBeNull()
   expect(await longest.instructor.command({ kind: 'extend' })).toBe(
-    textOf({ code: 'round-at-max-length', level: 'L2' }),
+    textOf({ code: 'round-at-max-length', maxMinutes: 10 }),
   )
   await longest.session.dispose()
 

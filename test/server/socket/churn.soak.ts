@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { runChurnTest } from './churn.ts'
 
-/** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 25, so that the test ends before the round does. */
-const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)
+/** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 9, so that the test ends before the round does. */
+const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 9)
 /** Eight departures a minute, which is 20% of forty students. */
 const EVERY_MS = 7_500
 const CLICK_MS = 2_000

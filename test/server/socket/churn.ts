@@ -10,7 +10,7 @@ import { parseRecording, replay } from '../../recordings.ts'
 
 const STUDENTS = 40
 const CLUSTER_SIZE = 5
-const MINUTES = 30
+const MINUTES = 10
 /** The range straddles the halved grace period of 5 s, so only some absences bring in a bot. */
 const AWAY_MS_MIN = 500
 const AWAY_MS_MAX = 8_000

@@ -52,10 +52,10 @@ describe('a Spanish page', () => {
   test('shows a rejected command in Spanish, with its parameters', async () => {
     const { opened } = await createTestClass(server.url, 0)
     const page = await connectPage(opened.code, { role: 'instructor', secret: opened.secret, device: 'b' })
-    const command = { kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 5, minutes: 11 } as const
+    const command = { kind: 'set-up', missionId: 'byzantine', level: 'L2', clusterSize: 3 } as const
     expect(await page.request('command', { command })).toEqual({
       ok: false,
-      reason: 'En L3, una ronda de esta misión dura como máximo 10 minutos.',
+      reason: 'Un clúster de esta misión tiene de 4 a 7 nodos.',
     })
     page.close()
   })

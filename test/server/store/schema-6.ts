@@ -30,7 +30,7 @@ const session = {
 export const oldSession = { ...session, mission: { scenario: 'election', level: 'L2', sameLuck: true, faults: 'none' } }
 export const newSession = {
   ...session,
-  mission: { missionId: 'election', level: 'L2', sameSeed: true, faults: 'none' },
+  mission: { missionId: 'election', level: 'L2', faults: 'none' },
 }
 
 const oldSetup = { scenario: 'election', level: 'L2', clusterSize: 3, sameLuck: true }

@@ -19,10 +19,8 @@ import { joinClass, removeStudent, renameStudent } from '#shared/classroom/stude
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { answerWithoutSeat, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
@@ -151,13 +149,13 @@ describe('ClassRecord', () => {
       unwrap(
         startRound(
           missions,
-          { ...briefing, setup: { ...briefing.setup, minutes: 60 } },
+          { ...briefing, setup: { ...briefing.setup, minutes: 8 } },
           recordingsFor(briefing),
           true,
           new Set(),
         ),
       ).playing,
-    ).toMatchObject({ durationMs: 3_600_000 })
+    ).toMatchObject({ durationMs: 480_000 })
     expect(round.playing).toMatchObject({ durationMs: 300_000 })
     const closed = unwrap(closeClass(unwrap(startDebrief(round))))
     expect(rejectionOf(joinClass(closed, 'x', 'X', 'hash'))).toEqual({ code: 'class-ended' })
@@ -190,32 +188,19 @@ describe('ClassRecord', () => {
     }
   })
 
-  test('rejects a round that is too long for its speed, and caps one in an older record', () => {
-    const configure = (level: Level, minutes: number) =>
-      configureRound(missions, createClassRecord(firstMission, 'A class'), {
-        missionId: 'heartbeat',
-        level,
-        clusterSize: 5,
-        minutes,
-      })
-    expect(rejectionOf(configure('L3', 60))).toEqual({ code: 'round-too-long', level: 'L3', maxMinutes: 10 })
-    expect([
-      rejectionOf(configure('L3', 10)),
-      rejectionOf(configure('L2', 60)),
-      rejectionOf(configure('L0', 60)),
-    ]).toEqual([null, null, null])
+  test('plays ten minutes of a longer round that an older record has set up', () => {
     const old = unwrap(
       startBriefing(
         missions,
         {
           ...createClassRecord(firstMission, 'A class'),
-          setup: { missionId: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 },
+          setup: { missionId: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 60 },
         },
         [],
       ),
     )
     expect(unwrap(startRound(missions, old, recordingsFor(old), true, new Set())).playing).toMatchObject({
-      durationMs: ROUND_MS_MAX,
+      durationMs: 600_000,
     })
   })
 
@@ -374,8 +359,7 @@ describe('ClassRecord', () => {
 })
 
 test('clusters never share a seed in a mission with secret roles', () => {
-  const isShared = (missionId: string) =>
-    sharesSeed(missions, { missionId, level: 'L2', clusterSize: 5, sameSeed: true })
+  const isShared = (missionId: string) => sharesSeed(missions, { missionId, level: 'L2', clusterSize: 5 })
   expect(['election', 'byzantine'].map(isShared)).toEqual([true, false])
 })
 

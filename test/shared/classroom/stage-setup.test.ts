@@ -36,7 +36,6 @@ describe('a lesson', () => {
     expect(playLesson(missionLesson(mission.id)).map(({ setup }) => setup)).toEqual(
       STAGES.map(stage => ({
         ...setupOfStage(mission, stage, 5),
-        sameSeed: true,
         ...(stage !== 'challenge' && { minutes: 5 }),
       })),
     ),

@@ -11,6 +11,7 @@ import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/st
 import { MissionField } from '../setup/mission-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import { SetupForm } from '../setup/setup.tsx'
+import { StageField } from '../setup/stage-field.tsx'
 import type { SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 import { DiscussionQuestions, ResultDetails } from './result-details.tsx'
@@ -21,7 +22,7 @@ type Section = keyof typeof texts.sections
 
 interface DrawerProps extends SessionProps {
   played: PlayedRound | null
-  /** The lobby has its own mission menu. */
+  /** The lobby has its own fields for the mission and the stage. */
   isInLobby?: boolean
 }
 
@@ -74,11 +75,14 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
       return (
         <>
           {!isInLobby && (
-            <MissionField
-              session={session}
-              current={lobby.missionId}
-              onChoose={(missionId, position) => selectMission(props, missionId, position)}
-            />
+            <>
+              <MissionField
+                session={session}
+                current={lobby.missionId}
+                onChoose={missionId => selectMission(props, missionId)}
+              />
+              <StageField {...props} />
+            </>
           )}
           <SetupForm {...props} />
           {lobby.phase === 'debrief' && (

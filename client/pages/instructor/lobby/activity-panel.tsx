@@ -23,10 +23,9 @@ export function ActivityPanel({ session, lobby }: SessionProps) {
   const titleId = useId()
   useSavedPlans(session)
   const plan = chosenPlan(lobby)
-  const chooseMission = (missionId: string, position?: string): void => {
-    if (position !== undefined) chooseActivity('single')
-    else if (chosenActivity(lobby) === 'first') chooseActivity('mission')
-    selectMission({ session, lobby }, missionId, position)
+  const chooseMission = (missionId: string): void => {
+    if (chosenActivity(lobby) === 'first') chooseActivity('mission')
+    selectMission({ session, lobby }, missionId)
   }
   return (
     <section class="activity-panel" aria-labelledby={titleId}>

@@ -1,6 +1,7 @@
 // Localised names and guidance for the parts of a session plan. A plan consists of steps, and each step of cues: single
 // items to show or run, such as a card, a worksheet or a round.
 
+import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
@@ -76,10 +77,10 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
     case 'sheet':
       return texts.sheet({ title: sheetName(cue.sheet) })
     case 'round':
-      if (cue.isPractice === true) return texts.practice({ minutes: cue.minutes })
+      if (cue.isPractice === true) return texts.practice({ minutes: roundMinutesOf(cue) })
       if (cue.stage === 'challenge') return texts.challenge
       return texts[cue.stage === 'unguided' ? 'unguidedRound' : 'round']({
-        minutes: cue.minutes,
+        minutes: roundMinutesOf(cue),
         mission: roundName(plan.mission.missionId, cue.position),
       })
     case 'result':

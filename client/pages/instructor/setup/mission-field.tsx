@@ -15,8 +15,7 @@ const COURSE_MAP = 'course-map'
 interface MissionFieldProps {
   session: InstructorSession
   current: string
-  /** `position` is the id of one of the mission's start positions. */
-  onChoose(id: string, position?: string): void
+  onChoose(id: string): void
 }
 
 /** Selects a mission, from a list or from the course map. The list lies invisibly over a picture of the choice. */
@@ -27,13 +26,12 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
   const isLoading = courseEntries.map(({ id }) => getMissionIfLoaded(id)).includes(null)
   const currentEntry = findCourseEntry(current)
   const choose = (list: HTMLSelectElement): void => {
-    const [id = current, position] = list.value.split('/')
-    // This field shows only the mission. The start position has its own field.
-    list.value = id === COURSE_MAP ? current : id
+    const id = list.value
+    if (id === COURSE_MAP) list.value = current
     // A focused list would take the next Space.
     if (isOpenedByPointer.current) list.blur()
     if (id === COURSE_MAP) setShowsMap(true)
-    else onChoose(id, position)
+    else onChoose(id)
   }
   return (
     <div class="mission-field">
@@ -64,22 +62,13 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
               {`${missionHeading(entry.id).name}: ${missionHeading(entry.id).question}`}
             </option>
           ))}
-          <optgroup label={texts.setup.positions}>
-            {courseEntries.flatMap(entry =>
-              Object.entries(getMissionIfLoaded(entry.id)?.setup.positions ?? {}).map(([id, { title }]) => (
-                <option key={`${entry.id}/${id}`} value={`${entry.id}/${id}`}>
-                  {`${missionHeading(entry.id).name}: ${title}`}
-                </option>
-              )),
-            )}
-          </optgroup>
         </select>
       </div>
       {showsMap && (
         <CourseSheet
           session={session}
           currentMissionId={current}
-          onConfirm={id => onChoose(id)}
+          onConfirm={onChoose}
           onClose={() => setShowsMap(false)}
         />
       )}

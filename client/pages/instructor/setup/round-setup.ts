@@ -1,7 +1,6 @@
 // Changes the settings of the next round. The lobby's mission menu and the form under Advanced share this.
 
-import { maxRoundMinutes, minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { createRandomPlan, isRandomPlan, setAutoRunPlan, shouldAutoRunPlan } from '../faults/plans.ts'
@@ -15,7 +14,7 @@ import type { Stage } from '#shared/sim/model/types.ts'
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const LOBBY_SYNC_MS = 300
 
-export type RoundSetup = Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' | 'minutes' | 'sameSeed' | 'chosen'> & {
+export type RoundSetup = Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' | 'minutes' | 'chosen'> & {
   stage: Stage
   position: LobbyView['position']
 }
@@ -31,17 +30,13 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
     level: lobby.level,
     clusterSize: lobby.clusterSize,
     minutes: lobby.minutes,
-    sameSeed: lobby.sameSeed,
     chosen: lobby.chosen,
     position: lobby.position,
     ...pendingSetups.get(session),
     ...change,
   }
   const mission = getMissionIfLoaded(setup.missionId)
-  if (mission !== null) {
-    setup.clusterSize = fitClusterSize(mission, setup.position, setup.clusterSize)
-    setup.minutes = Math.min(setup.minutes, maxRoundMinutes(mission, setup.level))
-  }
+  if (mission !== null) setup.clusterSize = fitClusterSize(mission, setup.position, setup.clusterSize)
   const isOtherCluster = setup.missionId !== lobby.missionId || setup.clusterSize !== lobby.clusterSize
   // Parameters chosen for another mission or cluster size may be invalid here.
   if (isOtherCluster)
@@ -67,16 +62,10 @@ function presetOf({ lobby }: SessionProps, mission: Mission, stage: Stage): Part
   return hadOwnLength || minutes !== ROUND_MINUTES_DEFAULT ? { ...preset, minutes } : preset
 }
 
-/** Selects a mission's guided stage, and optionally one of its start positions with that one's length. */
-export function selectMission(props: SessionProps, missionId: string, position?: string): void {
+/** Selects a mission's guided stage. */
+export function selectMission(props: SessionProps, missionId: string): void {
   const mission = getMissionIfLoaded(missionId)
-  const start = findStartPosition(mission, position)
-  updateSetup(props, {
-    missionId,
-    position,
-    ...(mission && presetOf(props, mission, 'guided')),
-    ...(start && { position, minutes: start.minutes }),
-  })
+  updateSetup(props, { missionId, position: undefined, ...(mission && presetOf(props, mission, 'guided')) })
 }
 
 /** Selects a stage of the current mission. A challenge also selects the mission's own faults. */

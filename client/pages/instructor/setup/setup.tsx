@@ -1,12 +1,9 @@
 import { useState } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
-import { maxRoundMinutes, minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
-import type { Level } from '#shared/sim/model/types.ts'
+import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { Button, FilePicker, SegmentedControl } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { texts as common } from '#text/common'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { texts as sessionTexts } from '#text/session'
@@ -19,20 +16,17 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
-import { StageField } from './stage-field.tsx'
 import { texts as stageTexts } from '#text/stages'
 import './setup.css'
 
 const t = texts.setup
-const levels: readonly Level[] = LEVELS
 
 /** Selectable round lengths, in real minutes. */
-const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
+const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10]
 
-/** Form for the next round: stage, start position, help level, cluster size, length and source of faults. */
+/** Form for the next round: start position, cluster size, length, parameters and source of faults. */
 export function SetupForm({ session, lobby }: SessionProps) {
   const mission = session.selectedMission()
-  const speed = mission?.setup.speed(lobby.level) ?? 1
   const update = (change: Partial<RoundSetup>): void => updateSetup({ session, lobby }, change)
   // A lesson would override these settings.
   const updateSingleRound = (change: Partial<RoundSetup>): void => {
@@ -42,28 +36,26 @@ export function SetupForm({ session, lobby }: SessionProps) {
   const { min, max } =
     mission === null ? { min: lobby.clusterSize, max: lobby.clusterSize } : clusterSizeRange(mission, lobby.position)
   const sizes = Array.from({ length: max - min + 1 }, (_, index) => min + index)
-  const sizeControl = (
-    <SegmentedControl
-      label={t.nodes}
-      value={lobby.clusterSize}
-      onChange={clusterSize => update({ clusterSize })}
-      options={sizes.map(value => ({ value, label: String(value) }))}
-    />
+  const sizeField = (
+    <div class="setup-field">
+      <span>{t.nodes}</span>
+      <SegmentedControl
+        label={t.nodes}
+        value={lobby.clusterSize}
+        onChange={clusterSize => update({ clusterSize })}
+        options={sizes.map(value => ({ value, label: String(value) }))}
+      />
+    </div>
   )
   if (lobby.stage === 'challenge')
     return (
       <div class="setup">
-        <StageField session={session} lobby={lobby} />
-        <div class="setup-field">
-          <span>{t.nodes}</span>
-          {sizeControl}
-        </div>
+        {sizeField}
         <small>{stageTexts.fixed}</small>
       </div>
     )
   return (
     <div class="setup">
-      <StageField session={session} lobby={lobby} />
       {mission !== null && (
         <PositionField
           class="setup-field setup-position"
@@ -75,36 +67,8 @@ export function SetupForm({ session, lobby }: SessionProps) {
           }
         />
       )}
-      <div class="setup-field">
-        <span>{t.help}</span>
-        <SegmentedControl
-          label={t.helpLevel}
-          value={lobby.level}
-          onChange={level => updateSingleRound({ level })}
-          options={levels.map(value => ({ value, label: common.levels[value] }))}
-        />
-        <small>
-          {texts.levels[lobby.level]}
-          {speed !== 1 && ` ${t.speed({ times: speed, seconds: 60 / speed })}`}
-        </small>
-      </div>
       <div class="setup-pair">
-        <div class="setup-field">
-          <span class="setup-nodes">
-            {t.nodes}
-            {mission?.setup.secretRoles === undefined && (
-              <label class="setup-luck" title={t.sameSeedNote}>
-                <input
-                  type="checkbox"
-                  checked={lobby.sameSeed}
-                  onChange={event => updateSingleRound({ sameSeed: event.currentTarget.checked })}
-                />
-                <span>{t.sameSeed}</span>
-              </label>
-            )}
-          </span>
-          {sizeControl}
-        </div>
+        {sizeField}
         <label class="setup-field">
           <span>{directTexts.minutes.label}</span>
           <select
@@ -113,7 +77,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
             onChange={event => updateSingleRound({ minutes: Number(event.currentTarget.value) })}
           >
             {[...new Set([...ROUND_MINUTES_OPTIONS, lobby.minutes])]
-              .filter(minutes => mission === null || minutes <= maxRoundMinutes(mission, lobby.level))
+              .toSorted((a, b) => a - b)
               .map(minutes => (
                 <option key={minutes} value={minutes}>
                   {directTexts.minutes.option({ minutes })}

@@ -24,7 +24,7 @@ export const nextRound: Attack = {
       const times = new Set<string>()
       const areSeedsApart = (): boolean => Math.max(...seeds) - Math.min(...seeds) > BRUTE_FORCE_RANGE
       for (let round = 1; round <= ROUNDS_MAX && !(times.size > 1 && areSeedsApart()); round++) {
-        await startRound(instructor, 5, true, { mission, level: 'L2', sameSeed: true })
+        await startRound(instructor, 5, true, { mission, level: 'L2' })
         const { seed, plans } = (await instructor.first('instructorView', message => message.round === round))
           .clusters[0]!
         seeds.push(seed)

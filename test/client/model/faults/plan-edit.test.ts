@@ -15,12 +15,14 @@ import { repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
+
+/** Ten minutes at ten times normal speed. */
+const LONGEST_ROUND_MS = 6_000_000
 
 const election = missions['election'] as Mission
 const endMs = 600_000
@@ -85,9 +87,9 @@ describe('editing pending steps', () => {
           jitterSteps(mission.faults.plan, 1),
           ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
         ]) {
-          const all = [activePlan(repeatPerLap(ROUND_MS_MAX, () => steps))]
+          const all = [activePlan(repeatPerLap(LONGEST_ROUND_MS, () => steps))]
           for (const nowMs of [0, 100_000, 1_000_000]) {
-            const visibleSteps = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
+            const visibleSteps = pendingSteps(all, [], nowMs, LONGEST_ROUND_MS)
             const replacement = pendingStepsToPlan('x'.repeat(80), visibleSteps, [], nowMs)
             expect(visibleSteps.length).toBeGreaterThan(8)
             expect(parsePlan(missions, replacement, { mission, nodes })).toMatchObject({ ok: true })

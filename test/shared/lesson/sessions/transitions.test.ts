@@ -21,6 +21,7 @@ import {
   lessonOfClass,
   missionLesson,
 } from '#shared/lesson/sessions/presets.ts'
+import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
@@ -94,7 +95,7 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
   expect(briefed.shown).toBeUndefined()
   expect(go(commit(startDebrief(started(briefed))), 2).phase).toBe('debrief')
   const rules = go({ ...begun(election), plan: briefed.plan as never }, 6, 1)
-  expect(rules).toMatchObject({ phase: 'briefing', setup: { missionId: 'election', sameSeed: true } })
+  expect(rules).toMatchObject({ phase: 'briefing', setup: { missionId: 'election' } })
   expect(rules.plan).toBeUndefined()
   expect(go(commit(startDebrief(started(rules))), 6, 1).phase).toBe('debrief')
 })
@@ -174,20 +175,19 @@ test('each class on the course map has a lesson with its mission, and the first 
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {
-  const tryBegin = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
-    const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
-    return beginSession(
-      createClassRecord(firstMission, ''),
-      { ...lesson, mission: { ...lesson.mission, ...mission }, steps },
-      atMinute(0),
-    )
-  }
-  expect(tryBegin({ level: 'L3' }, 10)).toMatchObject({ ok: true })
-  expect(tryBegin({ level: 'L3' }, 11)).toMatchObject({
-    reason: { code: 'round-too-long', level: 'L3', maxMinutes: 10 },
-  })
-  expect(tryBegin({ faults: 'leader-paused' }, 5)).toMatchObject({
+  const plan: SessionPlan = { ...lesson, mission: { ...lesson.mission, faults: 'leader-paused' } }
+  expect(beginSession(createClassRecord(firstMission, ''), plan, atMinute(0))).toMatchObject({
     reason: { code: 'mission-has-no-leader' },
+  })
+})
+
+test('a lesson file of version 1.1 plays at its help level, for at most ten minutes', () => {
+  const mission = { missionId: 'election', level: 'L1', sameSeed: false, faults: 'none' }
+  const steps = [{ kind: 'play', minutes: 30, cues: [{ kind: 'round', minutes: 30 }] }]
+  const parsed = parseSessionPlan(JSON.stringify({ ...election, mission, steps }))
+  expect(parsed.ok && started(begun(parsed.plan)).playing).toMatchObject({
+    setup: { level: 'L1' },
+    durationMs: 600_000,
   })
 })
 

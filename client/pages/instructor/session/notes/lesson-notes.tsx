@@ -6,7 +6,7 @@ import type { QuestionCue, SessionPlan } from '#shared/classroom/session/plan.ts
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../../localized/missions.ts'
-import { texts as common } from '#text/common'
+import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/session'
 import { cueName, currentGuidance, describeLateChanges, missionName, planNameAndLength, stepName } from '../names.ts'
@@ -39,10 +39,9 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
     <>
       <h1>{planNameAndLength(plan)}</h1>
       <p>
-        <b>{texts.edit.mission}:</b> {missionName(missionId)}. <b>{texts.edit.level}:</b>{' '}
-        {level === undefined ? texts.edit.levelOfStage : common.levels[level]}. <b>{texts.edit.faults}:</b>{' '}
-        {texts.faults[faults]}.
+        <b>{texts.edit.mission}:</b> {missionName(missionId)}. <b>{texts.edit.faults}:</b> {texts.faults[faults]}.
       </p>
+      <StoredLevelNotice level={level} />
       <p>{mission?.lesson.brief}</p>
       <table>
         <thead>

@@ -8,7 +8,7 @@ import { cueAt, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
 import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
+import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
 import { AddressNotice } from '../../../../components/class/address-notice.tsx'
 import { Button, CopyableLink } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
@@ -20,7 +20,6 @@ import { saveFile } from '../../../../link/storage/save-file.ts'
 import { encodeSessionFragment, saveSessionPlan, withFreeTitle } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { planFileName } from '../../../../model/faults/upcoming-steps.ts'
-import { texts as common } from '#text/common'
 import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { InstructorSession } from '../../state/session.ts'
@@ -301,7 +300,7 @@ function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove():
 
 function MissionFields({ mission, onChange }: { mission: SessionMission; onChange(mission: SessionMission): void }) {
   const change = (patch: Partial<SessionMission>): void => onChange({ ...mission, ...patch })
-  const { level: fixedLevel, ...withoutLevel } = mission
+  const { level, ...withoutLevel } = mission
   return (
     <div class="plan-row">
       <SelectField
@@ -312,27 +311,13 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
         onChange={missionId => change({ missionId, faults: 'mission' })}
       />
       <SelectField
-        label={t.level}
-        value={fixedLevel ?? 'stage'}
-        options={['stage', ...LEVELS] as const}
-        nameOf={level => (level === 'stage' ? t.levelOfStage : common.levels[level])}
-        onChange={level => onChange(level === 'stage' ? withoutLevel : { ...mission, level })}
-      />
-      <SelectField
         label={t.faults}
         value={mission.faults}
         options={SESSION_FAULTS}
         nameOf={faults => texts.faults[faults]}
         onChange={faults => change({ faults })}
       />
-      <label class="plan-check">
-        <input
-          type="checkbox"
-          checked={mission.sameSeed}
-          onChange={event => change({ sameSeed: event.currentTarget.checked })}
-        />
-        {t.sameSeed}
-      </label>
+      <StoredLevelNotice level={level} onReset={() => onChange(withoutLevel)} />
     </div>
   )
 }

@@ -1,4 +1,5 @@
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
+import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { STEP_KINDS, STEP_MINUTES_MAX, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
@@ -109,11 +110,19 @@ export function CueFields({ cue, missionId, onChange }: { cue: Cue; missionId: s
           onChange={stage => onChange({ ...cue, stage })}
         />
       )}
-      {'minutes' in cue && !isChallengeCue(cue) && (
-        <MinutesField value={cue.minutes} max={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
+      {cue.kind === 'sheet' && (
+        <MinutesField value={cue.minutes} max={STEP_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
       )}
       {cue.kind === 'round' && !isChallengeCue(cue) && (
         <>
+          <MinutesField
+            value={roundMinutesOf(cue)}
+            max={ROUND_MINUTES_MAX}
+            onChange={minutes => onChange({ ...cue, minutes: roundMinutesOf({ minutes }) })}
+          />
+          {cue.minutes > ROUND_MINUTES_MAX && (
+            <small>{t.shortenedRound({ minutes: cue.minutes, max: ROUND_MINUTES_MAX })}</small>
+          )}
           <PositionField
             mission={getMissionIfLoaded(missionId) ?? { setup: {} }}
             value={cue.position}
