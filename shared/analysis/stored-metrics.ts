@@ -18,7 +18,7 @@ export interface RoundMetrics {
 /** Metrics of the last student who had a seat. */
 interface SeatMetrics {
   node: NodeId
-  /** The percentage of the round that the student played. Rounded up, so 0 means never. */
+  /** The percentage of the round that the student played, for attendance. Rounded up, so 0 means never. */
   played: number
   /** Null if the seat had no student, or the round is unscored. Only version 1.0 counted `missed`. */
   moves: (MoveCounts & { missed?: number }) | null

@@ -109,7 +109,6 @@ function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
     [t.head.cluster, ({ cluster }) => cluster],
     [t.head.node, ({ node }) => node],
     [t.head.level, ({ level }) => level],
-    [inPercent(t.head.played), ({ played }) => played],
     ...moveColumns<PlayedParticipation>(({ moves }) => moves),
     [inPercent(t.summary.quality), ({ quality }) => quality],
     [t.head.stars, ({ stars }) => stars],

@@ -11,14 +11,13 @@ import { qualityPercentOf } from '../homework/result.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 
-/** `played` is the percentage of the round that the student played. `result` and `stars` are the whole cluster's. */
+/** `result` and `stars` are the whole cluster's. */
 export interface PlayedParticipation extends CountedAnswers {
   status: 'played'
   recording: string
   cluster: string
   node: NodeId
   level: Level
-  played: number
   /** The student's decision quality, in percent. */
   quality: number | null
   /** Null if the round is unscored. */
@@ -89,12 +88,11 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
 }
 
 /**
- * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
- * longest.
+ * For a student who was moved during the round, sums the decisions of all seats and names the one played longest.
  */
 function participationOf(student: string, { clusters }: SeatedRound): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
-  const seatsPlayed: Omit<PlayedParticipation, 'quality'>[] = []
+  const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
   for (const { id, name, seats, metrics, stars: storedStars = null } of clusters)
     for (const [seat, occupant] of seats.entries()) {
       if (occupant !== student) continue
@@ -112,7 +110,6 @@ function participationOf(student: string, { clusters }: SeatedRound): Participat
   const answers = sumAnswers(seatsPlayed)
   return {
     ...longest,
-    played: Math.min(100, sum(seatsPlayed.map(({ played }) => played))),
     ...answers,
     quality: qualityPercentOf(answers),
   }

@@ -28,8 +28,8 @@ export interface TermColumn {
   cell: (row: StudentRow) => ComponentChildren
 }
 
-/** What a round's cell can show: the student's decision quality, the cluster's stars, or the student's time played. */
-export const ROUND_MEASURES = ['quality', 'stars', 'played'] as const
+/** What a round's cell can show: the student's decision quality, or the cluster's stars. */
+export const ROUND_MEASURES = ['quality', 'stars'] as const
 export type RoundMeasure = (typeof ROUND_MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
@@ -126,17 +126,11 @@ export const workColumns = ({ items, rows }: TermTableData, exercises: readonly 
     }
   })
 
-const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipation) => number | null } = {
-  quality: ({ quality }) => quality,
-  stars: ({ stars }) => stars,
-  played: ({ played }) => played,
-}
-
 function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
-  const value = MEASURE_GETTERS[measure](part)
+  const value = part[measure]
   if (value === null) return quiet(part.moves === null ? t.parts.unscored : texts.noDecisions)
   if (measure === 'stars') return texts.of({ count: value, all: 3 })
-  const late = measure === 'quality' ? (part.moves?.late ?? 0) : 0
+  const late = part.moves?.late ?? 0
   return (
     <>
       {value}%{late > 0 && <small> {texts.lateCount({ count: late })}</small>}
@@ -145,10 +139,9 @@ function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): Compon
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const formatTooltip = ({ cluster, node, level, played, moves, ownStars, result }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, level, moves, ownStars, result }: PlayedParticipation): string =>
   [
     `${texts.seat({ cluster, node })}, ${level}`,
-    `${t.head.played}: ${played}%`,
     ...(moves === null ? [] : [formatMoves(moves)]),
     ...(ownStars === null ? [] : [`${t.student}: ${resultText.stars({ stars: ownStars })}`]),
     ...(result === null
@@ -169,7 +162,7 @@ export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): 
     subtitle: missionHeading(mission).name,
     value({ participations }) {
       const part = participations[index]
-      return part?.status === 'played' ? MEASURE_GETTERS[measure](part) : null
+      return part?.status === 'played' ? part[measure] : null
     },
     cell({ participations }) {
       const part = participations[index] ?? { status: 'unknown' }

@@ -36,6 +36,9 @@ const { instructor } = stored
 const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
+/** Version 1.0 also exported the time played, after the help level. */
+const withoutTimePlayed = (row: string): string => row.replace(',L3,100,', ',L3,')
+
 let server: TestServer
 
 const fetchRecording = async (): Promise<string> =>
@@ -68,7 +71,7 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
   test('has its attendance and stored stars before a browser has uploaded anything', async () => {
     await untilScored()
     const { term } = await buildTerm()
-    expect(term.rows[0]?.participations).toMatchObject([{ played: 100, stars: 3, result: null, quality: null }])
+    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', stars: 3, result: null, quality: null }])
   })
 
   test.each(TERM_TABLES)('exports the same rows of the table of %s once the cache is uploaded', async table => {
@@ -77,7 +80,7 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
     await uploadCachedResults(instructor)
     const { term, exercises } = await buildTerm()
     const csv = [...termCsv(table, term, DEFAULT_POINTS, exercises, { separator: ',', decimalMark: '.' })].join('')
-    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table])
+    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table].map(withoutTimePlayed))
   })
 
   test('shows its round as it was played, and does not score it again', async () => {

@@ -108,7 +108,6 @@ describe('the term table', () => {
   test('combines both seats of a student who was moved', () => {
     expect(zoe?.participations[1]).toMatchObject({
       node: 'C',
-      played: 90,
       moves: { right: 3, wrong: 1 },
     })
   })
@@ -204,12 +203,12 @@ describe("a student's results over several seats or rounds", () => {
     expect(summarizeStudent(rowOf(roundIn([rated(100, 1)]), ...pending), POINTS).quality).toBeNull()
   })
 
-  test('never exceed the whole round, and have the own stars of the seat played longest', () => {
+  test('have the own stars of the seat played longest', () => {
     const round = roundIn([
       { played: 34, stars: 3 },
       { played: 67, stars: 2 },
     ])
-    expect(rowOf(round).participations).toMatchObject([{ played: 100, ownStars: 2 }])
+    expect(rowOf(round).participations).toMatchObject([{ ownStars: 2 }])
   })
 
   test("have the stars of the class's summary only if the round is unscored", () => {
@@ -277,7 +276,7 @@ describe('termCsv', () => {
       '',
     ])
     expect([1, 5].map(index => lines('rounds', 'en')[index])).toEqual([
-      'José Ñúñez,1,Election,took part,Heron,A,L1,100,1,1,0,0,50,1,"Clients were served, but an invariant was violated.",26,31,1,15,verified,\'007',
+      'José Ñúñez,1,Election,took part,Heron,A,L1,1,1,0,0,50,1,"Clients were served, but an invariant was violated.",26,31,1,15,verified,\'007',
       "'Jan 2,1,Election,absent,,,,,,,,,,,,,,,,unverified,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
@@ -292,7 +291,7 @@ describe('termCsv', () => {
       "José Ñúñez;2;100;2;2;17,5;8,75;7,5;10;;100;verified;'007",
     )
     expect(lines('rounds', 'en', partlyScoredTerm)[1]).toBe(
-      "José Ñúñez,1,Election,took part (unscored),Heron,A,L1,100,,,,,,,,,,,,verified,'007",
+      "José Ñúñez,1,Election,took part (unscored),Heron,A,L1,,,,,,,,,,,,verified,'007",
     )
   })
 
