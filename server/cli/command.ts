@@ -57,7 +57,7 @@ const commands: { readonly [name: string]: { summary: string; load: () => Promis
     load: async () => (await import('./commands/lab.ts')).defineLab,
   },
   export: {
-    summary: 'converts a recording for other tools: Jepsen, ShiViz, JSON, CSV',
+    summary: 'converts a recording for other tools: Jepsen, ShiViz, JSON',
     load: async () => (await import('./commands/export.ts')).defineExport,
   },
   strip: {

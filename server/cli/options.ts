@@ -2,7 +2,7 @@
 
 import { Command, Option } from '@commander-js/extra-typings'
 import type { ErrorOptions, ParseOptionsResult } from '@commander-js/extra-typings'
-import { parseInteger, parseLocale, UsageError } from './usage.ts'
+import { parseInteger, UsageError } from './usage.ts'
 
 /** The parsed options of the command that `Declare` returns. */
 export type OptionsOf<Declare extends (command: Command) => { opts(): unknown }> = ReturnType<
@@ -58,12 +58,6 @@ export function integerOption<Flags extends string>(flags: Flags, description: s
   const option = new Option(flags, description)
   return option.argParser(text => parseInteger(option.name(), text, min, max))
 }
-
-/** Creates `--locale`, which selects the CSV dialect. */
-export const localeOption = () =>
-  new Option('--locale <tag>', 'for csv: en uses commas, es uses semicolons and decimal commas')
-    .argParser(parseLocale)
-    .default(new Intl.NumberFormat().resolvedOptions().locale, "the system's locale")
 
 /** Creates `--data`, for the server and the commands that work on its data. */
 export const dataOption = () =>

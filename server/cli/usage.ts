@@ -22,10 +22,3 @@ export function parseChoice<T extends string>(option: string, text: string, name
     throw new UsageError(`--${option} must be one of ${names.join(', ')}; not ${JSON.stringify(text)}.`)
   return match
 }
-
-/** Parses `--locale`. Throws `UsageError` for an unsupported one. */
-export function parseLocale(text: string): string {
-  if (/^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?$/i.test(text) && Intl.NumberFormat.supportedLocalesOf(text).length > 0)
-    return text
-  throw new UsageError(`--locale must be a language such as en, es or es-MX, not ${JSON.stringify(text)}.`)
-}

@@ -20,8 +20,6 @@ export interface RoundToExport {
  */
 export interface ExportOptions {
   key: string | null
-  /** The BCP 47 locale of the spreadsheet that will open a CSV file. Defaults to English. */
-  locale?: string
 }
 
 /**

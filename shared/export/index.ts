@@ -1,7 +1,6 @@
 // Every export is computed from the recorded facts and adds nothing to them. If the target tool needs information that
 // a round does not have, the format returns an error with the reason. A guess could change a checker's verdict.
 
-import { csvFormat } from './csv.ts'
 import { elleFormat } from './elle.ts'
 import type { ExportFormat } from './format.ts'
 import { jepsenFormat } from './jepsen.ts'
@@ -15,6 +14,5 @@ export const exportFormats = {
   shiviz: shivizFormat,
   json: jsonFormat,
   facts: factsFormat,
-  csv: csvFormat,
 } as const satisfies Record<string, ExportFormat>
 export type ExportFormatName = keyof typeof exportFormats

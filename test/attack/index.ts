@@ -3,7 +3,6 @@ import { commands } from './cases/class/commands.ts'
 import { wrongTarget } from './cases/http/wrong-target.ts'
 import { resyncFlood } from './cases/class/resync-flood.ts'
 import { floods } from './cases/socket/floods.ts'
-import { formulas } from './cases/http/formulas.ts'
 import { frames } from './cases/socket/frames.ts'
 import { strangerOpensClass } from './cases/class/stranger-opens-class.ts'
 import { classLimit } from './cases/class/class-limit.ts'
@@ -142,7 +141,6 @@ export const attacks: { readonly [name: string]: Attack } = {
   'move-burst': moveBurst,
   'costly-homework': costlyHomework,
   'costly-names': costlyNames,
-  formulas,
   paths,
   origins,
   headers,

@@ -6,7 +6,7 @@ import { ViolationItem } from '../../components/index.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '#text/report'
 
-/** Most violations in one list. The CSV export has all of them. */
+/** Most violations in one list. The JSON file has all of them. */
 const VIOLATIONS_MAX = 60
 
 interface CauseListProps {

@@ -1,9 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { classReportJson, reportJson, visibleSeats } from '#shared/review/report/names.ts'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
-import { texts as reportText } from '#text/report-metrics'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
-import { REPORT_TABLES, reportCsv } from '#shared/review/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
@@ -14,7 +12,6 @@ import type { LoadedReport } from './load-report.ts'
 import { ClassReportView } from './class.tsx'
 import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { SaveTablesDialog } from '../../components/tables/save-tables.tsx'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -88,7 +85,6 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
   const seats = visibleSeats(loaded)
   const [view, setView] = useState<ReportView>(() => initialView(location.hash, seats))
   const [printsEachSeat, setPrintsEachSeat] = useState(false)
-  const [saving, setSaving] = useState(false)
   // Only instructors may view the whole class.
   const clusters = recordingInfo?.clusters ?? []
   const isInstructor = recordingInfo?.viewer === 'instructor'
@@ -133,9 +129,6 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
               </label>
             )}
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" opensDialog onClick={() => setSaving(true)}>
-              {texts.csv}
-            </Button>
             <Button
               icon="save"
               onClick={() =>
@@ -151,17 +144,6 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
           </>
         }
       />
-      {saving && (
-        <SaveTablesDialog
-          onClose={() => setSaving(false)}
-          tables={REPORT_TABLES.map(table => ({
-            title: reportText.tables[table],
-            file: `${stem}-${table}`,
-            disabledReason: view === 'class' ? classReports.progress : null,
-            csv: dialect => reportCsv(table, visibleReports, loaded.mission.title, dialect),
-          }))}
-        />
-      )}
       <div class="report-ways">
         {clusters.length > 1 && (
           <nav aria-label={texts.clusters}>

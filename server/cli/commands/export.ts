@@ -10,7 +10,7 @@ import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { replayWarnings } from '../replay-output.ts'
 import { formatCount, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
-import { localeOption, RECORDING_DESCRIPTION } from '../options.ts'
+import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError } from '../usage.ts'
 
@@ -34,8 +34,6 @@ shiviz        Load the file, or paste it: its first line is the expression that
               ${SHIVIZ_PARSER}
               Every node is a host; a client that goes from one node to the next
               appears as an arrow between them.
-csv           Rows end with CR LF. Text that looks like a formula is prefixed
-              with an apostrophe.
 
 A damaged recording is exported up to the damage, and the damage is reported.
 
@@ -54,7 +52,6 @@ const declareExport = (command: Command) =>
       'for jepsen: only the operations on this key, as a single object, because Knossos has no keys',
     )
     .option('--out <file>', 'the output file (default: stdout)')
-    .addOption(localeOption())
     .addHelpText('after', HELP_NOTES)
 
 export const defineExport: CommandDefinition = (command, finish) =>
@@ -73,7 +70,7 @@ function runExport(file: string, options: OptionsOf<typeof declareExport>): Comm
   const { header } = parsed.recording
   const written = format.write(
     { header, mission: parsed.mission, facts: replayed.facts, endMs: replayed.endMs, damage: replayed.damage },
-    { key: options.key ?? null, locale: options.locale },
+    { key: options.key ?? null },
   )
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)
   const notes = replayWarnings(replayed)

@@ -1,8 +1,6 @@
 import { Option } from '@commander-js/extra-typings'
 import type { Command } from '@commander-js/extra-typings'
 import { replay } from '#shared/recording/replay.ts'
-import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { REPORT_TABLES, reportCsv } from '#shared/review/report/csv.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import type { MetricRow } from '#shared/review/report/metric-rows.ts'
@@ -14,13 +12,11 @@ import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { formatCauses, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
-import { localeOption, RECORDING_DESCRIPTION } from '../options.ts'
+import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { parseAnyRecording } from '../parse-recording.ts'
-
-const DEFAULT_TABLE = 'seats'
 
 const DESCRIPTION = `Runs a recording again and reports on the round and on each node: stars, the
 causes of violations, the students' moves, client results and latency, errors,
@@ -29,9 +25,7 @@ the mission's metrics. The report contains no student names.`
 
 const HELP_NOTES = `
 text has readable tables. json is one object, exact, with durations in ms and
-shares from 0 to 1. csv is one table for a spreadsheet: seats has a row for each
-node, and clusters one row of metrics. Text that looks like a formula is
-prefixed with an apostrophe.
+shares from 0 to 1.
 
 Percentiles are by nearest rank over all responses in the round. A node's queue
 counts unhandled messages and requests. A live leader is a node that believes it
@@ -47,23 +41,18 @@ const declareReport = (command: Command) =>
     .description(DESCRIPTION)
     .argument('<file>', RECORDING_DESCRIPTION)
     .addOption(
-      new Option('--format <name>', 'the output format')
-        .choices(['text', 'json', 'csv'] as const)
-        .default('text' as const),
+      new Option('--format <name>', 'the output format').choices(['text', 'json'] as const).default('text' as const),
     )
-    .addOption(new Option('--table <name>', `the table for csv, ${DEFAULT_TABLE} by default`).choices(REPORT_TABLES))
     .option('--output <file>', 'the output file (default: stdout)')
     .addOption(new Option('--out <file>', 'the same as --output').conflicts('output'))
-    .addOption(localeOption())
     .addHelpText('after', HELP_NOTES)
 
 export const defineReport: CommandDefinition = (command, finish) =>
   declareReport(command).action((file, options) => finish(runReport(file, options)))
 
 function runReport(file: string, options: OptionsOf<typeof declareReport>): CommandResult {
-  const { format: outputFormat, table: tableName = DEFAULT_TABLE, locale } = options
+  const { format: outputFormat } = options
   const outputFile = options.output ?? options.out
-  if (options.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table requires --format csv.')
   if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
     throw new UsageError('--output names the recording itself, which would be overwritten.')
   const parsed = parseAnyRecording(readText(file))
@@ -75,11 +64,7 @@ function runReport(file: string, options: OptionsOf<typeof declareReport>): Comm
   const notes = replayWarnings(replayed)
   const named = { report, recordingInfo: null }
   const parts =
-    outputFormat === 'csv'
-      ? reportCsv(tableName, [named], mission.title, csvDialectFor(locale))
-      : outputFormat === 'json'
-        ? [`${reportJson(named)}\n`]
-        : formatReport(report, mission).map(line => `${line}\n`)
+    outputFormat === 'json' ? [`${reportJson(named)}\n`] : formatReport(report, mission).map(line => `${line}\n`)
   if (outputFile !== undefined) {
     writeChunks(outputFile, parts)
     return {

@@ -5,7 +5,7 @@ import { texts as cardIndex } from '#text/lesson/card-index'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import type { RoundSummary } from '../../classroom/history.ts'
 import type { MistakeTrend } from '../../classroom/mistake-counts.ts'
-import type { CsvCell } from '../../export/csv-dialect.ts'
+import type { Cell } from '../../export/workbook.ts'
 import { cardOfMistake, isMistakeKindId } from './kinds.ts'
 
 /** Formats the rounds in which a mistake was met, such as "14 of 31, then 3 of 33". */
@@ -19,7 +19,7 @@ export const formatTrend = ({ rounds }: MistakeTrend): string =>
  * Returns a heading, and a row for each round and each mistake that was met in it. Dates are in the local time zone. A
  * kind that no longer exists has only its id and its counts.
  */
-export function mistakeCsvRows(summaries: readonly RoundSummary[]): CsvCell[][] {
+export function mistakeRows(summaries: readonly RoundSummary[]): Cell[][] {
   const t = texts.columns
   const rows = summaries.flatMap(({ round, endedAtMs, missionId = '', stage = null, mistakes = [] }) =>
     mistakes.map(({ code, met, made }) => {

@@ -9,7 +9,7 @@ import type { Report, SeatReport } from './report.ts'
 import { formattersFor } from '../../i18n/formatters.ts'
 
 /**
- * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
+ * A labelled metric of a report. The report page and the command line are both built from these rows. An
  * `ms` value is an integer, and a `percent` value is from 0 to 100.
  */
 export interface MetricRow {

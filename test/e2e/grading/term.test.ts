@@ -24,11 +24,13 @@ describe.skipIf(isMissing('chromium'))('the term table in a browser', () => {
   test("keeps a dialog open although the previous one's `close` event comes late", async () => {
     const page = await openTerm(3)
     await page.getByRole('button', { name: texts.points.title, exact: true }).click()
-    await page.getByRole('button', { name: texts.csv, includeHidden: true }).evaluate((csv: HTMLElement) => {
-      document.querySelector<HTMLElement>('dialog[open] .sheet-close')?.click()
-      csv.click()
-    })
-    await page.getByRole('radio', { name: '1,5' }).click()
-    expect(await page.getByRole('dialog').innerText()).toContain(texts.tables.students.note)
+    await page
+      .getByRole('button', { name: texts.gradebook.title, includeHidden: true })
+      .evaluate((button: HTMLElement) => {
+        document.querySelector<HTMLElement>('dialog[open] .sheet-close')?.click()
+        button.click()
+      })
+    await page.getByText(texts.gradebook.why).click()
+    expect(await page.getByRole('dialog').innerText()).toContain(texts.gradebook.why)
   })
 })

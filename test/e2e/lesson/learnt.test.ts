@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs'
+import { openAsBlob } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { CODE, SECRET } from '../../server/harness/session.ts'
 import { memoryStore } from '../../server/store/memory.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
+import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, setUpApp } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
 import { playMistakenClass } from './mistaken-class.ts'
@@ -21,7 +22,7 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
   const trueCounts = (kind: keyof Tally): string =>
     tallies.map(({ [kind]: { made, met } }) => `${made.size} of ${met.size}`).join(', then ')
 
-  test('has its true counts on the slide, on the class home and in the CSV file', async () => {
+  test('has its true counts on the slide, on the class home and in the export', async () => {
     expect(tallies.map(({ replyBeforeQuorum }) => replyBeforeQuorum.made.size)).toEqual([8, 2])
     const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
     const projector = await app.visit(`/projector#${CODE}.${SECRET}`)
@@ -43,12 +44,17 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
       `${trueCounts('replyBeforeQuorum')} Rounds 1 and 2`,
     ])
     expect(await table.getByRole('link').first().getAttribute('href')).toBe('/cards#quorum')
-    const [download] = await Promise.all([page.waitForEvent('download'), table.getByText('Save as CSV').click()])
-    const csv = readFileSync(await download.path(), 'utf8')
-    for (const { made, met } of tallies.map(tally => tally.replyBeforeQuorum))
-      expect(csv).toContain(`,Replied before a quorum,${made.size},${met.size},Quorums`)
     await expectLayoutFits(page, SIZES, false)
     expect(await findAxeViolations(page)).toEqual([])
+
+    await page.goto(`${app.served.url}/grades?class=${CODE}&tab=term`)
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Export' }).click(),
+    ])
+    const workbook = await readWorkbook(await openAsBlob(await download.path()))
+    for (const { made, met } of tallies.map(tally => tally.replyBeforeQuorum))
+      expect(workbook['Mistakes']?.join()).toContain(`,Replied before a quorum,${made.size},${met.size},Quorums`)
   })
 
   test("has who made which mistake in a cluster's report, with links to the replay", async () => {

@@ -1,8 +1,7 @@
 // One class plays the whole course, while the instructor view, the projector view and Ana's page are never reloaded.
 // Like every browser test, this one also fails on a page error, an error banner or an unformatted text.
 
-import { readFileSync } from 'node:fs'
-import papaparse from 'papaparse'
+import { openAsBlob } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
@@ -23,6 +22,7 @@ import { expectOk, openClassAt, startTestServer, until } from '../../server/harn
 import { TestClock } from '../../server/harness/clock.ts'
 import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
 import type { MessyClass } from '../../server/harness/messy-class.ts'
+import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { launchForSimulation, visit } from '../browser.ts'
 import { nextButton, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
@@ -153,26 +153,21 @@ async function doHomework({ instructor, ana }: Term): Promise<void> {
 }
 
 /** Returns the rows of the term table's export, by student. */
-async function exportGrades({ instructor }: Term): Promise<Record<string, string>[]> {
+async function exportGrades({ instructor }: Term): Promise<Record<string, unknown>[]> {
   const table = await openInNewTab(instructor, homeTexts.term)
-  await press(table, 'CSV')
-  const [file] = await Promise.all([
-    table.waitForEvent('download'),
-    table.getByRole('dialog').getByRole('button', { name: 'Students' }).click(),
-  ])
-  return papaparse.parse<Record<string, string>>(readFileSync(await file.path(), 'utf8'), {
-    header: true,
-    skipEmptyLines: true,
-  }).data
+  const [file] = await Promise.all([table.waitForEvent('download'), press(table, 'Export')])
+  const workbook = await readWorkbook(await openAsBlob(await file.path()))
+  const [headings = [], ...rows] = workbook['Students'] ?? []
+  return rows.map(row => Object.fromEntries(headings.map((heading, column) => [heading, row[column]])))
 }
 
-function expectWholeTerm(rows: Record<string, string>[]): void {
+function expectWholeTerm(rows: Record<string, unknown>[]): void {
   const rowOf = (name: string) => rows.find(row => row['Student'] === name)
   const qualityOf = (name: string): number => Number(rowOf(name)?.['Decision quality [%]'])
   const roundColumns = Object.keys(missions).map((_, index) => `Round ${index + 1}: Decision quality [%]`)
   expect(rows).toHaveLength(SCRIPTED_STUDENTS + 1)
   expect(roundColumns.filter(column => !rows.some(row => Number(row[column]) > 0))).toEqual([])
-  expect(rowOf('Ana')).toMatchObject({ 'Rounds played': String(roundColumns.length), 'Handed in': '2' })
+  expect(rowOf('Ana')).toMatchObject({ 'Rounds played': roundColumns.length, 'Handed in': 2 })
   expect(qualityOf('Student 1')).toBeGreaterThan(50)
   expect(qualityOf('Student 1')).toBeLessThan(100)
   expect(qualityOf(IDLE_STUDENT)).toBe(0)

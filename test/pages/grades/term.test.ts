@@ -14,6 +14,7 @@ import { expectOk, factsOf, joinAt } from '../../server/harness/classroom.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 
@@ -154,11 +155,15 @@ describe('the term table', () => {
     profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(pending)) : undefined)
     const tab = await profile.visit(path)
     await tab.waitForText(texts.progress({ done: 0, all: 1 }))
-    await tab.click('button', texts.csv)
-    await tab.find('dialog [aria-disabled="true"]', texts.tables.students.title)
+    await tab.find('[aria-disabled="true"]', texts.export)
     profile.intercept = undefined
     await tab.advance(2_000)
     await expectRows(tab, SCORED)
+  })
+
+  test('exports all tables in one file', async () => {
+    const tab = await site.visit((await playRound()).path)
+    expect(Object.keys(await readWorkbook(await tab.download(texts.export)))).toEqual(Object.values(termText.tables))
   })
 
   test("exports the class's own points, and uploads only the people who were confirmed", async () => {
@@ -170,10 +175,8 @@ describe('the term table', () => {
     await tab.click('button', texts.points.title)
     await tab.fill(termText.levels.target, '7,5')
     await tab.press('{Escape}')
-    await tab.click('button', texts.csv)
-    await tab.click('radio', '1,5')
-    expect((await downloadRows(texts.tables.students.title))[0]).toBe('Student 2;1;100;1;1;7,5;7,5;7,5;100;unverified;')
-    await tab.press('{Escape}')
+    const workbook = await readWorkbook(await tab.download(texts.export))
+    expect(workbook[termText.tables.students]?.[1]?.join()).toBe('Student 2,1,100,1,1,7.5,7.5,7.5,100,unverified,')
 
     await tab.click('button', gradebook.title)
     const list = new File(['Student,ID,Section\n"Vance, Lia",1,A\n"Quill, Zed",2,A'], 'list.csv')

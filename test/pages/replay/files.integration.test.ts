@@ -141,7 +141,6 @@ describe('the replay page', () => {
     const stem = fileStem('', ['round 1', eager.header.cluster])
     expect(await download(texts.save.recording)).toEqual([`${stem}.jsonl`, encodeRecording(eager)])
     for (const [format, suffix] of [
-      ['csv', '.csv'],
       ['shiviz', '-shiviz.log'],
       ['facts', '-facts.json'],
     ] as const) {

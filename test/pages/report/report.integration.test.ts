@@ -21,7 +21,6 @@ import { texts as debriefText } from '#text/student-debrief'
 import { encodeClassRecordings, mockResponse, NAMES } from '../../e2e/replay/report-class.ts'
 import { replay } from '../../recordings.ts'
 import { startRound } from '../../server/harness/classroom.ts'
-import { readCsv } from '../../shared/export/csv-reader.ts'
 import { parseReplayable } from '../../shared/recording/parse-replayable.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -52,10 +51,6 @@ describe('the report page', () => {
     const tab = await profile.visit('/report/heron')
     await tab.find('h1', 'Heron, round 2')
     return tab
-  }
-  async function downloadSeats(tab: Tab): Promise<string> {
-    await tab.click('button', texts.csv)
-    return (await tab.download(metricText.tables.seats)).text()
   }
   const downloadJson = async (tab: Tab): Promise<unknown> => JSON.parse(await (await tab.download(texts.json)).text())
 
@@ -95,11 +90,10 @@ describe('the report page', () => {
     await tab.find('.decisions', texts.nobody)
   })
 
-  test('exports the report as JSON, and CSV with names escaped as text', async () => {
+  test('exports the report as JSON', async () => {
     const tab = await openReport('instructor')
     const seats = heron.seats.map(seat => ({ name: seat.node === 'A' ? ada : null, ...seat }))
     expect(await downloadJson(tab)).toEqual(JSON.parse(JSON.stringify({ ...heron, seats })))
-    expect(readCsv(await downloadSeats(tab)).map(row => row.slice(0, 3))).toContainEqual(['Heron', 'A', `'${ada}`])
   })
 
   test('shows a student only their own seat', async () => {
@@ -116,7 +110,7 @@ describe('the report page', () => {
   test.each(['anyone', null] as const)('shows no names and no class view to the viewer %s', async viewer => {
     const tab = await openReport(viewer)
     expect([...tab.all('.report-name, .is-own'), ...tab.all('[role="radio"]', texts.wholeClass.open)]).toEqual([])
-    expect(tab.body.innerHTML + (await downloadSeats(tab))).not.toContain('HYPERLINK')
+    expect(tab.body.innerHTML + JSON.stringify(await downloadJson(tab))).not.toContain('HYPERLINK')
   })
 
   test('shows the whole class with combined percentiles', async () => {

@@ -57,7 +57,7 @@ describe('netsplit export', () => {
   })
 
   test('--out writes the same output to a file and prints a summary', async () => {
-    for (const format of ['csv', 'shiviz']) {
+    for (const format of ['facts', 'shiviz']) {
       const { status, out, err } = await runExport('round.jsonl', '--format', format, '--out', `round.${format}`)
       expect([status, out, err]).toEqual([
         0,
@@ -71,8 +71,8 @@ describe('netsplit export', () => {
   })
 
   test('prints the same as a process, and tolerates a closed pipe', { tags: 'slow' }, async () => {
-    expect((await runCliProcess(['export', 'round.jsonl', '--format', 'csv'], folder)).out).toBe(
-      (await runExport('round.jsonl', '--format', 'csv')).out,
+    expect((await runCliProcess(['export', 'round.jsonl', '--format', 'facts'], folder)).out).toBe(
+      (await runExport('round.jsonl', '--format', 'facts')).out,
     )
     const { status, err } = await runCliProcess(['export', 'round.jsonl', '--format', 'facts'], folder, 1)
     expect([status, err]).toEqual([0, ''])
@@ -101,26 +101,26 @@ describe('netsplit export', () => {
           : line,
       )
       .join('\n')
-    const { status, err } = await exportText(other, '--format', 'csv')
+    const { status, err } = await exportText(other, '--format', 'facts')
     expect([status, err]).toEqual([
       1,
       'netsplit: This replay differs from the recording at fact 0 or soon after. Do not trust what follows.\n',
     ])
   })
 
-  const usage = 'Usage: netsplit export --format jepsen|elle|shiviz|json|facts|csv [options] <file>'
+  const usage = 'Usage: netsplit export --format jepsen|elle|shiviz|json|facts [options] <file>'
   test.each([
     [['--format', 'json'], `Missing required argument 'file'. ${usage}`],
     [['round.jsonl'], `Required option '--format <name>' not specified. ${usage}`],
     [
       ['round.jsonl', '--format', 'xml'],
-      "Option '--format <name>' argument 'xml' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts, csv.",
+      "Option '--format <name>' argument 'xml' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts.",
     ],
     [
       ['round.jsonl', '--format', 'toString'],
-      "Option '--format <name>' argument 'toString' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts, csv.",
+      "Option '--format <name>' argument 'toString' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts.",
     ],
-    [['round.jsonl', '--format', 'csv', '--key', 'x'], '--key is for jepsen.'],
+    [['round.jsonl', '--format', 'facts', '--key', 'x'], '--key is for jepsen.'],
     [
       ['round.jsonl', '--format', 'jepsen', '--key', 'x'],
       'round.jsonl: The clients of election act on no object, so there is no key to choose.',
@@ -130,16 +130,16 @@ describe('netsplit export', () => {
       'round.jsonl: The clients of election act on no object, so Elle has nothing to check.',
     ],
     [
-      ['round.jsonl', '--format', 'csv', '--out', './round.jsonl'],
+      ['round.jsonl', '--format', 'facts', '--out', './round.jsonl'],
       '--out names the recording itself, which would be overwritten.',
     ],
     [
-      ['round.jsonl', '--format', 'csv', '--out', 'no/such/folder'],
+      ['round.jsonl', '--format', 'facts', '--out', 'no/such/folder'],
       'Cannot write no/such/folder: there is no such file or folder.',
     ],
-    [['nothing.jsonl', '--format', 'csv'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
+    [['nothing.jsonl', '--format', 'facts'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
     [
-      ['round.jsonl', 'other.jsonl', '--format', 'csv'],
+      ['round.jsonl', 'other.jsonl', '--format', 'facts'],
       `Too many arguments for 'export'. Expected 1 argument but got 2. ${usage}`,
     ],
   ])('%j: exits 2 with a one-line error', async (args, message) => {
@@ -164,7 +164,7 @@ describe('netsplit export', () => {
   })
 
   test('exits 2 and writes nothing if the file is not a recording', async () => {
-    expect(await exportText('{"hello":1}\n', '--format', 'csv')).toEqual({
+    expect(await exportText('{"hello":1}\n', '--format', 'facts')).toEqual({
       status: 2,
       out: '',
       err: 'netsplit: changed.jsonl: Line 1 is damaged or this is not a recording: expected a header with its checksum.\n',

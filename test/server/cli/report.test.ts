@@ -1,11 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { formatClock } from '#shared/i18n/format.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
-import { readCsv } from '../../shared/export/csv-reader.ts'
 import { netsplit } from './run.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { temporaryFolder } from '../../cleanup.ts'
@@ -54,32 +52,14 @@ describe('netsplit report', () => {
     ).toBeLessThan(110)
   })
 
-  test('uses semicolons and decimal commas in CSV for Spanish', async () => {
-    const table = async (locale: string, separator: string): Promise<string[]> =>
-      readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
-    const english = await table('en', ',')
-    const spanish = await table('es', ';')
-    expect(spanish).not.toEqual(english)
-    expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
-  })
-
-  test('json is the whole report, and csv is one of three tables', async () => {
+  test('json is the whole report', async () => {
     expect(JSON.parse((await runReport('round.jsonl', '--format', 'json')).out)).toEqual(expectedReport())
-    const second = async (...table: string[]): Promise<(string | undefined)[]> =>
-      readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
-    expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
-    expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
-    expect(await second('--table', 'violations')).toEqual([
-      'Time',
-      ...expectedReport().violations.map(({ atMs }) => formatClock(atMs)),
-    ])
   })
 
   test('--output and --out write to a file, but never over the recording', async () => {
     for (const [option, format] of [
       ['--output', 'text'],
-      ['--out', 'csv'],
-      ['--output', 'json'],
+      ['--out', 'json'],
     ] as const) {
       const { status, out } = await runReport('round.jsonl', '--format', format, option, `report.${format}`)
       expect([status, out]).toEqual([0, `Report on 5 nodes and 3 violations, as ${format}, to report.${format}\n`])
@@ -103,10 +83,7 @@ describe('netsplit report', () => {
       [['none.jsonl'], /Line 1 is damaged/],
       [['nowhere.jsonl'], /there is no such file/],
       [[], /Missing required argument 'file'/],
-      [['round.jsonl', '--format', 'pdf'], /choices are text, json, csv/],
-      [['round.jsonl', '--format', 'csv', '--table', 'all'], /choices are clusters, seats, violations/],
-      [['round.jsonl', '--table', 'seats'], /requires --format csv/],
-      [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
+      [['round.jsonl', '--format', 'pdf'], /choices are text, json/],
       [['round.jsonl', '--out', 'a', '--output', 'b'], /'--out <file>' cannot be used with option '--output <file>'/],
     ] as const) {
       const { status, err } = await runReport(...args)
@@ -118,7 +95,7 @@ describe('netsplit report', () => {
   test('is described in the help', async () => {
     expect((await netsplit(['--help'])).out).toMatch(/^ {2}report +reports on a recorded round/m)
     expect((await runReport('--help')).out).toMatch(
-      /netsplit report .*<file>.*--format .*"text",\s+"json",\s+"csv".*--output <file>/s,
+      /netsplit report .*<file>.*--format .*"text",\s+"json".*--output <file>/s,
     )
   })
 })

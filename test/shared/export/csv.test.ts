@@ -1,38 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { exportFormats } from '#shared/export/index.ts'
 import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
 import { toChunks, terminalSafeJson } from '#shared/export/format.ts'
 import { toEdn } from '#shared/export/edn.ts'
-import { missions } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
-import { shop, exportText, randomRound } from './shop.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
-const election = missions['election'] as Mission
-
-describe('CSV export', () => {
-  test.each([
-    ['en', ',', /^00:\d\d\.\d{3}$/],
-    ['es', ';', /^00:\d\d,\d{3}$/],
-  ])('in %s has one row per fact and one cell per column', (locale, separator, start) => {
-    for (const round of [randomRound(election, 6, 60_000), randomRound(shop, 6)]) {
-      const text = exportText(exportFormats.csv.write(round, { key: null, locale }))
-      expect(text[0]).toBe('\ufeff')
-      const [head = [], ...rows] = readCsv(text.slice(1), separator)
-      expect(rows).toHaveLength(round.facts.length)
-      expect(rows.filter(row => row.length !== head.length)).toEqual([])
-      const column = (name: string): (string | undefined)[] => rows.map(row => row[head.indexOf(name)])
-      expect(column('fact')).toEqual(round.facts.map(({ n }) => String(n)))
-      expect(column('time')[0]).toMatch(start)
-      expect(column('node')).toEqual(round.facts.map(({ node }) => node ?? ''))
-      expect(column('before')).toEqual(round.facts.map(({ before }) => before.join(' ')))
-      expect(column('words').every(text => text !== '')).toBe(true)
-    }
-  })
-
+describe('a CSV row', () => {
   const hostile = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom(
@@ -78,6 +53,8 @@ describe('CSV export', () => {
       propertyRuns({ test: 2_000, soak: 20_000 }),
     )
   })
+  test("escapes a formula after the other locale's separator", () =>
+    expect(formatRow(['Ada;=1+1'], csvDialectFor('en'))).toBe(`"Ada;'=1+1"`))
   test('leaves harmless text unchanged', () =>
     expect(formatRow(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null], csvDialectFor('en'))).toBe(
       'A sends to B.,"a,b","say ""x""",C\'s timer,-5,',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange } from '#shared/classroom/class-record.ts'
 import type { RoundSummary } from '#shared/classroom/history.ts'
-import { formatTrend, mistakeCsvRows } from '#shared/lesson/mistakes/format.ts'
+import { formatTrend, mistakeRows } from '#shared/lesson/mistakes/format.ts'
 import { countMistakes, MISTAKE_KIND_IDS } from '#shared/lesson/mistakes/kinds.ts'
 import { lessonTrends, termTrends } from '#shared/lesson/mistakes/trends.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
@@ -107,12 +107,12 @@ describe('the term', () => {
     expect(linesOf(termTrends(rounds))).toEqual(['secondVote: 1 of 9, then 3 of 9, then 4 of 9'])
   })
 
-  test('has a kind that no longer exists only in its CSV file', () => {
+  test('has a kind that no longer exists only in the export', () => {
     const endedAtMs = new Date(2026, 2, 9, 23, 30).getTime()
     const rounds = [summary(4, { toString: [5, 9] as [number, number], delay: [1, 9] }, { endedAtMs, stage: 'guided' })]
     expect(linesOf(termTrends(rounds))).toEqual(['delay: 1 of 9'])
     expect(
-      mistakeCsvRows(rounds)
+      mistakeRows(rounds)
         .slice(1)
         .map(row => row.join()),
     ).toEqual([

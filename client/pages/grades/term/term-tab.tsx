@@ -1,12 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
+import { termTables } from '#shared/lesson/term/export.ts'
 import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { buildTermTable, sortedBy } from '#shared/lesson/term/table.ts'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
-import { SaveTablesDialog } from '../../../components/tables/save-tables.tsx'
 import { language } from '#language'
 import { texts } from '#text/term'
 import type { GradesTabProps } from '../tab.ts'
@@ -136,7 +135,8 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
   const [measure, setMeasure] = useState<RoundMeasure>('quality')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
-  const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
+  const [openDialog, setOpenDialog] = useState<'points' | 'gradebook' | null>(null)
+  const [exportError, setExportError] = useState<string | null>(null)
   const list = useListImport()
   const close = (): void => setOpenDialog(null)
   useFileDrop(file => {
@@ -158,6 +158,11 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const roundsPendingText = progress.done < progress.all ? texts.progress(progress) : null
   const unreadableCount = metrics.filter(item => item === null).length
   const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
+  const exportTerm = async (): Promise<void> => {
+    const { saveExport } = await import('./save-export.ts')
+    const tables = Object.values(termTables(sorted, points, work.exercises))
+    setExportError(await saveExport(access, work.title, tables))
+  }
   return (
     <>
       <div class="term">
@@ -183,14 +188,15 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
               {texts.points.title}
             </Button>
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" opensDialog onClick={() => setOpenDialog('csv')}>
-              {texts.csv}
+            <Button icon="save" disabledReason={roundsPendingText} onClick={() => void exportTerm()}>
+              {texts.export}
             </Button>
             <Button icon="save" opensDialog onClick={() => setOpenDialog('gradebook')}>
               {texts.gradebook.title}
             </Button>
           </div>
         </div>
+        {exportError !== null && <Notice kind="error">{exportError}</Notice>}
         {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
         {metrics.some(item => item?.result === null) && <Notice kind="info">{texts.outdated}</Notice>}
         {unreadableCount > 0 && <Notice kind="info">{texts.unreadable({ count: unreadableCount })}</Notice>}
@@ -210,17 +216,6 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
         </footer>
         {openDialog === 'points' && (
           <PointsDialog scale={scale} errorText={scaleError} onChange={setScale} onClose={close} />
-        )}
-        {openDialog === 'csv' && (
-          <SaveTablesDialog
-            onClose={close}
-            tables={TERM_TABLES.map(table => ({
-              ...texts.tables[table],
-              file: fileStem(work.title, [code, table]),
-              disabledReason: table === 'work' ? null : roundsPendingText,
-              csv: dialect => termCsv(table, sorted, points, work.exercises, dialect),
-            }))}
-          />
         )}
         {openDialog === 'gradebook' && (
           <GradebookDialog

@@ -96,7 +96,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
           )}
           {history.value !== null && (
             <ErrorBoundary>
-              <MistakeTable classCode={session.code} rounds={history.value.rounds} />
+              <MistakeTable rounds={history.value.rounds} />
             </ErrorBoundary>
           )}
         </div>

@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks'
 import type { MistakeTrend } from '#shared/classroom/mistake-counts.ts'
-import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { formatTrend, mistakeCsvRows } from '#shared/lesson/mistakes/format.ts'
+import { formatTrend } from '#shared/lesson/mistakes/format.ts'
 import { cardOfMistake } from '#shared/lesson/mistakes/kinds.ts'
 import type { MistakeKindId } from '#shared/lesson/mistakes/kinds.ts'
 import { termTrends } from '#shared/lesson/mistakes/trends.ts'
@@ -10,8 +9,6 @@ import { texts } from '#text/learnt'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import { Button } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { saveFile } from '../../../link/storage/save-file.ts'
-import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { conceptCardName, missionName } from '../session/names.ts'
 import './mistake-table.css'
 
@@ -19,15 +16,11 @@ import './mistake-table.css'
 const FIRST_ROWS_MAX = 5
 
 /** Lists the mistakes of a term's rounds, which are given oldest first. What to teach again comes first. */
-export function MistakeTable({ classCode, rounds }: { classCode: string; rounds: readonly PastRound[] }) {
+export function MistakeTable({ rounds }: { rounds: readonly PastRound[] }) {
   const [showsAll, setShowsAll] = useState(false)
   const summaries = rounds.flatMap(({ summary }) => summary ?? [])
   if (summaries.every(({ mistakes = [] }) => mistakes.length === 0)) return null
   const trends = termTrends(summaries)
-  const save = (): void => {
-    const chunks = csvChunks(mistakeCsvRows(summaries), csvDialectFor(spreadsheetLocale()))
-    saveFile(`netsplit-${classCode}-mistakes.csv`, [...chunks], 'text/csv')
-  }
   return (
     <section class="mistake-table">
       <h2>{texts.title}</h2>
@@ -48,16 +41,13 @@ export function MistakeTable({ classCode, rounds }: { classCode: string; rounds:
           </tbody>
         </table>
       )}
-      <div class="instructor-row">
-        {trends.length > FIRST_ROWS_MAX && (
+      {trends.length > FIRST_ROWS_MAX && (
+        <div class="instructor-row">
           <Button onClick={() => setShowsAll(!showsAll)}>
             {showsAll ? texts.showFewer : texts.showAll({ count: trends.length })}
           </Button>
-        )}
-        <Button icon="save" onClick={save}>
-          {texts.save}
-        </Button>
-      </div>
+        </div>
+      )}
     </section>
   )
 }

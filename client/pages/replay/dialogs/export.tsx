@@ -6,12 +6,10 @@ import { Dialog } from '../../../components/dialog.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '#text/replay'
-import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save
 /** Each format's file name suffix and media type. */
 const FILE_TYPES: { readonly [F in ExportFormatName]: [suffix: string, type: string] } = {
-  csv: ['.csv', 'text/csv'],
   shiviz: ['-shiviz.log', 'text/plain'],
   json: ['-operations.json', 'application/json'],
   facts: ['-facts.json', 'application/json'],
@@ -43,7 +41,7 @@ export function ExportRoundDialog({
         endMs: replayed.endMs,
         damage: replayed.damage,
       },
-      { key: null, locale: spreadsheetLocale() },
+      { key: null },
     )
     const [suffix, type] = FILE_TYPES[format]
     setErrorText(result.ok ? null : result.error)

@@ -11,7 +11,8 @@ import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.
 import type { LoadState } from '#client/pages/replay/load.ts'
 import type { StartOptions } from '#server/start.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
+import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
+import { termTables } from '#shared/lesson/term/export.ts'
 import { DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
@@ -74,14 +75,19 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
     expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', stars: 3, result: null, quality: null }])
   })
 
-  test.each(TERM_TABLES)('exports the same rows of the table of %s once the cache is uploaded', async table => {
-    await untilScored()
-    vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
-    await uploadCachedResults(instructor)
-    const { term, exercises } = await buildTerm()
-    const csv = [...termCsv(table, term, DEFAULT_POINTS, exercises, { separator: ',', decimalMark: '.' })].join('')
-    expect(csv.trim().split(/\r?\n/).slice(1)).toEqual(stored.csv[table].map(withoutTimePlayed))
-  })
+  test.each(['students', 'rounds', 'work'] as const)(
+    'exports the same rows of the table of %s once the cache is uploaded',
+    async table => {
+      await untilScored()
+      vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
+      await uploadCachedResults(instructor)
+      const { term, exercises } = await buildTerm()
+      const { rows } = termTables(term, DEFAULT_POINTS, exercises)[table]
+      expect(rows.slice(1).map(row => formatRow(row, csvDialectFor('en')))).toEqual(
+        stored.csv[table].map(withoutTimePlayed),
+      )
+    },
+  )
 
   test('shows its round as it was played, and does not score it again', async () => {
     const states: LoadState[] = []

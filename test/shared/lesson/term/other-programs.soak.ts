@@ -1,21 +1,14 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
+import { writeWorkbook } from '#shared/export/workbook.ts'
+import { termTables } from '#shared/lesson/term/export.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { REPORT_TABLES, reportCsv } from '#shared/review/report/csv.ts'
-import { buildReport } from '#shared/review/report/index.ts'
-import { missions } from '#shared/missions/index.ts'
-import { texts } from '#text/lesson/term'
 import { temporaryFolder } from '../../../cleanup.ts'
 import { isMissing } from '../../../needs.ts'
-import { readCsv } from '../../export/csv-reader.ts'
 import { gradebookFor, exercises, POINTS, term } from './small-term.ts'
-import { replay } from '../../../recordings.ts'
 
 /** Checks the exported files with third-party programs. */
 
@@ -47,87 +40,25 @@ const parseSpreadsheet = (xml: string): CellValue[][] =>
     ),
   )
 
-/**
- * Imports UTF-8 files into LibreOffice Calc with a locale's list separator, and with date and formula detection on.
- * `language` is the locale's Windows language id, which the import filter requires.
- */
-function openInLibreOffice(
-  files: { [name: string]: string },
-  separator: string,
-  language: number,
-): { [name: string]: CellValue[][] } {
-  const directory = join(folder, String(language))
-  const names = Object.keys(files)
-  mkdirSync(directory)
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, `${name}.csv`), text)
-  const filter = `CSV:${separator.charCodeAt(0)},34,76,1,,${language},false,true,false,false,false,0,true`
-  const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
-  execFileSync(
-    'soffice',
-    [profile, '--headless', `--infilter=${filter}`, '--convert-to', 'fods', ...names.map(name => `${name}.csv`)],
-    { cwd: directory, stdio: 'ignore' },
-  )
-  return Object.fromEntries(
-    names.map(name => [name, parseSpreadsheet(readFileSync(join(directory, `${name}.fods`), 'utf8'))]),
-  )
-}
+/** Returns each filled cell with its column. LibreOffice pads a sheet with empty ones. */
+const filledCells = (rows: CellValue[][]) =>
+  rows.flatMap(row => [...row.entries()].filter(([, cell]) => cell !== null && cell !== ''))
 
-describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', () => {
-  const mission = missions['election']!
-  const round = recordHeadlessRound(mission, {
-    seed: 7,
-    nodes: 5,
-    durationMs: 300_000,
-    rules: 'eager',
-    chaos: 'default',
-  })
-  const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
-  const filesFor = (locale: string): { [name: string]: string } =>
-    Object.fromEntries(
-      [
-        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, exercises, csvDialectFor(locale))] as const),
-        ...REPORT_TABLES.map(table => [table, reportCsv(table, named, mission.title, csvDialectFor(locale))] as const),
-      ].map(([table, parts]) => [table, [...parts].join('')]),
-    )
-  /** Returns the expected cells, from the file in the English dialect. */
-  const expectedCells = (text: string): CellValue[][] =>
-    readCsv(text.slice(1)).map(row =>
-      row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)),
-    )
-
-  test.each([
-    ['en-US', ',', 1033],
-    ['de-DE', ';', 1031],
-    ['es-ES', ';', 3082],
-    ['es-MX', ',', 2058],
-    ['de-CH', ';', 2055],
-  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language) => {
-    const { unescaped, ...actual } = openInLibreOffice(
-      {
-        ...filesFor(locale),
-        unescaped: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
-      },
-      separator,
-      language,
-    )
-    // Control: without escaping, this import creates dates and formulas, and misreads the other decimal separator.
-    expect(unescaped?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
-    expect(unescaped?.[0]?.[2]).not.toBe(7.5)
-    const { verified, unverified } = texts.identity
-    expect(actual['students']?.slice(1, 4)).toEqual([
-      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100, verified, "'007"],
-      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75, verified, "'008"],
-      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null, unverified, null],
-    ])
-    for (const [table, text] of Object.entries(filesFor('en'))) {
-      // The time of a violation is correctly detected as a time.
-      const rows = expectedCells(text).map((row, index) =>
-        table === 'violations' && index > 0 ? row.with(1, { type: 'time' }) : row,
-      )
-      expect([table, actual[table]]).toEqual([table, rows])
-    }
-  })
-})
+test.skipIf(isMissing('soffice'))(
+  'LibreOffice reads every cell of the export as it was written (needs soffice)',
+  async () => {
+    const tables = Object.values(termTables(term, POINTS, exercises))
+    const workbook = await writeWorkbook(tables)
+    writeFileSync(join(folder, 'term.xlsx'), new Uint8Array(await workbook.arrayBuffer()))
+    const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
+    execFileSync('soffice', [profile, '--headless', '--convert-to', 'fods', 'term.xlsx'], {
+      cwd: folder,
+      stdio: 'ignore',
+    })
+    const rows = parseSpreadsheet(readFileSync(join(folder, 'term.fods'), 'utf8'))
+    expect(filledCells(rows)).toEqual(filledCells(tables.flatMap(table => table.rows)))
+  },
+)
 
 describe('gradebook files', () => {
   /** Runs a program on a platform's file and parses its JSON output. */

@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
-import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { escapeSpreadsheetText } from '#shared/export/spreadsheet-text.ts'
-import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
-import type { TermTable } from '#shared/lesson/term/csv.ts'
+import { termTables } from '#shared/lesson/term/export.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { qualityPercentOf, hasTrustedCounts } from '#shared/lesson/homework/result.ts'
 import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
@@ -255,61 +252,40 @@ describe('submitted work', () => {
   })
 })
 
-describe('termCsv', () => {
-  const lines = (table: TermTable, locale: string, data = term): string[] =>
-    [...termCsv(table, data, POINTS, exercises, csvDialectFor(locale))].join('').split('\r\n')
+describe('termTables', () => {
+  const lines = (table: keyof ReturnType<typeof termTables>, data = term): string[] =>
+    termTables(data, POINTS, exercises)[table].rows.map(row => row.join())
 
-  test('writes rectangular tables with distinct headings', () => {
-    for (const table of TERM_TABLES) {
-      const [headings = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
+  test('returns rectangular tables with distinct headings', () => {
+    for (const table of Object.values(termTables(term, POINTS, exercises))) {
+      const [headings = [], ...rows] = table.rows
       expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(headings).size])
     }
   })
 
-  test('distinguishes missing from zero, and escapes names that look like formulas or dates', () => {
-    expect(lines('students', 'de').slice(1)).toEqual([
-      "José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100;verified;'007",
-      "Zoë Müller;2;38;1;1;0;0;0;;0;75;verified;'008",
-      "'Jan 2;0;;1;0;;;;;;;unverified;",
-      "'=1+1;0;;0;0;;;;;;;unverified;",
-      "'3-4;0;;0;0;;;;;;;unverified;",
-      '',
+  test('distinguishes missing from zero', () => {
+    expect(lines('students').slice(1)).toEqual([
+      'José Ñúñez,2,95,2,2,17.5,8.75,7.5,10,50,100,verified,007',
+      'Zoë Müller,2,38,1,1,0,0,0,,0,75,verified,008',
+      'Jan 2,0,,1,0,,,,,,,unverified,',
+      '=1+1,0,,0,0,,,,,,,unverified,',
+      '3-4,0,,0,0,,,,,,,unverified,',
     ])
-    expect([1, 5].map(index => lines('rounds', 'en')[index])).toEqual([
-      'José Ñúñez,1,Election,took part,Heron,A,L1,1,1,0,0,50,1,"Clients were served, but an invariant was violated.",26,31,1,15,verified,\'007',
-      "'Jan 2,1,Election,absent,,,,,,,,,,,,,,,,unverified,",
+    expect([1, 5].map(index => lines('rounds')[index])).toEqual([
+      'José Ñúñez,1,Election,took part,Heron,A,L1,1,1,0,0,50,1,Clients were served, but an invariant was violated.,26,31,1,15,verified,007',
+      'Jan 2,1,Election,absent,,,,,,,,,,,,,,,unverified,',
     ])
-    expect(lines('work', 'en').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,6,1,3,1,75,2,"Safe, but by luck: a wrong move happened to do no harm.",26,31,0,0,verified,\'007',
-      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,,,,,,,,,,verified,'008",
-      "Zoë Müller,Homework 1,Election,not handed in,,,,,,,,,,,,,,,,verified,'008",
+    expect(lines('work').slice(2, 5)).toEqual([
+      'José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,6,1,3,1,75,2,Safe, but by luck: a wrong move happened to do no harm.,26,31,0,0,verified,007',
+      'Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,1/2,,,,,,,,,,,,,verified,008',
+      'Zoë Müller,Homework 1,Election,not handed in,,,,,,,,,,,,,,,,verified,008',
     ])
   })
 
   test('leaves an unscored round blank, and out of the average', () => {
-    expect(lines('students', 'de', partlyScoredTerm)[1]).toBe(
-      "José Ñúñez;2;100;2;2;17,5;8,75;7,5;10;;100;verified;'007",
+    expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,2,17.5,8.75,7.5,10,,100,verified,007')
+    expect(lines('rounds', partlyScoredTerm)[1]).toBe(
+      'José Ñúñez,1,Election,took part (unscored),Heron,A,L1,,,,,,,,,,,,verified,007',
     )
-    expect(lines('rounds', 'en', partlyScoredTerm)[1]).toBe(
-      "José Ñúñez,1,Election,took part (unscored),Heron,A,L1,,,,,,,,,,,,verified,'007",
-    )
-  })
-
-  test('escapes only text that a spreadsheet would convert', () => {
-    for (const text of [
-      'Julio 2',
-      '2 Mrz',
-      'SEPT1',
-      '007',
-      '1e5',
-      '12:30 pm',
-      '50%',
-      '(3)',
-      '2024-01-02T03:04',
-      'True',
-    ])
-      expect(escapeSpreadsheetText(text)).toBe(`'${text}`)
-    for (const text of ['Ana 2', 'Jan', 'April May', 'R2D2', 'Jan Smith 2', '李 2', ''])
-      expect(escapeSpreadsheetText(text)).toBe(text)
   })
 })

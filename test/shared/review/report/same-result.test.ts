@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
-import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
@@ -10,7 +9,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { reportCsv } from '#shared/review/report/csv.ts'
+import { metricGroups } from '#shared/review/report/metric-rows.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { reportJson } from '#shared/review/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
@@ -18,7 +17,6 @@ import { missionOf } from '#shared/missions/index.ts'
 import { temporaryFolder } from '../../../cleanup.ts'
 import type { DecisionCardRoundOptions } from '../../missions/card-students.ts'
 import { playDecisionCards, scoreDecisionCards } from '../../missions/card-students.ts'
-import { readCsv } from '../../export/csv-reader.ts'
 import { netsplit } from '../../../server/cli/run.ts'
 import { replay } from '../../../recordings.ts'
 
@@ -45,11 +43,11 @@ test(
       answered: live.availability.served,
       ended: live.availability.ended,
     })
-    const [headings = [], row = []] = readCsv([...reportCsv('clusters', [named], '', csvDialectFor('en'))].join(''))
+    const lines = metricGroups([named.report]).flatMap(group => group.lines)
     const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
     expect(
-      [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>
-        Number(row[headings.indexOf(label)]),
+      [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(
+        label => lines.find(line => line.label === label)?.value,
       ),
     ).toEqual([
       live.stars,

@@ -1,14 +1,12 @@
-// Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
-// data is an empty cell, so a column's mean excludes absent students and unscored rounds.
+// The tables of a class's export. A column holds either numbers or text. Missing data is an empty cell, so a column's
+// mean excludes absent students and unscored rounds.
 
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import type { Exercise } from '../../classroom/exercises.ts'
 import { shortfallKeyOf } from '../../describe/results.ts'
 import type { GradedMoves } from '../homework/result.ts'
-import { csvChunks } from '../../export/csv-dialect.ts'
-import type { CsvCell, CsvDialect } from '../../export/csv-dialect.ts'
-import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
+import type { Cell, Table } from '../../export/workbook.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
 import type { GradedResult } from '../homework/result.ts'
@@ -19,27 +17,23 @@ import type { PointScale } from './points.ts'
 import { summarizeStudent } from './table.ts'
 import type { PlayedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
 
-/** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
-export const TERM_TABLES = ['students', 'rounds', 'work'] as const
-export type TermTable = (typeof TERM_TABLES)[number]
-
-export function termCsv(
-  table: TermTable,
+/** Returns three tables: with a row per student, per student and round, and per student and item of work. */
+export function termTables(
   term: TermTableData,
   points: PointScale,
   exercises: readonly Exercise[],
-  dialect: CsvDialect,
-): Iterable<string> {
-  return csvChunks(
-    { students: studentRows, rounds: roundRows, work: workRows }[table](term, exercises, points),
-    dialect,
-  )
+): Record<'students' | 'rounds' | 'work', Table> {
+  return {
+    students: { name: t.tables.students, rows: studentRows(term, exercises, points) },
+    rounds: { name: t.tables.rounds, rows: roundRows(term) },
+    work: { name: t.tables.work, rows: workRows(term, exercises, points) },
+  }
 }
 
 /** The last columns of every table: whether the student is verified, and their key on the class list. */
 const IDENTITY_HEADINGS = [t.identity.heading, t.identity.key]
-const identityCells = ({ listKey }: StudentRow): CsvCell[] =>
-  listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, escapeSpreadsheetText(listKey)]
+const identityCells = ({ listKey }: StudentRow): Cell[] =>
+  listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, listKey]
 
 const inPercent = (label: string): string => `${label} [%]`
 const SUMMARY = [
@@ -55,7 +49,7 @@ function studentRows(
   { rounds, items, rows }: TermTableData,
   exercises: readonly Exercise[],
   points: PointScale,
-): CsvCell[][] {
+): Cell[][] {
   return [
     [
       t.student,
@@ -67,7 +61,7 @@ function studentRows(
     ...rows.map(row => {
       const summary = summarizeStudent(row, points)
       return [
-        escapeSpreadsheetText(row.name),
+        row.name,
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
         ...row.participations.map(part => (part.status === 'played' ? part.quality : null)),
@@ -78,10 +72,10 @@ function studentRows(
 }
 
 /** Column definitions: a heading, and a function that returns the cell for an item. */
-type Columns<T> = readonly (readonly [heading: string, cell: (item: T) => CsvCell | undefined])[]
+type Columns<T> = readonly (readonly [heading: string, cell: (item: T) => Cell | undefined])[]
 
 const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) => heading)
-const cells = <T>(columns: Columns<T>, item: T | null): CsvCell[] =>
+const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
 const moveColumns = <T>(movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
@@ -104,7 +98,7 @@ function resultColumns<T>(resultOf: (item: T) => Omit<GradedResult, 'moves'> | n
   ])
 }
 
-function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
+function roundRows({ rounds, rows }: TermTableData): Cell[][] {
   const columns: Columns<PlayedParticipation> = [
     [t.head.cluster, ({ cluster }) => cluster],
     [t.head.node, ({ node }) => node],
@@ -120,7 +114,7 @@ function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
       rounds.map(({ round, mission }, index) => {
         const part = row.participations[index] ?? { status: 'unknown' }
         return [
-          escapeSpreadsheetText(row.name),
+          row.name,
           round,
           missionHeading(mission).name,
           part.status === 'played' && part.result === null ? t.playedUnscored : t.parts[part.status],
@@ -132,15 +126,15 @@ function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
   ]
 }
 
-function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[], points: PointScale): CsvCell[][] {
-  const lateness = (piece: SubmittedPiece): CsvCell => {
+function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[], points: PointScale): Cell[][] {
+  const lateness = (piece: SubmittedPiece): Cell => {
     const status = latenessOf(piece, exercises)
     return status === null ? null : t.lateness[status]
   }
   const columns: Columns<SubmittedPiece> = [
     [t.head.grade, ({ grade }) => grade && t.levels[grade.level]],
     [t.head.points, piece => pointsFor(piece, points)],
-    [t.head.feedback, ({ grade }) => grade && escapeSpreadsheetText(grade.line)],
+    [t.head.feedback, ({ grade }) => grade?.line],
     [t.head.lateness, lateness],
     ...moveColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result?.moves),
     [inPercent(t.summary.quality), piece => homeworkResult(piece, exercises)?.quality],
@@ -153,7 +147,7 @@ function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[]
       items.map((item, index) => {
         const piece = row.pieces[index] ?? null
         return [
-          escapeSpreadsheetText(row.name),
+          row.name,
           occasionTitle(item, exercises),
           itemTitle(item),
           t.statuses[piece === null ? 'none' : gradingStatusOf(piece)],
