@@ -7,6 +7,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
+import { isCounted } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
 import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
@@ -53,6 +54,7 @@ export function lobbyFields({
       record.phase === 'round'
         ? isPracticeRound(record, record.round)
         : record.session !== undefined && isPracticeNext(record.session),
+    isUncounted: !isCounted(record, roundNumberOf(record, record.round)),
     isBetweenLessons: isBetweenLessons(record),
     missionId: record.setup.missionId,
     stage: record.setup.stage ?? '',

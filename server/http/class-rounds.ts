@@ -67,7 +67,8 @@ export function roundRoutes(
     async (played, record, requester, classId) => {
       await classes.find(classId)?.studentResultsStored
       const results = await store.listResults(classId)
-      const rounds = withSeats(roundsFor(played, record, requester).toReversed(), played, record, results)
+      const counted = roundsFor(played, record, requester).filter(({ isUncounted }) => !isUncounted)
+      const rounds = withSeats(counted.toReversed(), played, record, results)
       if (rounds.some(({ clusters }) => clusters.some(({ metrics }) => metrics === undefined)))
         void backfill.fillClass(classId)
       return { rounds }

@@ -1,7 +1,8 @@
 import { missions } from '#platform'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { isCounted } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
-import { summariesOf } from '#shared/classroom/round-results.ts'
+import { countedSummariesOf } from '#shared/classroom/round-results.ts'
 import { lessonsOf } from '#shared/lesson/sessions/ending.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
@@ -11,7 +12,7 @@ import type { NewRecording } from '../store/types.ts'
 import type { Requester } from './bearer-keys.ts'
 
 const summariesByRound = (record: ClassRecord | null) =>
-  new Map((record === null ? [] : summariesOf(record)).map(summary => [summary.round, summary]))
+  new Map((record === null ? [] : countedSummariesOf(record)).map(summary => [summary.round, summary]))
 
 /**
  * Returns the rounds that the requester may see, newest first, without practice rounds. An instructor sees every
@@ -46,6 +47,7 @@ export function roundsFor(
       ...(simVersions === null ? {} : { simVersions }),
       ...('missionId' in header &&
         header.missionVersion !== missions[header.missionId]?.version && { isOutdated: true }),
+      ...(record !== null && !isCounted(record, round) && { isUncounted: true }),
       clusters: [...clusters, { id: item.recordingId, name: header.cluster, stars }],
     })
   }

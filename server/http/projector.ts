@@ -45,7 +45,7 @@ function faultsOf({ record, round }: ClassSession, index: number): Pick<Projecto
 export function buildProjectorView(session: ClassSession, submitted: number | null = null): ProjectorView {
   session.roundLoader.request('projector')
   const { record, connectedIds, scores } = session
-  const { title, code, phase, roundNumber, isPractice, paused, loadState, speed, elapsedMs, durationMs } =
+  const { title, code, phase, roundNumber, isPractice, isUncounted, paused, loadState, speed, elapsedMs, durationMs } =
     lobbyFields(session)
   const { simVersions } = session.roundLoader
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
@@ -62,6 +62,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     phase,
     round: roundNumber,
     ...(isPractice ? { isPractice } : {}),
+    ...(isUncounted ? { isUncounted } : {}),
     mission,
     ...(position === undefined ? {} : { position }),
     ...(stage === undefined ? {} : { stage }),

@@ -81,6 +81,11 @@ export const parseClassList = parser<{ people: ListedPerson[] }>(
 
 export const parseListState = parser(z.strictObject({ isClosed: z.boolean() }), 'expected "isClosed"')
 
+export const parseRoundState = parser(
+  z.strictObject({ round: z.int().min(1), isCounted: z.boolean() }),
+  'expected "round" from 1, and "isCounted"',
+)
+
 export const parseMerges = parser<{ merges: StudentMerge[] }>(
   z.strictObject({ merges: z.array(z.strictObject({ from: identifier, into: identifier })).max(ROSTER_SIZE_MAX) }),
   `expected at most ${ROSTER_SIZE_MAX} "merges", each with the student ids "from" and "into"`,

@@ -29,6 +29,8 @@ const STAR_PERCENTS = [50, 80, 100] as const
 const AWAY_PERCENT_MAX = 20
 /** A long timeout prevents cards. After a change of a setting, the second star needs one answer per this period. */
 const TUNED_MS_PER_ANSWER_MAX = 30_000
+/** In most missions the first request already exercises an invariant, long before a fault makes a decision hard. */
+const TESTED_MS_MIN = 60_000
 
 /** What a result is computed from. */
 interface ResultInputs {
@@ -38,6 +40,8 @@ interface ResultInputs {
   attendance: Attendance | null
   causes: readonly Pick<RootCause, 'violations'>[]
   isExercised: boolean
+  /** When the round was ended, if that was before its planned end. */
+  endedEarlyAtMs?: SimMs | undefined
   /** False at help level L3, where students only set parameters. */
   hasCards: boolean
   /** Whether a round at L3 missed the objective of one of its `scoredMetricsOf`. */
@@ -50,6 +54,10 @@ type Check = readonly [shortfall: RoundResult['shortfall'], applies: boolean, st
 
 const isScoredByAnswers = ({ hasCards, attendance, challenge }: ResultInputs): boolean =>
   hasCards && attendance !== null && challenge === undefined
+
+/** Returns whether a round was ended before it had tested the cluster. */
+const endedUntested = ({ endedEarlyAtMs, isExercised }: ResultInputs): boolean =>
+  endedEarlyAtMs !== undefined && (endedEarlyAtMs < TESTED_MS_MIN || !isExercised)
 
 /** Applies the rule for stars to the decisions of one student, or of a whole cluster. */
 function scoreOf(inputs: ResultInputs): StudentScore {
@@ -66,6 +74,7 @@ function scoreOf(inputs: ResultInputs): StudentScore {
   if (isScoredByAnswers(inputs))
     return {
       ...firstOf(
+        ['too-short', endedUntested(inputs), 0],
         ['away', isAway, 0],
         ['no-answers', answerCount === 0, 0],
         ['under-half', percent < STAR_PERCENTS[0], 0],
@@ -78,6 +87,7 @@ function scoreOf(inputs: ResultInputs): StudentScore {
     }
   return {
     ...firstOf(
+      ['too-short', endedUntested(inputs), 0],
       ['untouched', attendance !== null && decisions.every(({ kind }) => kind !== 'move'), 0],
       ['away', isAway, 0],
       ['stalled', challenge === undefined && inputs.availability.served === 0, 0],
@@ -97,7 +107,9 @@ export function resultOf(inputs: ResultInputs): RoundResult {
   const brokenAssumption = causes
     .flatMap(({ violations }) => violations.map(brokenAssumptionOf))
     .find(code => code !== undefined)
+  const isTooShort = endedUntested(inputs)
   const isLucky =
+    !isTooShort &&
     unsafeCounts.length === 0 &&
     brokenAssumption === undefined &&
     decisions.some(({ kind, mistake }) => (kind === 'move' || kind === 'wait') && mistake?.severity === 'unsafe')
@@ -112,9 +124,10 @@ export function resultOf(inputs: ResultInputs): RoundResult {
       isExercised,
       ...(brokenAssumption !== undefined && { brokenAssumption }),
       ...(isLucky && { isLucky }),
+      ...(isTooShort && { isTooShort }),
     },
     moves,
-    ...(challenge && { challenge }),
+    ...(challenge && { challenge: { ...challenge, isMet: challenge.isMet && !isTooShort } }),
   }
 }
 
@@ -191,12 +204,14 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const finder = new RootCauseFinder(mission, trace)
   const service = watchService(mission, round)
   const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.excusedMistakes()])
+  let endedEarlyAtMs: SimMs | undefined
   const inputs = (): ResultInputs => ({
     ...service.result(),
     decisions: quality.decisions(),
     attendance: quality.attendance(),
     causes: causes(),
     isExercised: coverage.isSafetyExercised(),
+    endedEarlyAtMs,
   })
   return {
     trace,
@@ -207,6 +222,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       return finder.occurrences()
     },
     onFact(fact) {
+      if (fact.kind === 'ended' && fact.atMs < getSim().world.settings.durationMs) endedEarlyAtMs = fact.atMs
       quality.onFact(fact)
       coverage.onFact(fact)
       trace.onFact(fact)

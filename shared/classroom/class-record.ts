@@ -25,6 +25,8 @@ export interface ClassRecord {
   round: number
   /** The rounds that were practice: see `practice.ts`. */
   practiceRounds?: readonly number[]
+  /** The rounds that an instructor has left out of the results: see `counted-rounds.ts`. */
+  uncountedRounds?: readonly number[]
   students: readonly Student[]
   setup: RoundSetup
   /** The fault plan for the next rounds. Defaults to the mission's own. */

@@ -101,6 +101,7 @@ export type ServerError =
   | { code: 'no-round' }
   | { code: 'round-in-progress' }
   | { code: 'round-over' }
+  | { code: 'round-not-finished'; round: number }
   | { code: 'round-paused' }
   | { code: 'already-paused' }
   | { code: 'already-running' }

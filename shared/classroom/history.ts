@@ -32,6 +32,8 @@ export interface RoundSummary {
   stars: readonly number[]
   /** The indices of the clusters that violated safety. */
   unsafeClusters: readonly number[]
+  /** Set if the round was ended before it had tested any cluster. */
+  isTooShort?: true
   firstViolation?: FirstViolation | undefined
   mistakes?: readonly MistakeCount[]
 }

@@ -2,12 +2,14 @@
 // with an earlier one without replaying it. Of all other rounds, only a summary remains.
 
 import type { ClassRecord, RoundRecord } from './class-record.ts'
+import { isCounted } from './counted-rounds.ts'
 import { HISTORY_LENGTH_MAX } from './history.ts'
 import type { RoundSummary } from './history.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
+import { isRoundTooShort } from './stored-results.ts'
 import type { ClusterResult, RoundResults, StoredResults } from './stored-results.ts'
 
-/** How many rounds are retained. Of rounds with the same conditions, only the latest two are. */
+/** How many rounds are retained. Of rounds with the same conditions, none before the compared one is. */
 const ROUNDS_RETAINED_MAX = 6
 
 /**
@@ -26,7 +28,8 @@ function conditionsOf({ setup, chaos, plan }: RoundRecord): string {
 
 /**
  * Returns the results with which the current round is compared: those of the latest earlier round that had the same
- * conditions or, if the class is now on its own, that was a guided round of the same mission.
+ * conditions or, if the class is now on its own, that was a guided round of the same mission. Rounds that do not
+ * count, or were too short, are never compared.
  */
 export function previousResults(record: ClassRecord): RoundResults | null {
   const { playing, results = [] } = record
@@ -37,7 +40,10 @@ export function previousResults(record: ClassRecord): RoundResults | null {
   const isComparable = (stored: StoredResults): boolean =>
     stored.conditions === conditions ||
     (stage === 'unguided' && stored.stage === 'guided' && stored.missionId === missionId)
-  const found = results.findLast(stored => stored.round < round && isComparable(stored))
+  const hasResult = (stored: StoredResults): boolean =>
+    isCounted(record, stored.round) && !isRoundTooShort(stored.clusters)
+  if (results.some(stored => stored.round === round && !hasResult(stored))) return null
+  const found = results.findLast(stored => stored.round < round && hasResult(stored) && isComparable(stored))
   return found === undefined ? null : { round: found.round, stage: found.stage, clusters: found.clusters }
 }
 
@@ -47,11 +53,16 @@ const summarize = ({ round, missionId, stage, clusters }: StoredResults): RoundS
   stage,
   stars: clusters.map(({ stars }) => stars),
   unsafeClusters: clusters.flatMap(({ safety }, index) => (safety.causes > 0 ? [index] : [])),
+  ...(isRoundTooShort(clusters) && { isTooShort: true }),
 })
 
 /** Returns the summaries of a class's finished rounds, oldest first. */
 export const summariesOf = ({ summaries, results = [] }: ClassRecord): readonly RoundSummary[] =>
   summaries ?? results.map(summarize)
+
+/** Returns the summaries of the rounds that count, oldest first. */
+export const countedSummariesOf = (record: ClassRecord): RoundSummary[] =>
+  summariesOf(record).filter(({ round }) => isCounted(record, round))
 
 /** Stores the results and the summary of the round that has just ended, unless it was practice. */
 export function withResults(
@@ -64,7 +75,7 @@ export function withResults(
   const conditions = conditionsOf(playing)
   const previous = previousResults(record)
   const { missionId, stage } = playing.setup
-  const retained = results.filter(stored => stored.conditions !== conditions || stored.round === previous?.round)
+  const retained = results.filter(stored => stored.conditions !== conditions || stored.round >= (previous?.round ?? 0))
   const latest = { round: roundNumberOf(record, playing.round), missionId, stage, conditions, clusters }
   return {
     ...record,

@@ -15,6 +15,10 @@ export interface ClusterResult extends Pick<
   addedFaultCount: number
 }
 
+/** Returns whether a round was ended before it had tested any of its clusters. */
+export const isRoundTooShort = (clusters: readonly Pick<RoundResult, 'safety'>[]): boolean =>
+  clusters.length > 0 && clusters.every(({ safety }) => safety.isTooShort)
+
 export interface RoundResults {
   /** Does not count practice rounds. */
   round: number

@@ -20,7 +20,7 @@ export function shortfallKeyOf({
 }
 
 /**
- * Says in a few words whether a cluster was unsafe, lucky or not exercised, and why it lacks a star. It gives no share
+ * Says in a few words whether a cluster was unsafe, lucky or not tested, and why it lacks a star. It gives no share
  * of right answers, which on the chart would be mistaken for availability.
  */
 export function describeBriefly({
@@ -29,7 +29,9 @@ export function describeBriefly({
 }: Pick<RoundResult, 'safety'> & Partial<Pick<RoundResult, 'shortfall'>>): string {
   const reasons: { readonly [code: string]: string } = texts.briefShortfall
   const verdict =
-    safety.isLucky || safety.violations > 0 || !safety.isExercised ? formatSafety(safety, 'short') : undefined
+    safety.isLucky || safety.isTooShort || safety.violations > 0 || !safety.isExercised
+      ? formatSafety(safety, 'short')
+      : undefined
   return [verdict, reasons[shortfall ?? '']].filter(part => part !== undefined).join(', ')
 }
 
@@ -41,6 +43,7 @@ export function formatSafety(safety: RoundResult['safety'], form: 'long' | 'shor
     return form === 'long' && causes < violations ? texts.safety.withCauses({ violated, causes }) : violated
   }
   if (brokenAssumption !== undefined) return texts.safety.brokenAssumption
+  if (safety.isTooShort) return texts.safety.tooShort
   if (isLucky) return texts.safety.lucky
   return isExercised ? texts.safety.held : texts.safety.notExercised
 }

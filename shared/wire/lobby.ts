@@ -83,6 +83,8 @@ export const Lobby = schema(
     roundNumber: t.number(),
     /** Whether the running round is practice, or between rounds, whether the next one is. */
     isPractice: t.boolean(),
+    /** Whether an instructor has left the latest round out of the results. */
+    isUncounted: t.boolean(),
     isBetweenLessons: t.boolean(),
     missionId: t.string(),
     /** Empty if the round has no stage. */

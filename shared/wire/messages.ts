@@ -333,6 +333,8 @@ export interface ProjectorView {
   round: number
   /** Present if the running round is practice, or between rounds, if the next one is. */
   isPractice?: true
+  /** Whether an instructor has left the latest round out of the results. */
+  isUncounted?: true
   mission: string
   /** The start position. Absent for the mission's initial state. */
   position?: string

@@ -15,6 +15,8 @@ export interface PlayedRound {
   simVersions?: SimVersions
   /** Set if another version of the mission was played. */
   isOutdated?: true
+  /** Set if an instructor has left the round out of the results. It then has no stars and no summary. */
+  isUncounted?: true
   /** In Unix ms. Absent if an earlier version recorded the round. */
   startedAtMs?: number | undefined
   /** `stars` are known if the round has a `RoundSummary`. */
@@ -44,7 +46,7 @@ export interface SeatedRound extends PlayedRound {
 }
 
 /**
- * The response to `GET /api/classes/CODE/seatings`, which requires an instructor's key: all finished rounds, oldest
+ * The response to `GET /api/classes/CODE/seatings`, which requires an instructor's key: the rounds that count, oldest
  * first. Having a seat does not imply that a student was present; only the metrics show that.
  */
 export interface SeatedRounds {

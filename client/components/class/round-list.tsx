@@ -67,7 +67,7 @@ export function RoundList({ code, secret, beforeRound = Infinity, header, childr
     <>
       {header}
       <ol class="rounds">
-        {visibleRounds.map(({ round, stage, startedAtMs, clusters }) => (
+        {visibleRounds.map(({ round, stage, startedAtMs, clusters, isUncounted }) => (
           <li key={round}>
             <h3>
               {texts.round({ n: round })} <span class="quiet">{stage && stageTexts.names[stage]}</span>
@@ -77,6 +77,7 @@ export function RoundList({ code, secret, beforeRound = Infinity, header, childr
                 {new Date(startedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
               </p>
             )}
+            {isUncounted && <p class="quiet">{texts.uncounted}</p>}
             <ul>
               {clusters.map(({ id, name, stars }) => (
                 <li key={id}>

@@ -22,9 +22,13 @@ export async function fetchHistory(access: ClassAccess): Promise<ApiResult<Class
   return !result.ok && result.isNotFound ? { ...result, reason: texts.rounds.deleted } : result
 }
 
-/** Fetches all finished rounds with their seat assignments and results. Needs an instructor key. */
+/** Fetches the rounds that count, with their seat assignments and results. Needs an instructor key. */
 export const fetchSeatings = (access: ClassAccess): Promise<ApiResult<SeatedRounds>> =>
   fetchClassJson(access, '/seatings')
+
+/** Includes a finished round in the class's results, or leaves it out. Needs an instructor key. */
+export const saveRoundCounted = (access: ClassAccess, round: number, isCounted: boolean): Promise<ApiResult<object>> =>
+  fetchClassJson(access, '/work/rounds', { method: 'PUT', body: { round, isCounted } })
 
 /** Uploads a recording's result. The server stores it only in place of an unscored one. Needs an instructor key. */
 export const uploadResult = (

@@ -35,6 +35,8 @@ export interface LobbyView {
   roundNumber: number
   /** Whether the running round is practice, or between rounds, whether the next one is. */
   isPractice: boolean
+  /** Whether an instructor has left the latest round out of the results. */
+  isUncounted?: boolean
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
   missionId: string
@@ -86,6 +88,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     round: state.round,
     roundNumber: state.roundNumber,
     isPractice: state.isPractice,
+    isUncounted: state.isUncounted,
     isBetweenLessons: state.isBetweenLessons,
     missionId: state.missionId,
     clusterSize: state.clusterSize,

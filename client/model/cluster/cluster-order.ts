@@ -34,7 +34,7 @@ export function sumUpResults(results: readonly Pick<RoundResult, 'safety' | 'ava
     { kind: 'violated', count: count(safety => safety.violations > 0) },
     { kind: 'brokenAssumption', count: count(safety => safety.brokenAssumption !== undefined) },
     { kind: 'lucky', count: count(safety => safety.isLucky === true) },
-    { kind: 'notExercised', count: count(safety => !safety.isExercised) },
+    { kind: 'notExercised', count: count(safety => !safety.isExercised || safety.isTooShort === true) },
   ] as const
   const sum = (field: 'served' | 'ended'): number =>
     results.reduce((total, { availability }) => total + availability[field], 0)

@@ -123,11 +123,12 @@ export function ProjectorDebrief({ view, recordingIds, slide: selected, cause, h
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])
     if (view.stage === 'challenge' && mission !== undefined)
-      return <ChallengeResults mission={mission} clusters={clusters} />
+      return <ChallengeResults mission={mission} clusters={clusters} isUncounted={view.isUncounted} />
     return (
       <ResultChart
         current={{ round: view.round, stage: view.stage, clusters }}
         previous={view.previous}
+        isUncounted={view.isUncounted}
         mission={mission}
       />
     )

@@ -1,4 +1,5 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -30,15 +31,25 @@ function countMetConditions(mission: Mission, clusters: readonly ClusterResult[]
   return listGoalRows(mission).map((_, index) => verdicts.filter(met => met[index] === true).length)
 }
 
+interface ChallengeResultsProps {
+  mission: Mission
+  clusters: readonly ClusterResult[]
+  isUncounted?: boolean | undefined
+}
+
 /** Takes the place of the chart after a challenge: each cluster's outcome, or a large class's counts and examples. */
-export function ChallengeResults({ mission, clusters }: { mission: Mission; clusters: readonly ClusterResult[] }) {
+export function ChallengeResults({ mission, clusters, isUncounted }: ChallengeResultsProps) {
   const metCount = clusters.filter(({ challenge }) => challenge?.isMet === true).length
   const named = isLargeClass(clusters) ? chooseExamples(clusters) : clusters
   return (
     <Screen
       class="projector-challenge"
-      title={texts.clustersMet({ count: metCount, total: clusters.length })}
-      subtitle={mission.stages.challenge.title}
+      title={
+        isRoundTooShort(clusters)
+          ? projectorTexts.challenge.tooShort
+          : texts.clustersMet({ count: metCount, total: clusters.length })
+      }
+      subtitle={isUncounted ? projectorTexts.uncounted : mission.stages.challenge.title}
       footer={<h2>{texts.question}</h2>}
     >
       <table style={{ '--rows': named.length + 2 }}>

@@ -69,7 +69,7 @@ export interface ChartLayout {
 export const percentServed = ({ served, ended }: ClusterResult['availability']): number =>
   Math.round((100 * served) / Math.max(1, ended))
 
-export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 0
+export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 0 && !safety.isTooShort
 
 /** Returns how many added faults every cluster of a round got. */
 export const countSharedFaults = (results: readonly ClusterResult[]): number =>
@@ -84,12 +84,12 @@ export const rowOf = ({ safety }: ClusterResult): number => Math.min(ROW_COUNT -
 function chooseNotable(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ClusterResult[] {
   const ranked = current.toSorted((a, b) => percentServed(b.availability) - percentServed(a.availability))
   const earned = ranked.filter(result => isSafe(result) && !result.safety.isLucky).toSorted((a, b) => b.stars - a.stars)
-  const wasUnsafe = ({ name }: ClusterResult): boolean => previous.some(old => old.name === name && !isSafe(old))
+  const wasUnsafe = ({ name }: ClusterResult): boolean => previous.some(old => old.name === name && rowOf(old) > 0)
   const notable = [
     earned.find(result => result.stars > 0 && wasUnsafe(result)) ?? earned[0],
     ranked.find(({ safety }) => safety.isLucky),
     earned.find(({ stars }) => stars === 0),
-    ranked.find(result => !isSafe(result)),
+    ranked.find(result => rowOf(result) > 0),
   ]
   return current.filter(result => notable.includes(result))
 }

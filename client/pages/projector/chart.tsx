@@ -1,3 +1,4 @@
+import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
@@ -43,6 +44,14 @@ function Arrow({ from, to }: { from: Point; to: Point }) {
   )
 }
 
+/** Returns the heading of a row. The first is called safe only if that is true of all `clusters` in it. */
+function describeRow(row: number, clusters: readonly ClusterResult[]): string | undefined {
+  if (row > 0) return t.rows[row]
+  const inRow = clusters.filter(result => rowOf(result) === 0)
+  if (inRow.some(hasBrokenAssumption)) return t.blamelessRow
+  return inRow.every(isSafe) ? t.rows[0] : t.untestedRow
+}
+
 interface AxesProps extends ChartLayout {
   caption: string
   clusters: readonly ClusterResult[]
@@ -51,7 +60,7 @@ interface AxesProps extends ChartLayout {
 
 /** Draws the grid and its headings. In a large class, a row's heading counts its clusters, now and before. */
 function Axes({ rows, ticks, caption, clusters, previous }: AxesProps) {
-  const isBlameless = clusters.some(result => isSafe(result) && hasBrokenAssumption(result))
+  const firstRowIcon = clusters.some(({ safety }) => safety.isTooShort) ? 'untried' : 'kept'
   const hasCounts = isLargeClass(clusters)
   const [safeRow] = rows
   return (
@@ -73,10 +82,10 @@ function Axes({ rows, ticks, caption, clusters, previous }: AxesProps) {
           <g key={row} class={row === 0 ? 'result-row is-safe' : 'result-row'}>
             <line x2={CHART.width} y1={top + height} y2={top + height} />
             <g transform={`translate(20 ${y - ICON_PX / 2})`}>
-              <InvariantStatusIcon state={row === 0 ? 'kept' : 'broken'} sizePx={ICON_PX} />
+              <InvariantStatusIcon state={row === 0 ? firstRowIcon : 'broken'} sizePx={ICON_PX} />
             </g>
             <text x={72} y={hasCounts ? y - 18 : y}>
-              {row === 0 && isBlameless ? t.blamelessRow : t.rows[row]}
+              {describeRow(row, clusters)}
             </text>
             {hasCounts && (
               <g class="result-count">
@@ -129,7 +138,7 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   const anchor = isLeft ? 'end' : 'start'
   const summary = [
     result.name,
-    row === 0 && hasBrokenAssumption(result) ? t.blamelessRow : t.rows[row],
+    describeRow(row, [result]),
     texts.percent({ percent }),
     ...(note === '' ? [] : [note]),
     resultText.stars(result),
@@ -180,6 +189,7 @@ export function describeBrokenAssumption(
 
 /** Returns the headline. A cluster in which a broken assumption led to a violation is not called safe. */
 export function describeSafety({ clusters, round }: RoundResults): string {
+  if (isRoundTooShort(clusters)) return t.tooShortHeadline({ round })
   const brokenCount = clusters.filter(hasBrokenAssumption).length
   return brokenCount > 0
     ? t.assumptionHeadline({ total: clusters.length, count: brokenCount, round })
@@ -188,7 +198,8 @@ export function describeSafety({ clusters, round }: RoundResults): string {
 
 /** Returns the sentences below the headline. */
 export function describeResults({ stage, clusters }: RoundResults, previous: RoundResults | null): string {
-  const untestedCount = clusters.filter(result => isSafe(result) && !result.safety.isExercised).length
+  if (isRoundTooShort(clusters)) return t.tooShort
+  const untestedCount = clusters.filter(result => rowOf(result) === 0 && !result.safety.isExercised).length
   const faultsDiffer = previous !== null && countSharedFaults(previous.clusters) !== countSharedFaults(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
   const remark = faultsDiffer ? t.faultsDiffer : t.starRules[clusters[0]?.scoredBy ?? 'earlier']
@@ -230,6 +241,7 @@ export function describeSharedFaults(current: RoundResults, previous: RoundResul
 
 /** Returns the question below the chart. */
 export function describeQuestion(clusters: readonly ClusterResult[], isCompared: boolean, hasClients: boolean): string {
+  if (isRoundTooShort(clusters)) return t.questions['too-short']
   const question = chooseChartQuestion(clusters, isCompared)
   if (question === 'lucky') return t.luckyQuestion({ name: clusters.find(({ safety }) => safety.isLucky)?.name ?? '' })
   const isAboutClients = question !== 'broken-assumption' && question !== 'none-safe'
@@ -240,10 +252,11 @@ interface ResultChartProps {
   current: RoundResults
   previous: RoundResults | null
   mission: Mission | undefined
+  isUncounted?: boolean | undefined
 }
 
 /** Shows every cluster's safety against its availability, with an arrow from its result in an earlier round. */
-export function ResultChart({ current, previous, mission }: ResultChartProps) {
+export function ResultChart({ current, previous, mission, isUncounted }: ResultChartProps) {
   const { clusters, round } = current
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { bars, marks, radius, fontSize } = layout
@@ -255,7 +268,9 @@ export function ResultChart({ current, previous, mission }: ResultChartProps) {
       title={describeSafety(current)}
       subtitle={
         <>
-          {describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous)}
+          {isUncounted
+            ? texts.uncounted
+            : (describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous))}
           {isLargeClass(clusters) && <b class="result-summary">{describeLargeClass(clusters)}</b>}
         </>
       }

@@ -1,6 +1,9 @@
 import type { Express } from 'express'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { setListClosed, toRoster } from '#shared/classroom/students.ts'
+import { refreshMistakesSlide } from '#shared/lesson/sessions/transitions.ts'
 import {
   parseEnrolment,
   parseGrade,
@@ -10,6 +13,7 @@ import {
   parsePieceWrite,
   parseClassList,
   parseListState,
+  parseRoundState,
 } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
@@ -53,6 +57,20 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     requireRole('instructor', async ({ context, body }) => {
       const { isClosed } = await body(parseListState)
       await workService.roster.change(context, record => setListClosed(record, isClosed))
+      return {}
+    }),
+  )
+
+  // This is no socket command, because a closed class is still graded.
+  router.put(
+    `${WORK_PATH}/rounds`,
+    requireRole('instructor', async ({ context, body }) => {
+      const { round, isCounted } = await body(parseRoundState)
+      await workService.roster.change(context, record => {
+        const change = setRoundCounted(record, round, isCounted)
+        return change.ok ? acceptChange(refreshMistakesSlide(change.record)) : change
+      })
+      classes.find(context.code)?.changed()
       return {}
     }),
   )

@@ -20,7 +20,7 @@ import type {
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
-import { summariesOf } from '../../classroom/round-results.ts'
+import { countedSummariesOf } from '../../classroom/round-results.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
 import {
   cueAt,
@@ -297,18 +297,26 @@ function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide 
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
       return isShort ? { ...slide, minutes: shortenedCueMinutes(slide) } : slide
-    case 'mistakes': {
-      const earlierRounds = earlierRoundsOf(running, roundNumberOf(record, record.round))
-      return {
-        kind: 'mistakes',
-        trends: lessonTrends(summariesOf(record).filter(({ round }) => round > earlierRounds)),
-      }
-    }
+    case 'mistakes':
+      return mistakesSlideOf(record, running)
     case 'home':
       return { kind: 'home', sheets: [...new Set([...slide.sheets, ...homeworkSheetIds(running)])] }
     default:
       return slide
   }
+}
+
+function mistakesSlideOf(record: ClassRecord, running: RunningSession): Slide {
+  const earlierRounds = earlierRoundsOf(running, roundNumberOf(record, record.round))
+  const summaries = countedSummariesOf(record).filter(({ round }) => round > earlierRounds)
+  return { kind: 'mistakes', trends: lessonTrends(summaries) }
+}
+
+/** Computes the slide of the lesson's mistakes again if it is shown, after a change of the rounds that count. */
+export function refreshMistakesSlide(record: ClassRecord): ClassRecord {
+  const { session, shown } = record
+  if (session === undefined || shown?.slide.kind !== 'mistakes') return record
+  return { ...record, shown: { ...shown, slide: mistakesSlideOf(record, session) } }
 }
 
 /** Sets up a round of the plan and starts its briefing. */

@@ -52,6 +52,7 @@ export function totalResult(reports: readonly Report[]): TotalResult | null {
       causes: sum(({ safety }) => safety.causes),
       violations: sum(({ safety }) => safety.violations),
       isExercised: results.some(({ safety }) => safety.isExercised),
+      ...(results.some(({ safety }) => safety.isTooShort) && { isTooShort: true }),
       ...(results.some(({ safety }) => safety.isLucky) &&
         sum(({ safety }) => safety.violations) === 0 && { isLucky: true }),
     },

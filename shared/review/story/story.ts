@@ -186,7 +186,8 @@ function* safeStory(
   const { mission, trace } = run
   const { quality } = results
   const mistakes = [...quality.decisions(), ...quality.excusedMistakes()].filter(({ mistake }) => mistake !== null)
-  const verdict = results.result().safety.isLucky ? t.lucky : t.safe
+  const { isLucky, isTooShort } = results.result().safety
+  const verdict = isTooShort ? t.tooShort : isLucky ? t.lucky : t.safe
   const found = yield* findSafeguardInSteps(run, new Set(mistakes.map(({ fact }) => fact)), ownNode)
   if (found === null) return yield* uneventfulStory(run, last, verdict)
   const { incident, exposure, safeguard } = found
@@ -203,7 +204,8 @@ function* safeStory(
   ])
   const withoutRule =
     safeguard.misconception === undefined ? [] : [misconceptionQuestion(reality, safeguard.misconception)]
-  return { title: t.titles.safe, cause: null, steps, reality, questions: [...withoutRule, ...questions] }
+  const title = isTooShort ? t.titles.noViolation : t.titles.safe
+  return { title, cause: null, steps, reality, questions: [...withoutRule, ...questions] }
 }
 
 /**

@@ -16,6 +16,7 @@ export interface MoveCounts {
 
 /** The reasons why a round may miss a star. */
 export const SHORTFALLS = [
+  'too-short',
   'away',
   'no-answers',
   'under-half',
@@ -51,9 +52,17 @@ export interface RoundResult {
    * The violations that cost a star, and their number of root causes. `isExercised` is false until something has
    * happened that could have violated a safety invariant. `brokenAssumption` is the code of the first assumption of the
    * algorithm whose failure led to a violation, if any did. Such violations are not counted. `isLucky` is set if there
-   * was no violation although a student made an unsafe move.
+   * was no violation although a student made an unsafe move. `isTooShort` is set if the round was ended before it had
+   * tested the cluster, which is then not called safe.
    */
-  safety: { causes: number; violations: number; isExercised: boolean; brokenAssumption?: string; isLucky?: true }
+  safety: {
+    causes: number
+    violations: number
+    isExercised: boolean
+    brokenAssumption?: string
+    isLucky?: true
+    isTooShort?: true
+  }
   /** The moves of all students. Bots' moves never count. */
   moves: MoveCounts
   /** Only in a challenge. */

@@ -80,7 +80,8 @@ describe("the term table after a mission's version is raised", () => {
 
   test('is whole in a new browser', async () => {
     const { path, fetchSeatings } = await playRound()
-    await update()
+    // The round is too short for a star, which earlier rules gave it.
+    await update(`UPDATE results SET body = json_set(body, '$.result.stars', 1)`)
     expect((await fetchSeatings()).rounds).toMatchObject([{ isOutdated: true }])
     const tab = await site.visit(path)
     await expectRows(tab, SCORED)

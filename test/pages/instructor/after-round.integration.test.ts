@@ -4,6 +4,7 @@ import { cueAt, cuePositionsOf, isChallengeCue } from '#shared/lesson/sessions/c
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as homeText } from '#text/class-home'
+import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
@@ -49,6 +50,24 @@ describe('the instructor view after a round', () => {
     await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
     await view.find('.cluster-summary', VIOLATION)
     await view.find('a[href*="#cause="]', betweenText.openReplay)
+  })
+
+  test('leaves the round out of the results, and counts it again from the class home', async () => {
+    const { view } = await openDebrief()
+    await view.click('button', frameText.doNotCount)
+    await view.find('h2', betweenText.uncounted({ round: 1 }))
+    await view.find('.preview', projectorText.uncounted)
+    await view.click('button', frameText.home)
+    await view.find('.past-round', common.rounds.uncounted)
+    await view.click('button', frameText.countAgain)
+    await view.find('.past-round', homeText.unsafe({ count: 1 }))
+  })
+
+  test('says why a round could not be left out', async () => {
+    const { view } = await openDebrief()
+    view.profile.intercept = ({ method }) => (method === 'PUT' ? Promise.reject(new TypeError('Offline')) : undefined)
+    await view.click('button', frameText.doNotCount)
+    await view.find('.count-round [role="alert"]')
   })
 
   test('links to the moment of a violation in the replay', async () => {

@@ -55,9 +55,9 @@ describe('the projector view', () => {
       await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L2' })
       await endRound()
       const projector = await site.visit(`/projector#${code}.${secret}`)
-      const stars = resultText.stars({ stars: '\\d' })
-      await projector.find('h1', projectorText.chart.headline({ total: 1, safe: 1, round: 1 }))
-      await projector.findByLabelText(new RegExp(`^Heron, .*${stars}$`))
+      const stars = resultText.stars({ stars: 0 })
+      await projector.find('h1', projectorText.chart.tooShortHeadline({ round: 1 }))
+      await projector.findByLabelText(new RegExp(`^Heron, ${projectorText.chart.untestedRow}, .*${stars}$`))
       await student.findByRole('list', { name: new RegExp(stars) })
 
       await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })

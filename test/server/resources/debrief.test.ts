@@ -57,6 +57,8 @@ test('compares a round with the previous one after a restart', async () => {
         factsOf(instructor, 0).some(({ kind }) => kind === 'violated'),
       )
     }
+    // A round that ends in its first minute is not compared.
+    await server.clock.advance(16_000)
     await server.apply(instructor.command({ kind: 'end' }))
     await server.clock.advanceUntil('the recordings', () =>
       instructor.all('recordings').some(message => message.round === round),

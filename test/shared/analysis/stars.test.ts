@@ -61,6 +61,11 @@ describe('the rule for stars', () => {
     ['a missed objective at L3', { hasCards: false, isObjectiveMissed: true }, 2],
     ['a wrong setting at L3', { hasCards: false, ...answers(0, 1) }, 2],
     ['a safe round of bots', { attendance: null, decisions: [] }, 3],
+    ['a whole round that exercised nothing', { isExercised: false }, 3],
+    ['a round ended before it exercised anything', { endedEarlyAtMs: 90_000, isExercised: false }, 0],
+    ['a round ended in its first minute', { endedEarlyAtMs: 59_999 }, 0],
+    ['a challenge ended in its first minute', { ...goal(true), endedEarlyAtMs: 59_999 }, 0],
+    ['a round ended after its first minute', { endedEarlyAtMs: 60_000 }, 3],
     ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 2],
     ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 3],
     ['a violation after a broken assumption', { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }, 3],
@@ -97,6 +102,34 @@ describe('the rule for stars', () => {
   test('counts only the causes and violations that cost a star', () => {
     const causes = [causeOf({}, {}, { severity: 'liveness' }), causeOf({ severity: 'liveness' })]
     expect(resultWith({ causes }).safety).toMatchObject({ causes: 1, violations: 2 })
+  })
+})
+
+describe('a round that was too short', () => {
+  const endedEarlyAtMs = 20_000
+
+  test.each([[RIGHT], [WRONG]])('is called neither safe nor lucky', move => {
+    expect(formatSafety(resultWith({ endedEarlyAtMs, decisions: [move] }).safety)).toBe(texts.safety.tooShort)
+  })
+
+  test('still shows its violations', () => {
+    const { safety } = resultWith({ endedEarlyAtMs, causes: [causeOf({})] })
+    expect(formatSafety(safety)).toBe(texts.safety.violated({ violations: 1 }))
+  })
+
+  test('does not meet the goal of a challenge', () => {
+    expect(resultWith({ endedEarlyAtMs, ...goal(true) }).challenge?.isMet).toBe(false)
+  })
+
+  test('takes the stars of the cluster and of its students, unless it was planned to be so short', () => {
+    const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000, minutes: 0.5 })
+    const starsIfPlannedFor = (durationMs: number) => {
+      const header = { ...recording.header, settings: { ...recording.header.settings, durationMs } }
+      const watcher = runToCompletion(computeResultInSteps({ ...recording, header }, quorumStore))
+      return [watcher.result().stars, watcher.studentScore(0)?.stars]
+    }
+    expect(starsIfPlannedFor(recording.header.settings.durationMs)).toEqual([3, 3])
+    expect(starsIfPlannedFor(300_000)).toEqual([0, 0])
   })
 })
 

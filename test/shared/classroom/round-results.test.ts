@@ -39,6 +39,26 @@ describe('previousResults', () => {
     expect(previousResults(afterRounds({}, {}, { chaos: false }, {}))?.round).toBe(2)
   })
 
+  test('passes over a round that does not count, until it counts again', () => {
+    const second = { ...afterRounds({}, {}), uncountedRounds: [2] }
+    const third = withResults({ ...second, playing: { ...second.playing!, round: 3 } }, second.results![0]!.clusters)
+    expect(previousResults(third)?.round).toBe(1)
+    expect(previousResults({ ...third, uncountedRounds: [] })?.round).toBe(2)
+  })
+
+  test('finds none for a round that does not count', () => {
+    expect(previousResults({ ...afterRounds({}, {}), uncountedRounds: [2] })).toBeNull()
+  })
+
+  test.each([1, 2])('compares nothing if round %i of two was too short', round => {
+    const record = afterRounds({}, {})
+    const safety = { ...INITIAL_RESULT.safety, isTooShort: true } as const
+    const results = record.results!.map(stored =>
+      stored.round === round ? { ...stored, clusters: [{ ...stored.clusters[0]!, safety }] } : stored,
+    )
+    expect(previousResults({ ...record, results })).toBeNull()
+  })
+
   test.each<[string, Partial<RoundRecord>]>([
     ['mission', { setup: { ...setup, missionId: 'cap' } }],
     ['stage', { setup: { ...setup, stage: 'challenge' } }],

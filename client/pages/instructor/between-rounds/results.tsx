@@ -15,6 +15,7 @@ import { texts } from '#text/between-rounds'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
+import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
 import type { NavAction } from '../session/navigation.ts'
@@ -50,7 +51,7 @@ export function ResultList(props: ResultListProps) {
   return (
     <ClusterList
       {...props}
-      title={texts.resultsOf({ round: lobby.roundNumber })}
+      title={texts[lobby.isUncounted ? 'uncounted' : 'resultsOf']({ round: lobby.roundNumber })}
       ranked={[...violatedFirst].map(({ cluster }) => cluster)}
       rowsMax={RESULT_ROWS_MAX}
       renderStatus={({ result: { safety, stars } }, hasDetails) =>
@@ -63,6 +64,11 @@ export function ResultList(props: ResultListProps) {
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}
+      <CountRoundButton
+        access={{ code: session.code, key: session.secret }}
+        round={lobby.roundNumber}
+        isCounted={!lobby.isUncounted}
+      />
     </ClusterList>
   )
 }

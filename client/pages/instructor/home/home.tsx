@@ -91,7 +91,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
           {history.errorText !== null && <Notice kind="error">{history.errorText}</Notice>}
           {lessons !== null && (
             <ErrorBoundary>
-              <PastLessons lessons={lessons} />
+              <PastLessons lessons={lessons} access={access} onChange={() => void history.refresh()} />
             </ErrorBoundary>
           )}
           {history.value !== null && (

@@ -9,10 +9,12 @@ import { texts as stageTexts } from '#text/stages'
 import { ClusterLinks } from '../../../components/class/round-list.tsx'
 import { Button, Icon } from '../../../components/index.ts'
 import { Stars } from '../../../components/stars.tsx'
+import type { ClassAccess } from '../../../link/api/access.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
 import { rankClusters } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
+import { CountRoundButton } from '../class/count-round.tsx'
 import { missionName, planName } from '../session/names.ts'
 
 /** Earlier lessons are listed on request. Each downloads its mission, for the names of its invariants. */
@@ -20,8 +22,14 @@ const RECENT_LESSONS_MAX = 3
 
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'full' })
 
+interface ClassProps {
+  access: ClassAccess
+  /** Called after a round was left out of the results, or counted again. */
+  onChange: () => void
+}
+
 /** Lists lessons with the result and the most instructive replay of each round. */
-export function PastLessons({ lessons }: { lessons: readonly PastLesson[] }) {
+export function PastLessons({ lessons, ...props }: ClassProps & { lessons: readonly PastLesson[] }) {
   const [showsAll, setShowsAll] = useState(false)
   return (
     <section class="past-lessons">
@@ -36,7 +44,7 @@ export function PastLessons({ lessons }: { lessons: readonly PastLesson[] }) {
             {atMs !== undefined && <span class="quiet">{dateFormat.format(atMs)}</span>}
           </h3>
           {rounds.map(played => (
-            <RoundRow key={played.round} played={played} />
+            <RoundRow key={played.round} played={played} {...props} />
           ))}
         </article>
       ))}
@@ -49,24 +57,25 @@ export function PastLessons({ lessons }: { lessons: readonly PastLesson[] }) {
   )
 }
 
-function RoundRow({ played }: { played: PastRound }) {
+function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound }) {
   const [isOpen, setIsOpen] = useState(false)
-  const { round, stage, summary } = played
+  const { round, stage, summary, isUncounted } = played
   const ranked = rankClusters(played).flatMap(index => {
     const cluster = played.clusters[index]
     return cluster === undefined ? [] : [{ ...cluster, isUnsafe: summary?.unsafeClusters.includes(index) }]
   })
   const fragment = summary?.firstViolation === undefined ? '' : `#cause=${summary.firstViolation.fact}`
   return (
-    <div class="past-round">
+    <div class="past-round" role="group" aria-label={common.rounds.round({ n: round })}>
       <p>
         <b>{common.rounds.round({ n: round })}</b> <small>{stage && stageTexts.names[stage]}</small>
       </p>
       {summary === undefined ? (
-        <p class="past-safety quiet">{texts.noSummary}</p>
+        <p class="past-safety quiet">{isUncounted ? common.rounds.uncounted : texts.noSummary}</p>
       ) : (
         <Result played={played} summary={summary} />
       )}
+      <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />
       <a
         class="button"
         href={pathTo(`/replay/${ranked[0]?.id}${fragment}`)}
@@ -100,7 +109,7 @@ function RoundRow({ played }: { played: PastRound }) {
 }
 
 function Result({ played: { mission, clusters }, summary }: { played: PastRound; summary: RoundSummary }) {
-  const { stars, unsafeClusters, firstViolation } = summary
+  const { stars, unsafeClusters, firstViolation, isTooShort } = summary
   const average = stars.reduce((sum, count) => sum + count, 0) / stars.length
   return (
     <>
@@ -109,7 +118,7 @@ function Result({ played: { mission, clusters }, summary }: { played: PastRound;
       </p>
       <p class="past-safety">
         <span class={unsafeClusters.length > 0 ? 'past-violated' : undefined}>
-          {texts.unsafe({ count: unsafeClusters.length })}
+          {isTooShort && unsafeClusters.length === 0 ? texts.tooShort : texts.unsafe({ count: unsafeClusters.length })}
         </span>{' '}
         {firstViolation !== undefined && !isMissionLoading(mission) && (
           <small>

@@ -94,9 +94,15 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
 }
 
 /** Returns the icon that goes with `formatSafety`. */
-export function safetyIconOf({ violations, isExercised, brokenAssumption, isLucky }: RoundResult['safety']) {
+export function safetyIconOf({
+  violations,
+  isExercised,
+  brokenAssumption,
+  isLucky,
+  isTooShort,
+}: RoundResult['safety']) {
   if (violations > 0 || brokenAssumption !== undefined) return 'broken'
-  return isExercised && !isLucky ? 'kept' : 'untried'
+  return isExercised && !isLucky && !isTooShort ? 'kept' : 'untried'
 }
 
 function Verdict({ safety }: Pick<RoundResult, 'safety'>) {

@@ -1,0 +1,30 @@
+import { useState } from 'preact/hooks'
+import { texts } from '#text/instructor-frame'
+import { Notice } from '../../../components/index.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { saveRoundCounted } from '../../../link/api/rounds.ts'
+
+interface CountRoundButtonProps {
+  access: ClassAccess
+  round: number
+  isCounted: boolean
+  onSaved?: () => void
+}
+
+/** Leaves a finished round out of the class's results, or counts it again. */
+export function CountRoundButton({ access, round, isCounted, onSaved }: CountRoundButtonProps) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  async function toggle(): Promise<void> {
+    const result = await saveRoundCounted(access, round, !isCounted)
+    setErrorText(result.ok ? null : result.reason)
+    if (result.ok) onSaved?.()
+  }
+  return (
+    <div class="count-round">
+      <button type="button" class="link" onClick={() => void toggle()}>
+        {isCounted ? texts.doNotCount : texts.countAgain}
+      </button>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+    </div>
+  )
+}

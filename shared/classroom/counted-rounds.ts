@@ -1,0 +1,18 @@
+// An instructor can leave a finished round out of the class's results. Nothing is deleted, so that this can be undone:
+// the round keeps its number, its recordings and its worksheets. Rounds are numbered as by `roundNumberOf` here.
+
+import { acceptChange, rejectChange } from './class-record.ts'
+import type { ClassChange, ClassRecord } from './class-record.ts'
+import { roundNumberOf } from './practice.ts'
+
+/** Returns whether a round is part of the class's results. Whatever adds up or compares rounds must ask this. */
+export const isCounted = ({ uncountedRounds = [] }: ClassRecord, round: number): boolean =>
+  !uncountedRounds.includes(round)
+
+/** Includes a round in the results, or leaves it out. Rejects a round that has not finished. */
+export function setRoundCounted(record: ClassRecord, round: number, counts: boolean): ClassChange {
+  const finishedCount = roundNumberOf(record, record.phase === 'round' ? record.round - 1 : record.round)
+  if (round > finishedCount) return rejectChange({ code: 'round-not-finished', round })
+  const others = record.uncountedRounds?.filter(other => other !== round) ?? []
+  return acceptChange({ ...record, uncountedRounds: counts ? others : [...others, round] })
+}
