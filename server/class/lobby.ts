@@ -171,8 +171,7 @@ function toLobbySlide({ slide, sinceMs, isBlanked }: ActiveSlide): LobbySlide {
       assignList(trend.rounds, rounds, () => new LobbyTrendRound())
       result.trends.push(trend)
     }
-  } else if (slide.kind === 'home') result.sheets.push(...slide.sheets)
-  else if (slide.kind === 'result') {
+  } else if (slide.kind === 'result') {
     const { subject, ...others } = slide
     assign<LobbySlide>(result, {
       ...others,

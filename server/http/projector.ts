@@ -4,6 +4,7 @@ import { publicFaults } from '#shared/seat/visibility.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
 import { countWinners } from '#shared/lesson/sessions/puzzle-step.ts'
@@ -88,6 +89,9 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(phase === 'debrief' && record.playing?.shortlist && { shortlist: record.playing.shortlist }),
     previous: phase === 'debrief' ? previousResults(record) : null,
     question: session.questions.viewFor({ role: 'projector' }),
+    ...(record.shown?.slide.kind === 'home' && {
+      homework: exercisesDue(record.exercises ?? [], session.recordStore.wallMs()),
+    }),
     activeSlide:
       record.shown === undefined
         ? null

@@ -1,5 +1,5 @@
 import type { FaultPlan } from '../chaos/plan.ts'
-import type { Exercise } from './exercises.ts'
+import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
@@ -10,7 +10,6 @@ import type { StoredResults } from './stored-results.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './questions/question.ts'
 import type { ServerError } from './errors.ts'
-import type { TakeHomeSheet } from './take-home.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
@@ -53,7 +52,9 @@ export interface ClassRecord {
   earlierSeatings?: PackedSeatings
   /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
-  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  /** That of the latest lesson that has ended. Read it with `suggestedHomeworkOf`. */
+  suggestedHomework?: HomeworkSuggestion
+  /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */
   takeHome?: readonly TakeHomeSheet[]
   /** Absent until an instructor changes the default. */
   scale?: GradingScale

@@ -33,3 +33,17 @@ export interface ExerciseSpec {
 export interface Exercise extends ExerciseSpec {
   id: string
 }
+
+/** What a lesson prefills in the form that sets homework. Its worksheets may be too many, or not fit the mission. */
+export type HomeworkSuggestion = Pick<ExerciseSpec, 'mission' | 'sheets'>
+
+/** Returns the exercises whose due date has not passed at `nowMs` (Unix ms). */
+export const exercisesDue = (exercises: readonly Exercise[], nowMs: number): Exercise[] =>
+  exercises.filter(({ dueAtMs }) => dueAtMs >= nowMs)
+
+/** Homework that a lesson of version 1.1 assigned: one worksheet, without a round or a due date. */
+export interface TakeHomeSheet {
+  sheet: string
+  /** The number of rounds that the class had played. The worksheet is handed in for that occasion. */
+  round: number
+}

@@ -53,7 +53,6 @@ export const LobbySlide = schema(
     question: t.number().optional(),
     count: t.number().optional(),
     trends: t.array(LobbyTrend),
-    sheets: t.array('string'),
     missionId: t.string().optional(),
     puzzle: t.string().optional(),
     part: t.string().optional(),

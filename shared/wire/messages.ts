@@ -12,6 +12,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { PublicFault } from '../seat/visibility.ts'
+import type { Exercise } from '../classroom/exercises.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -356,6 +357,8 @@ export interface ProjectorView {
   /** In the debrief, the clusters that it analyses. Absent means all. */
   shortlist?: readonly number[]
   question: QuestionView | null
+  /** While the homework slide is shown, the homework that is due. */
+  homework?: readonly Exercise[]
   /** The current slide, how long it has been shown and how many submitted its worksheet or broke its puzzle. */
   activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
 }

@@ -2,10 +2,9 @@
 // a worksheet or a homework round. Only `shared/lesson` interprets its content; here it is JSON of bounded size.
 
 import type { RosterEntry } from '../classroom/class-record.ts'
-import type { Exercise } from '../classroom/exercises.ts'
+import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from '../classroom/exercises.ts'
 import type { GradingScale } from '../classroom/grading-scale.ts'
 import type { Json } from '../sim/model/types.ts'
-import type { TakeHomeSheet } from '../classroom/take-home.ts'
 
 export type { RosterEntry }
 
@@ -144,8 +143,10 @@ export interface ClassWork {
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
-  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */
   takeHome?: readonly TakeHomeSheet[] | undefined
+  /** That of the running or latest lesson. Absent if there is none. */
+  suggestedHomework?: HomeworkSuggestion | undefined
   /** Absent until an instructor changes the default. */
   scale?: GradingScale | undefined
 }
@@ -185,7 +186,7 @@ export interface OwnWork {
   /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]
-  /** The worksheets that lessons have assigned, oldest first. Absent if there are none. */
+  /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */
   takeHome?: readonly TakeHomeSheet[] | undefined
   pieces: readonly OwnPieceSummary[]
 }

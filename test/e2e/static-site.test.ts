@@ -16,7 +16,14 @@ import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
 import { answerClient, viewOf } from './demo/steps.ts'
-import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
+import {
+  beginAndSuspect,
+  createClassWithHomework,
+  endAndWrite,
+  overrideNextHomework,
+  pasteCodes,
+  press,
+} from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
 import { chooseMenuItem, openDetails, openReplay, startSoloRound, waitForDebrief } from './student/steps.ts'
@@ -321,8 +328,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const instructor = await app.visit((await createClassWithHomework(app.served.url)).tab)
       await press(instructor, 'Set homework')
       await instructor.getByLabel('Mission').selectOption('heartbeat')
-      await instructor.getByRole('radio', { name: 'L1' }).click()
-      await instructor.getByLabel('Seed').fill('4711')
+      await overrideNextHomework(instructor, { level: 'L1', seed: 4711 })
       await instructor.getByRole('checkbox', { checked: true }).uncheck()
       await instructor.getByLabel('One question to take home').check()
       await instructor.getByLabel('Static site').fill('example.org')

@@ -7,6 +7,7 @@ import { walkHall } from '../e2e/instructor/scripted-hall.ts'
 import { debriefView, openProjector, playRound, showing } from '../e2e/instructor/scripted-projector.ts'
 import { unscrolled } from './layout-problems.ts'
 import type { TourContext } from './tour-context.ts'
+import { taskOf } from '../shared/lesson/homework/solved.ts'
 
 const SIZES = [
   { width: 1920, height: 1080 },
@@ -81,7 +82,7 @@ export async function tourProjector(tour: TourContext): Promise<void> {
   ]
   await show(showing({ kind: 'mistakes', trends }), '.slide-mistakes')
   await capture('mistakes')
-  await show(showing({ kind: 'home', sheets: ['partition-table'] }), '.address-notice')
+  await show({ ...showing({ kind: 'home' }), homework: [taskOf('heartbeat').exercise] }, '.address-notice')
   await capture('home')
 }
 

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { Slide } from '#shared/classroom/session/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -8,6 +9,7 @@ import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
 import { QrCode } from '../class/qr-code.tsx'
+import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
@@ -49,10 +51,16 @@ export interface SlideViewProps {
   elapsedMs(): number
   /** Null if the slide is not a worksheet or the count is unknown. */
   submissionCount: number | null
+  /** What the homework slide lists. */
+  homework: readonly Exercise[]
 }
 
 /** Returns a worksheet's title in the page's language, or its id if this version does not know it. */
 export const titleOfSheet = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
+
+/** Names a homework and its due date. */
+export const describeHomework = (exercise: Exercise): string =>
+  texts.home.due({ title: exerciseTitle(exercise), when: formatDateTime(exercise.dueAtMs) })
 
 /** The largest 16:9 box that fits its container. Always uses the light theme. */
 export function SlideBox({ children }: { children: ComponentChildren }) {
@@ -66,7 +74,7 @@ export function SlideBox({ children }: { children: ComponentChildren }) {
 }
 
 /** Renders a slide between rounds, in both the projector view and the instructor view. Fills a `SlideBox`. */
-export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideViewProps) {
+export function SlideView({ slide, code, elapsedMs, submissionCount, homework }: SlideViewProps) {
   switch (slide.kind) {
     case 'card':
       return isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
@@ -101,14 +109,13 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
         <div class="slide">
           <h2>{texts.home.title}</h2>
           <ul class="slide-list">
-            {slide.sheets.map(id => (
-              <li key={id}>{titleOfSheet(id)}</li>
+            {homework.length === 0 && <li>{texts.home.nothing}</li>}
+            {homework.map(exercise => (
+              <li key={exercise.id}>{describeHomework(exercise)}</li>
             ))}
           </ul>
           <p class="slide-foot">
-            {slide.sheets.length === 0
-              ? texts.home.nothing
-              : texts.home.where({ address: `${stripProtocol(getPublicUrl())}/sheet?class=${code}` })}
+            {texts.home.where({ address: `${stripProtocol(getPublicUrl())}/sheet?class=${code}` })}
           </p>
         </div>
       )

@@ -6,8 +6,8 @@
 export interface ClassStatus {
   /** What needs the student's attention now, if anything. */
   attention: 'question' | 'round' | null
-  /** The worksheets that the class is being shown. */
-  sheets: readonly string[]
+  /** The worksheet that the class is being shown, if any. */
+  sheet: string | null
   /** Their deadline, as Unix time on the server's clock. Null if they have none. */
   deadlineMs: number | null
 }

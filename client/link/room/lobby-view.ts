@@ -147,7 +147,6 @@ function toActiveSlide(state: LobbySlide): ActiveSlide {
     title: state.title,
     markdown: state.markdown,
     subject: state.subjectCluster ?? state.subject,
-    sheets: kind === 'home' ? [...state.sheets] : undefined,
     trends:
       kind === 'mistakes'
         ? [...state.trends].map(trend => ({

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
 import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
+import { sheetsDoneInClass } from '../../components/homework/homework-list.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { ProgressNotice } from '../../components/notice.tsx'
@@ -13,7 +15,7 @@ import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass, findUrlKey } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/grades'
-import { clearPieceFromUrl } from './piece-url.ts'
+import { clearPieceFromUrl, findPieceInUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
 import { useRecountedWork } from './use-recounted-work.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -57,13 +59,19 @@ export function App() {
   )
 }
 
+/** Returns the tab that lists the piece of work in the URL, or else the tab that the URL names. */
+function tabIdInUrl(work: ClassWork | null): string {
+  const piece = work && findPieceInUrl(work.pieces)
+  if (piece) return sheetsDoneInClass(work).includes(piece) ? 'sheets' : 'homework'
+  const requested = new URLSearchParams(location.search).get('tab')
+  return tabIds.find(id => id === requested) ?? 'sheets'
+}
+
 function ClassGrades({ access }: { access: ClassAccess }) {
   const { value: storedWork, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   const { work, pendingCount, failedNames } = useRecountedWork(access, storedWork)
-  const [tabId, setTabId] = useState(() => {
-    const requested = new URLSearchParams(location.search).get('tab')
-    return tabIds.find(id => id === requested) ?? tabIds[0] ?? ''
-  })
+  const [chosenTabId, setTabId] = useState<string | null>(null)
+  const tabId = chosenTabId ?? tabIdInUrl(work)
   useEffect(() => {
     const url = new URL(location.href)
     url.searchParams.set('tab', tabId)

@@ -12,7 +12,7 @@ type PieceRef = Pick<SubmittedPiece, 'student' | 'item'>
 
 export function pieceUrl({ student, item }: PieceRef): string {
   const url = new URL(location.href)
-  url.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
+  url.searchParams.delete('tab')
   url.searchParams.set('item', itemKey(item))
   url.searchParams.set('student', student)
   url.hash = takeUrlCredential()

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { exercisesDue } from '#shared/classroom/exercises.ts'
 import type { OwnWork } from '#shared/wire/work.ts'
 import type * as Work from '../../components/homework/open-homework.tsx'
 import { usePolled } from '../../components/hooks/use-polled.ts'
@@ -49,10 +50,10 @@ export function OwnHomework({ work }: { work: SeatWork | null }) {
   return module === null || work === null ? null : <module.OpenHomeworkList {...work} />
 }
 
-/** Links to the worksheets. It suggests that of the latest round, unless the lesson has assigned its own. */
+/** Links to the worksheets. It suggests that of the latest round, unless the student has homework to do instead. */
 export function OwnSheetLinks({ code, work }: { code: string; work: SeatWork | null }) {
-  const isAssigned = work?.ownWork.takeHome?.some(({ round }) => round === work.ownWork.round) === true
-  return <ClassSheetLinks code={code} mission={isAssigned ? null : undefined} />
+  const hasHomework = exercisesDue(work?.ownWork.exercises ?? [], Date.now()).length > 0
+  return <ClassSheetLinks code={code} mission={hasHomework ? null : undefined} />
 }
 
 /** Shortcuts to the student's work after a round of `mission`. */

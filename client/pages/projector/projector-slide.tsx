@@ -14,7 +14,11 @@ interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
 }
 
 /** Shows a slide at full size, with the class code below it for latecomers. */
-export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link }: ProjectorSlideProps) {
+export function ProjectorSlide({
+  slide,
+  view: { title, code, activeSlide, homework = [] },
+  link,
+}: ProjectorSlideProps) {
   useTick(250)
   const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
   return (
@@ -24,6 +28,7 @@ export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link
         <SlideView
           slide={slide}
           code={code}
+          homework={homework}
           elapsedMs={elapsedMs}
           submissionCount={activeSlide?.submissionCount ?? null}
         />

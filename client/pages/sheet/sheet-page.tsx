@@ -35,7 +35,7 @@ export interface ClassState {
 function useClassState({ code, sheet, untilMs }: SheetAddress): ClassState {
   const [status, setStatus] = useState<ClassStatus | null>(null)
   const [wasPresented, setWasPresented] = useState(untilMs !== undefined)
-  const isPresented = status?.sheets.some(sheetId => sheetId === sheet) === true
+  const isPresented = status !== null && status.sheet === sheet
   useEffect(() => (code === undefined ? undefined : subscribeToClass(code, setStatus)), [code])
   useEffect(() => {
     if (isPresented) setWasPresented(true)

@@ -1,6 +1,7 @@
 import type { Express } from 'express'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
+import { suggestedHomeworkOf } from '#shared/lesson/sessions/ending.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { setListClosed, toRoster } from '#shared/classroom/students.ts'
 import { refreshMistakesSlide } from '#shared/lesson/sessions/transitions.ts'
@@ -155,7 +156,17 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       const students = toRoster(record, new Set(rows.map(({ student }) => student)))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       const { title, exercises = [], isListClosed = false } = record
-      return { title, open, students, isListClosed, pieces, exercises, takeHome: record.takeHome, scale: record.scale }
+      return {
+        title,
+        open,
+        students,
+        isListClosed,
+        pieces,
+        exercises,
+        takeHome: record.takeHome,
+        suggestedHomework: suggestedHomeworkOf(record),
+        scale: record.scale,
+      }
     }),
   )
 

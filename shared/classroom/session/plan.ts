@@ -68,7 +68,9 @@ export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
  * that is not a slide, the projector view shows the usual screen for the class's phase.
  */
 export type Cue = { late?: LateCuePolicy } & (
-  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' }>
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' | 'home' }>
+  /** `sheets` prefill the form that sets homework. */
+  | { kind: 'home'; sheets: readonly string[] }
   | { kind: 'result'; part: ResultPart }
   /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }

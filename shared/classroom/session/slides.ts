@@ -53,8 +53,8 @@ export type Slide =
   /** What the class learnt in the lesson's rounds. The server computes it, so a `show` command cannot hold it. */
   | { kind: 'mistakes'; trends: readonly MistakeTrend[] }
   | { kind: 'terms' }
-  /** The worksheets assigned as homework. */
-  | { kind: 'home'; sheets: readonly string[] }
+  /** The homework that is due. It follows the class's list while it is shown. */
+  | { kind: 'home' }
   /** A demonstration of the mission by a cluster of bots. */
   | { kind: 'demo'; missionId: string }
   /** A puzzle that every student attacks. */

@@ -73,11 +73,14 @@ export const hasShortForm = (cue: Cue): boolean =>
 export const canShorten = ({ cues }: SessionStep): boolean =>
   cues.some(cue => cue.late === 'skip' || (cue.late === 'short' && hasShortForm(cue)))
 
-/** Returns the worksheets that were skipped or shortened, which become homework. */
-export const homeworkSheetIds = ({ plan, shortened }: PlanWithShortenedSteps): string[] =>
-  plan.steps
+/** Returns the worksheets that a lesson suggests as homework: those that were skipped or shortened, and its own. */
+export function homeworkSheetIds({ plan, shortened }: PlanWithShortenedSteps): string[] {
+  const unfinished = plan.steps
     .filter((_, step) => shortened.includes(step))
     .flatMap(({ cues }) => cues.flatMap(cue => (cue.kind === 'sheet' && cue.late !== undefined ? [cue.sheet] : [])))
+  const planned = plan.steps.flatMap(({ cues }) => cues.flatMap(cue => (cue.kind === 'home' ? cue.sheets : [])))
+  return [...new Set([...unfinished, ...planned])]
+}
 
 export const wasPlayed = ({ played }: Pick<RunningSession, 'played'>, position: CuePosition): boolean =>
   played.some(playedCue => isSameCue(playedCue, position))

@@ -2,13 +2,14 @@
 // history remains. Single rounds end in the same way. See docs/decisions/34-a-lesson-ends.md.
 
 import type { ClassRecord } from '../../classroom/class-record.ts'
+import type { HomeworkSuggestion } from '../../classroom/exercises.ts'
 import { HISTORY_LENGTH_MAX } from '../../classroom/history.ts'
 import type { LessonSummary } from '../../classroom/history.ts'
 import { roundNumberOf } from '../../classroom/practice.ts'
 import { summariesOf } from '../../classroom/round-results.ts'
 import { setupOfStage } from '../../classroom/stage-setup.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
-import { cuePositionsFrom, earlierRoundsOf } from './cues.ts'
+import { cuePositionsFrom, earlierRoundsOf, homeworkSheetIds } from './cues.ts'
 
 /** Returns whether an open class has anything that `endLesson` would end. */
 export const isInProgress = ({ phase, session, clusters, shown, question }: ClassRecord): boolean =>
@@ -34,10 +35,24 @@ export function lessonsOf(record: ClassRecord, lastRound?: number): readonly Les
   return [...lessons, title === undefined ? current : { ...current, title }].slice(-HISTORY_LENGTH_MAX)
 }
 
+/** Returns the homework that the running lesson suggests, or else the latest one. */
+export const suggestedHomeworkOf = ({ session, suggestedHomework }: ClassRecord): HomeworkSuggestion | undefined =>
+  session === undefined
+    ? suggestedHomework
+    : { mission: session.plan.mission.missionId, sheets: homeworkSheetIds(session) }
+
 /** Ends the lesson, and discards the settings that it made. A round in progress continues as a single round. */
 export function endLesson(missions: MissionsById, record: ClassRecord): ClassRecord {
   const { session, plan, shown: _slide, puzzleWins: _wins, ...rest } = record
-  const ended = { ...rest, lessons: lessonsOf(record), ...(session === undefined && plan && { plan }) }
+  const lessons = lessonsOf(record)
+  const isFalseStart = lessons.at(-1) === record.lessons?.at(-1)
+  const suggestedHomework = isFalseStart ? undefined : suggestedHomeworkOf(record)
+  const ended = {
+    ...rest,
+    lessons,
+    ...(suggestedHomework && { suggestedHomework }),
+    ...(session === undefined && plan && { plan }),
+  }
   if (record.phase === 'round' || record.phase === 'closed') return ended
   // The next lesson has other clusters, so its chart must not be compared with these results.
   const { question: _question, results: _results, setup, ...idle } = ended

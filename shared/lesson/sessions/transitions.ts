@@ -35,7 +35,6 @@ import {
   roundsBefore,
   nextUnplayedRound,
   shortenedCueMinutes,
-  homeworkSheetIds,
   stageOfCue,
   storySlideAt,
   wasPlayed,
@@ -49,7 +48,6 @@ import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { setupOfStage } from '../../classroom/stage-setup.ts'
-import { assignSheets } from '../../classroom/take-home.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface SessionContext {
@@ -66,16 +64,13 @@ const UNKNOWN_ID: ServerError = { code: 'content-not-found' }
 /** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
 
-/** Shows a slide between rounds. Null clears it. The homework slide also assigns its worksheets. */
+/** Shows a slide between rounds. Null clears it. */
 export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
   const { shown: _before, ...rest } = record
   if (slide === null) return acceptChange(rest)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   if (findUnknownId(slide) !== null) return rejectChange(UNKNOWN_ID)
-  const changed = { ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } }
-  if (slide.kind !== 'home') return acceptChange(changed)
-  const takeHome = assignSheets(record.takeHome ?? [], slide.sheets, roundNumberOf(record, record.round))
-  return acceptChange({ ...changed, takeHome })
+  return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } })
 }
 
 /** Blanks or restores the projector view. */
@@ -300,7 +295,7 @@ function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide 
     case 'mistakes':
       return mistakesSlideOf(record, running)
     case 'home':
-      return { kind: 'home', sheets: [...new Set([...slide.sheets, ...homeworkSheetIds(running)])] }
+      return { kind: 'home' }
     default:
       return slide
   }

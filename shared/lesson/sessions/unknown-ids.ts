@@ -26,7 +26,7 @@ function firstUnknown(what: UnknownId['what'], names: readonly string[]): Unknow
 export function findUnknownId(item: Slide | Cue): UnknownId | null {
   if (item.kind === 'card') return firstUnknown('card', [item.card])
   if (item.kind === 'sheet') return firstUnknown('sheet', [item.sheet])
-  if (item.kind === 'home') return firstUnknown('sheet', item.sheets)
+  if ('sheets' in item) return firstUnknown('sheet', item.sheets)
   return 'missionId' in item ? firstUnknown('mission', [item.missionId]) : null
 }
 

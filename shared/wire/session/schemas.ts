@@ -47,10 +47,9 @@ const home = variant('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) }
 const result = variant('result').extend({ part: z.enum(RESULT_PARTS) })
 
 const slide = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.enum(['code', 'blank', 'terms']) }),
+  z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'home']) }),
   card,
   sheet,
-  home,
   result.extend({
     subject: z.union([z.enum(['cause', 'class']), indexBelow(CLUSTERS_MAX)]).exactOptional(),
     frame: z.int().min(0).max(STORY_FRAME_MAX).exactOptional(),

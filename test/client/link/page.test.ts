@@ -163,7 +163,7 @@ test.each([
 })
 
 test("a worksheet's tab gets the current status of its own class, and then each change", () => {
-  const status = { attention: 'round', sheets: [], deadlineMs: null } as const
+  const status = { attention: 'round', sheet: null, deadlineMs: null } as const
   const publisher = createClassPublisher('ABC234')
   publisher.publish(status)
   const received: unknown[] = []

@@ -27,6 +27,15 @@ export async function createClassWithHomework(url: string, overrides: Partial<Ex
   return { code, exercise, path: exercisePath(code, exercise), tab: `/grades?class=${code}&tab=homework#${secret}` }
 }
 
+/** Gives the homework that a page sets next the settings that its form does not offer, such as a fixed seed. */
+export async function overrideNextHomework(page: Page, overrides: Partial<ExerciseSpec>): Promise<void> {
+  await page.route(
+    '**/work/homework',
+    route => route.continue({ postData: { ...route.request().postDataJSON(), ...overrides } }),
+    { times: 1 },
+  )
+}
+
 /** Enters a name, starts a `heartbeat` round and suspects a peer. */
 export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await page.getByLabel(texts.name).fill(name)

@@ -20,7 +20,7 @@ import { skipCoach } from '../student/steps.ts'
  */
 const SCREENSHOT_DIR = process.env['LESSON_SHOTS']
 
-const DELIVERABLES = ['partition-table', 'reflection', 'time-budget', 'explain'] as const satisfies SheetId[]
+const DELIVERABLES = ['partition-table', 'reflection'] as const satisfies SheetId[]
 const LEVELS = ['target', 'excellent'] as const
 
 /** Fills a sheet's fields in tab order. */
@@ -44,9 +44,6 @@ const WRITE: { readonly [Id in (typeof DELIVERABLES)[number]]: (page: Page) => P
     await page.getByRole('radio').nth(2).check()
     await typeInto(page, 'An old count of likes does no harm, but an old balance lets me pay twice. '.repeat(4))
   },
-  'time-budget': page => typeInto(page, '250', 'Network', '80', '1000', '', '', 'Database', '100', '500'),
-  explain: page =>
-    typeInto(page, 'A photo service', 'Replication keeps each photo three times. Sharding splits the photos by user.'),
 }
 
 describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
@@ -209,9 +206,8 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await shoot('terms')
     await next('What the class learnt')
     await next('Homework')
-    await projector.getByText(sheetTitle('time-budget')).waitFor()
+    await projector.getByText('Nothing is due so far').waitFor()
     await shoot('home')
-    for (const sheet of ['time-budget', 'explain'] as const) await submit(sheet, sheetTitle(sheet))
 
     await next('End the lesson')
     const [gradingPage] = await Promise.all([

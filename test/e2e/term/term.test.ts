@@ -14,7 +14,6 @@ import { texts as homeTexts } from '#text/class-home'
 import { texts as homeworkTabTexts } from '#text/homework-tab'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as sessionTexts } from '#text/session'
-import { texts as soloTexts } from '#text/solo'
 import { closeLater, temporaryFolder } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { reportedProblems } from '../../screen-problems.ts'
@@ -24,6 +23,7 @@ import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.t
 import type { MessyClass } from '../../server/harness/messy-class.ts'
 import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { launchForSimulation, visit } from '../browser.ts'
+import { overrideNextHomework } from '../homework/steps.ts'
 import { nextButton, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
 
@@ -138,7 +138,12 @@ async function endLesson({ instructor }: Term): Promise<void> {
 /** The instructor sets homework, and Ana hands it in. Both do so in a second tab. */
 async function doHomework({ instructor, ana }: Term): Promise<void> {
   const grading = await openInNewTab(instructor, homeTexts.setHomework)
-  await grading.getByRole('textbox', { name: soloTexts.seed }).fill('4711')
+  await overrideNextHomework(grading, {
+    mission: 'quorum-store',
+    sheets: ['partition-table'],
+    role: undefined,
+    seed: 4711,
+  })
   await press(grading, homeworkTabTexts.form.set)
   const homework = await openInNewTab(ana, /^Homework/)
   await press(homework, 'Start the round')

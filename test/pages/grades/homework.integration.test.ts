@@ -1,16 +1,30 @@
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { roundItemOf } from '#shared/wire/homework.ts'
+import { withDatabase } from '#server/store/sqlite-connection.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
+import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { texts as addressText } from '#text/address'
+import { texts as homeText } from '#text/class-home'
+import { texts as gradeText } from '#text/grades'
+import { texts } from '#text/homework-tab'
+import { texts as slideText } from '#text/slides'
+import { temporaryFolder } from '../../cleanup.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { setUpSite } from '../harness/site.ts'
+import { openClass } from '../instructor/steps.ts'
+
+let folder = ''
+const site = setUpSite(() => ({ folder: (folder = temporaryFolder()) }))
 
 describe('the homework tab', () => {
-  const site = setUpSite()
-
   test('says when its link will not work for students', async () => {
     const profile = site.newProfile()
     const json = { addresses: ['172.17.0.2'], isContainer: true }
@@ -33,6 +47,70 @@ describe('the homework tab', () => {
     expect(earlier).not.toBe(text)
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith(work) ? Response.json(JSON.parse(earlier)) : undefined)
-    await (await profile.visit(path)).find('.homework-table td', /^0\s%/)
+    await (await profile.visit(path)).find('.homework-table td', /quality 0\s%/)
+  })
+})
+
+describe("a lesson's homework slide", () => {
+  async function openForm(sheets: string[]) {
+    const opened = await openClass(site)
+    const student = await opened.join()
+    const steps = [{ kind: 'close', minutes: 1, cues: [{ kind: 'home', sheets }] }] as const
+    await opened.command({ kind: 'session', plan: { ...missionLesson('election'), steps } })
+    const view = await opened.openView()
+    await view.click('link', homeText.setHomework)
+    const form = view.profile.tabs[1]!
+    await form.waitForText(texts.form.lead)
+    return { ...opened, student, form }
+  }
+
+  test('prefills the form, and names a worksheet that does not fit', async () => {
+    const { form } = await openForm(['stamps', 'time-budget'])
+    await form.findByRole('checkbox', { name: sheetTitle('time-budget'), checked: true })
+    await form.waitForText(texts.form.leftOut({ sheets: [sheetTitle('stamps')] }))
+  })
+
+  test('lists the homework for the class once it is set', async () => {
+    const { form, student, openProjector } = await openForm(['reflection'])
+    await student.waitForText(slideText.home.nothing)
+    await form.click('button', texts.form.set)
+    await form.waitForText(texts.results.nobody)
+    const { name } = missionHeading('election')
+    await (await openProjector()).find('.slide-list', name)
+    await student.advance(5_000)
+    await student.find('dialog a[href^="/homework?"]', name)
+  })
+})
+
+describe.each(['an exercise', 'a lesson of version 1.1'])('a worksheet that was set by %s', origin => {
+  async function handIn() {
+    const { code, exercise, tab: path } = await createClassWithHomework(site.url)
+    const item = origin === 'an exercise' ? itemKey(sheetItemOf(exercise, 'reflection')) : 'sheet.reflection.r0'
+    const [work, keys] = [`/api/classes/${code}/work`, path.split('#').slice(1)]
+    const body = { who: { name: 'Ana' }, content: createSheetWork('reflection', null) }
+    await httpRequest(site.url, `${work}/handed/${item}`, { keys, method: 'POST', body })
+    const sql = `UPDATE classes SET body = json_set(body, '$.takeHome', json('[{"sheet":"reflection","round":0}]'))`
+    if (origin !== 'an exercise')
+      await site.restart(async () => withDatabase(join(folder, 'netsplit.sqlite'), {}, db => db.exec(sql)))
+    const fetchPiece = async () => (await httpRequest<ClassWork>(site.url, work, { keys })).body.pieces[0]!
+    return { path, item, fetchPiece }
+  }
+
+  test('is graded under Homework, and not under Worksheets', async () => {
+    const { path, fetchPiece } = await handIn()
+    const tab = await site.visit(path)
+    await tab.user.click(await tab.find('.homework-entry', texts.toGrade({ count: 1 })))
+    await tab.click('button', texts.grade)
+    await tab.user.click(await tab.find('.marking-keys .key:not(.key-refused)', gradeText.sheets.levels.target))
+    await expect.poll(fetchPiece).toMatchObject({ grade: { level: 'target' } })
+    await tab.click('radio', gradeText.tabs.sheets)
+    await tab.waitForText(gradeText.sheets.none.title)
+  })
+
+  test('opens from its old link to the Worksheets tab', async () => {
+    const { path, item, fetchPiece } = await handIn()
+    const { student } = await fetchPiece()
+    const tab = await site.visit(path.replace('tab=homework', `tab=sheets&item=${item}&student=${student}`))
+    await tab.find('#marking-name', 'Ana')
   })
 })

@@ -64,7 +64,7 @@ describe('the child schemas', () => {
       trends: [{ code: 'double-vote', missionId: 'election', rounds: [{ round: 1, met: 4, made: 0 }] }],
     },
     terms: { kind: 'terms' },
-    home: { kind: 'home', sheets: ['one', 'two'] },
+    home: { kind: 'home' },
     demo: { kind: 'demo', missionId: 'election' },
     puzzle: { kind: 'puzzle', puzzle: 'gc-pause' },
     result: { kind: 'result', part: 'story', subject: 0, frame: 0 },

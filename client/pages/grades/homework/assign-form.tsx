@@ -5,20 +5,15 @@ import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
-import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { isSheetId, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, SegmentedControl } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
 import { courseEntries } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
-import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
-import { texts as common } from '#text/common'
+import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
-import { texts as playTexts } from '#text/play'
-import { texts as soloTexts } from '#text/solo'
-import { RolePicker, selectedRole } from '../../solo/round-options.tsx'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
@@ -28,18 +23,44 @@ const WEEK_MS = 7 * 86_400_000
 
 type Choice = Pick<ExerciseSpec, 'level' | 'nodes' | 'sheets' | 'role'> & { mission: Mission }
 
-/** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
-function defaultChoice(mission: Mission, submittedSheets: ReadonlySet<string>): Choice {
+/**
+ * Returns a mission's default settings. The worksheets are those that its lesson suggests, as far as they fit, or else
+ * the first that the class has not submitted before.
+ */
+function defaultChoice(
+  mission: Mission,
+  suggestedSheets: readonly string[] | undefined,
+  submittedSheets: ReadonlySet<string>,
+): Choice {
   const { level, nodes, role } = soloOptionsOfStage(mission, HOMEWORK_STAGE)
+  const offered: readonly string[] = sheetsForMission(mission.id)
   return {
     mission,
     level,
     nodes,
-    role,
-    sheets: sheetsForMission(mission.id)
-      .filter(sheet => !submittedSheets.has(sheet))
-      .slice(0, 1),
+    role: role ?? mission.stages.guided.role ?? Object.keys(mission.lesson.roles ?? {})[0],
+    sheets:
+      suggestedSheets?.filter(sheet => offered.includes(sheet)).slice(0, EXERCISE_SHEETS_MAX) ??
+      offered.filter(sheet => !submittedSheets.has(sheet)).slice(0, 1),
   }
+}
+
+/** Selects the students' role and describes it. Renders nothing in a mission without roles. */
+function RoleField({ choice: { mission, role }, onChange }: { choice: Choice; onChange(role: string): void }) {
+  const { roles } = mission.lesson
+  if (roles === undefined || role === undefined) return null
+  return (
+    <div class="homework-field">
+      <span>{texts.role}</span>
+      <SegmentedControl
+        label={texts.role}
+        value={role}
+        onChange={onChange}
+        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+      />
+      <small>{roles[role]?.description}</small>
+    </div>
+  )
 }
 
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
@@ -50,10 +71,11 @@ export function AssignForm({
   onAssigned,
 }: GradesTabProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [missionId, setMissionId] = useState(courseEntries[0]?.id ?? '')
+  const suggested = work.suggestedHomework
+  const [missionId, setMissionId] = useState(suggested?.mission ?? courseEntries[0]?.id ?? '')
+  const suggestedSheets = suggested?.mission === missionId ? suggested.sheets : undefined
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const [minutes, setMinutes] = useState(3)
-  const [seedText, setSeedText] = useState(() => String(randomSeed()))
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
   const [siteText, setSiteText] = useState(work.exercises.at(-1)?.site ?? '')
   const [isBusy, setBusy] = useState(false)
@@ -61,28 +83,30 @@ export function AssignForm({
   // While the selected mission loads, the form shows the previous one's options and cannot be submitted.
   const selected = getMissionIfLoaded(missionId)
   const choice =
-    selected === null || selected === lastChoice?.mission ? lastChoice : defaultChoice(selected, submittedSheets)
+    selected === null || selected === lastChoice?.mission
+      ? lastChoice
+      : defaultChoice(selected, suggestedSheets, submittedSheets)
   if (choice === null) return null
   const selectMission = (id: string): void => {
     setChoice(choice)
     setMissionId(id)
   }
   const { mission, level, sheets } = choice
-  const seed = Number(seedText)
   const site = siteText.trim() === '' ? undefined : parseSiteUrl(siteText)
   const offered = sheetsForMission(mission.id)
+  const leftOut = (suggestedSheets ?? []).filter(isSheetId).filter(id => !sheets.includes(id))
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
   const submit = async (): Promise<void> => {
-    if (isBusy || selected === null || !isSeed(seed) || site === null) return
+    if (isBusy || selected === null || site === null) return
     setBusy(true)
     const response = await createExercise(access, {
       mission: mission.id,
       level,
       nodes: choice.nodes,
       minutes,
-      seed,
-      role: selectedRole(choice),
+      seed: randomSeed(),
+      role: choice.role,
       sheets,
       dueAtMs: endOfDay(day),
       site,
@@ -104,7 +128,7 @@ export function AssignForm({
       <p class="quiet">{texts.lead}</p>
       <div class="homework-row">
         <label class="homework-field">
-          <span>{soloTexts.mission}</span>
+          <span>{texts.mission}</span>
           <select class="field" value={missionId} onChange={event => selectMission(event.currentTarget.value)}>
             {courseEntries.map(entry => (
               <option value={entry.id}>
@@ -114,29 +138,17 @@ export function AssignForm({
           </select>
         </label>
         <div class="homework-field">
-          <span>{soloTexts.minutes}</span>
+          <span>{texts.length}</span>
           <SegmentedControl
-            label={soloTexts.minutes}
+            label={texts.length}
             value={minutes}
             onChange={setMinutes}
-            options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf({ minutes: value }) }))}
+            options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
           />
         </div>
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>
-      <div class="homework-row">
-        <div class="homework-field">
-          <span>{texts.level}</span>
-          <SegmentedControl
-            label={texts.level}
-            value={level}
-            onChange={next => setChoice({ ...choice, level: next })}
-            options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
-          />
-          <small>{playTexts.levels[level]}</small>
-        </div>
-        <RolePicker choice={choice} onChange={role => setChoice({ ...choice, role })} />
-      </div>
+      <RoleField choice={choice} onChange={role => setChoice({ ...choice, role })} />
       <fieldset>
         <legend>{texts.sheets({ max: EXERCISE_SHEETS_MAX })}</legend>
         {offered.map(id => (
@@ -152,32 +164,19 @@ export function AssignForm({
           </label>
         ))}
       </fieldset>
-      <div class="homework-row">
-        <label class="homework-field">
-          <span>{soloTexts.seed}</span>
-          <input
-            class="field mono"
-            inputMode="numeric"
-            size={8}
-            value={seedText}
-            aria-invalid={!isSeed(seed)}
-            onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
-          />
-          <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
-        </label>
-        <label class="homework-field">
-          <span>{texts.site}</span>
-          <input
-            class="field"
-            inputMode="url"
-            size={40}
-            value={siteText}
-            aria-invalid={site === null}
-            onInput={event => setSiteText(event.currentTarget.value)}
-          />
-          <small role={site === null ? 'alert' : undefined}>{site === null ? texts.siteWrong : texts.siteNote}</small>
-        </label>
-      </div>
+      {leftOut.length > 0 && <small>{texts.leftOut({ sheets: leftOut.map(sheetTitle) })}</small>}
+      <label class="homework-field">
+        <span>{texts.site}</span>
+        <input
+          class="field"
+          inputMode="url"
+          size={40}
+          value={siteText}
+          aria-invalid={site === null}
+          onInput={event => setSiteText(event.currentTarget.value)}
+        />
+        <small role={site === null ? 'alert' : undefined}>{site === null ? texts.siteWrong : texts.siteNote}</small>
+      </label>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <div>
         <Button kind="primary" type="submit">

@@ -1,3 +1,4 @@
+import type { RenderableProps } from 'preact'
 import { useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
@@ -6,6 +7,7 @@ import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
+import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-text.ts'
 import { Dialog } from '../../../components/dialog.tsx'
@@ -13,17 +15,15 @@ import { Notice } from '../../../components/notice.tsx'
 import { updateExercise, withdrawExercise } from '../../../link/api/homework.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { getPublicUrl } from '../../../link/api/origins.ts'
-import { texts as common } from '#text/common'
 import { texts } from '#text/homework-tab'
-import { texts as soloTexts } from '#text/solo'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
 
-/** Shows one exercise: its settings, its link, and the students' submissions. */
-export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {
+/** Shows one exercise: its settings, its link, `children`, and the students' submissions. */
+export function ExerciseView({ task, children, ...props }: RenderableProps<GradesTabProps & { task: HomeworkTask }>) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
   const { site } = exercise
@@ -40,10 +40,8 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
     await refresh()
   }
   const details = [
-    common.levels[exercise.level],
-    soloTexts.minutesOf({ minutes: exercise.minutes }),
+    texts.form.minutes({ minutes: exercise.minutes }),
     mission.lesson.roles?.[exercise.role ?? '']?.name,
-    `${soloTexts.seed} ${exercise.seed}`,
     ...sheetTitles(exercise),
   ]
   return (
@@ -94,6 +92,8 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
         <QrCode text={url} sizePx={184} label={texts.qr} />
       </header>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <StoredLevelNotice level={exercise.level} />
+      {children}
       <ExerciseResults {...props} task={task} />
       {isWithdrawing && (
         <Dialog

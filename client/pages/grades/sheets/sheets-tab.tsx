@@ -1,6 +1,9 @@
+import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
+import type { SubmittedPiece } from '#shared/wire/work.ts'
+import { sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
 import { Notice } from '../../../components/index.ts'
 import { gradeSubmission } from '../../../link/api/work.ts'
 import { GradeOutbox, submissionKey } from '../../../model/grading/outbox.ts'
@@ -37,9 +40,20 @@ function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   ].join(' · ')
 }
 
-/** The worksheets tab, where submissions are read and graded one worksheet at a time. */
-export function SheetsTab({ access, work, refresh }: GradesTabProps) {
-  const queues = buildGradingQueues(work.pieces.map(outbox.withPendingGrade))
+/** The tab for the worksheets that were done in class. */
+export function SheetsTab(props: GradesTabProps) {
+  return <SheetGrading {...props} pieces={sheetsDoneInClass(props.work)} />
+}
+
+interface SheetGradingProps extends GradesTabProps {
+  pieces: readonly SubmittedPiece[]
+  /** Goes before the menu of worksheets. */
+  children?: ComponentChildren
+}
+
+/** Shows the worksheets among `pieces`, to be read and graded one at a time. */
+export function SheetGrading({ access, work, refresh, pieces, children }: SheetGradingProps) {
+  const queues = buildGradingQueues(pieces.map(outbox.withPendingGrade))
   const [selectedKey, setSelectedKey] = useState(
     () => queues.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
   )
@@ -62,6 +76,7 @@ export function SheetsTab({ access, work, refresh }: GradesTabProps) {
   return (
     <div class="marking">
       <div class="marking-head">
+        {children}
         <select aria-label={texts.which} value={pile.key} onChange={event => setSelectedKey(event.currentTarget.value)}>
           {queues.map(candidate => (
             <option key={candidate.key} value={candidate.key}>

@@ -139,7 +139,8 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           <Note title={texts.chart.stars} text={common.starRule} />
         </div>
       )}
-      {(slideKind === 'sheet' || slideKind === 'home') && <Note title={texts.afterwards} text={texts.grades} />}
+      {slideKind === 'home' && <Note title={sessionTexts.cues.home} text={texts.homework} />}
+      {slideKind === 'sheet' && <Note title={texts.afterwards} text={texts.grades} />}
       {lobby.phase === 'briefing' && slideKind === undefined && (
         <>
           <Note title={texts.faults} text={describeFaultPlan(session, lobby)} />

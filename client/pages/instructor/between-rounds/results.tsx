@@ -17,6 +17,7 @@ import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
+import { SetHomeworkLink } from '../home/set-homework-link.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToFacts } from '../state/session.ts'
@@ -133,7 +134,8 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
   )
   if (selected === null) {
     if (running !== null && cueAt(running.plan, running.at)?.kind === 'lab') return link('/lab', texts.openLab)
-    if (slideKind === 'sheet' || slideKind === 'home') return <GradesLink code={session.code} secret={session.secret} />
+    if (slideKind === 'home') return <SetHomeworkLink code={session.code} secret={session.secret} />
+    if (slideKind === 'sheet') return <GradesLink code={session.code} secret={session.secret} />
   }
   if (lobby.phase !== 'debrief') return <ProjectorLink session={session} />
   const path = played && replayPath(session, played, selected)

@@ -1,12 +1,11 @@
-import { gradingStatusOf, itemKey, takeHomeItemOf } from '#shared/wire/work.ts'
+import { gradingStatusOf } from '#shared/wire/work.ts'
 import { texts } from '#text/class-home'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
-import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
-import { formatSubmitted } from '../../../components/homework/hand-ins.ts'
+import { homeworkOfClass, sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
-import { sheetName } from '../session/names.ts'
+import { SetHomeworkLink } from './set-homework-link.tsx'
 
 const POLL_INTERVAL_MS = 10_000
 
@@ -19,7 +18,7 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
     target: '_blank',
     rel: 'noreferrer',
   })
-  const sheets = work.pieces.filter(({ item }) => item.kind === 'sheet')
+  const sheets = sheetsDoneInClass(work)
   const ungraded = sheets.filter(piece => gradingStatusOf(piece) !== 'marked').length
   return (
     <>
@@ -37,23 +36,12 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
       </section>
       <section class="home-work">
         <h2>{texts.homework}</h2>
-        {work.exercises.toReversed().map(exercise => (
-          <p key={exercise.id}>
-            <a {...linkTo('homework', exercise.id)}>{exerciseTitle(exercise)}</a>{' '}
-            <small>{formatSubmitted(work, exercise)}</small>{' '}
-            <small>{texts.due({ date: formatDateTime(exercise.dueAtMs) })}</small>
+        {homeworkOfClass(work).map(({ id, title, details }) => (
+          <p key={id}>
+            <a {...linkTo('homework', id)}>{title}</a> <small>{details.join(' · ')}</small>
           </p>
         ))}
-        {work.takeHome?.toReversed().map(assigned => (
-          <p key={itemKey(takeHomeItemOf(assigned))}>
-            <a {...linkTo('sheets')}>{sheetName(assigned.sheet)}</a>{' '}
-            <small>{formatSubmitted(work, takeHomeItemOf(assigned))}</small>{' '}
-            {assigned.round > 0 && <small>{texts.setAfter({ round: assigned.round })}</small>}
-          </p>
-        ))}
-        <a class="button" {...linkTo('homework', 'new')}>
-          {texts.setHomework}
-        </a>
+        <SetHomeworkLink code={access.code} secret={access.key} />
       </section>
     </>
   )

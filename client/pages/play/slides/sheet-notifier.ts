@@ -13,7 +13,7 @@ function computeClassStatus({ link, student }: StudentSession): ClassStatus | nu
   const hasQuestion = student.question.value?.open === true
   return {
     attention: hasQuestion ? 'question' : lobby.phase === 'round' ? 'round' : null,
-    sheets: slide?.kind === 'sheet' ? [slide.sheet] : slide?.kind === 'home' ? slide.sheets : [],
+    sheet: slide?.kind === 'sheet' ? slide.sheet : null,
     deadlineMs: activeSlide?.slide.kind === 'sheet' ? activeSlide.sinceMs + activeSlide.slide.minutes * 60_000 : null,
   }
 }

@@ -2,18 +2,31 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { exercisesDue } from '#shared/classroom/exercises.ts'
+import { exercisePath } from '#shared/wire/homework.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { LazyMistakesSlide, SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import {
+  describeHomework,
+  LazyMistakesSlide,
+  SentencesSlide,
+  SlideBox,
+  titleOfSheet,
+} from '../../../components/slides/slide.tsx'
 import { FlowingTextSlide } from '../../../components/slides/text-slide.tsx'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { fetchOwnWork } from '../../../link/api/own-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '#text/slides'
-import { seatFragment } from '../../../link/storage/seats.ts'
+import { findSeatToken, seatFragment } from '../../../link/storage/seats.ts'
 import './slide-overlay.css'
+
+/** The instructor may set the homework while its slide is shown. */
+const HOMEWORK_POLL_INTERVAL_MS = 5_000
 
 /** Shows the instructor's current slide over the student's page between rounds. A question takes precedence. */
 export function SlideOverlay({
@@ -119,21 +132,31 @@ function renderSlide(
         </section>
       )
     case 'home':
-      return (
-        <section class="shown-words">
-          <h2>{texts.home.title}</h2>
-          {slide.sheets.map(sheet => (
-            <NewTabLink key={sheet} href={sheetUrl(sheet)} label={titleOfSheet(sheet)} />
-          ))}
-          <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.bookmarkHint}</p>
-        </section>
-      )
+      return <HomeworkSlide code={code} />
     case 'code':
     case 'blank':
     case 'demo':
     case 'result':
       return null
   }
+}
+
+function HomeworkSlide({ code }: { code: string }) {
+  const ownWork = usePolled(fetchOwnWork, { code, key: findSeatToken(code) ?? '' }, HOMEWORK_POLL_INTERVAL_MS).value
+  const due = ownWork && exercisesDue(ownWork.exercises, Date.now())
+  return (
+    <section class="shown-words">
+      <h2>{texts.home.title}</h2>
+      {due?.map(exercise => (
+        <NewTabLink
+          key={exercise.id}
+          href={pathTo(exercisePath(code, exercise)) + seatFragment(code)}
+          label={describeHomework(exercise)}
+        />
+      ))}
+      <p role="status">{due && (due.length === 0 ? texts.home.nothing : texts.home.bookmarkHint)}</p>
+    </section>
+  )
 }
 
 function LazyPuzzle(props: { game: StudentSession; puzzleId: string }) {

@@ -21,6 +21,7 @@ import {
   lessonOfClass,
   missionLesson,
 } from '#shared/lesson/sessions/presets.ts'
+import { endLesson, suggestedHomeworkOf } from '#shared/lesson/sessions/ending.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
@@ -125,17 +126,14 @@ test('reports how late a session is, and shortening a step recovers time', () =>
   expect(cuePositionsFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
-test('shortening updates the slide at once, and assigns a shortened worksheet as homework', () => {
+test('shortening updates the slide at once, and suggests a shortened worksheet as homework', () => {
   expect(commit(shortenStep(go(begun(lesson), 1), 1, true, atMinute(0))).shown?.slide).toEqual({
     kind: 'card',
     card: 'silence',
   })
   const short = commit(shortenStep(go(begun(lesson), 4, 0, 20), 4, true, atMinute(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
-  expect(go(short, 8, 2).shown?.slide).toEqual({
-    kind: 'home',
-    sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
-  })
+  expect(suggestedHomeworkOf(short)?.sheets).toEqual(['partition-table', 'time-budget', 'explain', 'reflection'])
   expect(commit(shortenStep(short, 4, false, atMinute(21))).shown?.slide).toMatchObject({ minutes: 5 })
   expect(commit(shortenStep(go(begun(withFigure8), 9), 9, true, atMinute(0))).setup.minutes).toBe(4)
 })
@@ -172,6 +170,12 @@ test('each class on the course map has a lesson with its mission, and the first 
   const lessons = courseEntries.map(lessonOfClass)
   expect(lessons.map(({ mission }) => mission.missionId)).toEqual(courseEntries.map(({ id }) => id))
   expect(lessons).toEqual([firstLesson, ...missionLessons.slice(1)])
+})
+
+test("a lesson's suggestion of homework outlasts its end, and a false start of the next", () => {
+  const ended = endLesson(missions, go(begun(firstLesson), 11, 1))
+  const abandoned = endLesson(missions, commit(beginSession(ended, election, atMinute(70))))
+  expect(suggestedHomeworkOf(abandoned)).toEqual({ mission: 'quorum-store', sheets: ['reflection'] })
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {
@@ -309,6 +313,6 @@ describe('the first lesson', () => {
     }
     expect(stepToShorten(sessionOf(record))).toBeNull()
     expect(cuePositionsFrom(sessionOf(record), { step: 5, cue: 3 }, 1)[0]).toEqual({ step: 6, cue: 1 })
-    expect(go(record, 11, 1).shown?.slide).toEqual({ kind: 'home', sheets: ['reflection', 'partition-table'] })
+    expect(suggestedHomeworkOf(record)?.sheets).toEqual(['partition-table', 'reflection'])
   })
 })

@@ -1,3 +1,4 @@
+import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { STEP_KINDS, STEP_MINUTES_MAX, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/session/plan.ts'
@@ -6,7 +7,7 @@ import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/sessions/cues.ts'
-import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
+import { canPrefillFrom, SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { getMissionIfLoaded } from '../../../../localized/missions.ts'
@@ -145,7 +146,11 @@ export function CueFields({ cue, missionId, onChange }: { cue: Cue; missionId: s
         onChange={lateMode => onChange(lateMode === 'keep' ? baseCue : { ...baseCue, late: lateMode })}
       />
       {cue.kind === 'home' && (
-        <HomeworkSheetsField sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />
+        <HomeworkSheetsField
+          missionId={missionId}
+          sheets={cue.sheets}
+          onChange={sheets => onChange({ ...cue, sheets })}
+        />
       )}
     </div>
   )
@@ -178,14 +183,23 @@ function CheckField({
   )
 }
 
-function HomeworkSheetsField({ sheets, onChange }: { sheets: readonly string[]; onChange(sheets: string[]): void }) {
+interface HomeworkSheetsProps {
+  missionId: string
+  sheets: readonly string[]
+  onChange(sheets: string[]): void
+}
+
+/** Offers the worksheets that the mission's homework can have, and any other that the lesson already names. */
+function HomeworkSheetsField({ missionId, sheets, onChange }: HomeworkSheetsProps) {
   return (
     <div class="plan-home" role="group" aria-label={texts.cues.home}>
-      {SHEET_IDS.map(id => (
+      <p>{t.homeworkHint}</p>
+      {SHEET_IDS.filter(id => canPrefillFrom(id, missionId) || sheets.includes(id)).map(id => (
         <label key={id} class="plan-check">
           <input
             type="checkbox"
             checked={sheets.includes(id)}
+            disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
             onChange={({ currentTarget }) =>
               onChange(currentTarget.checked ? [...sheets, id] : sheets.filter(other => other !== id))
             }
