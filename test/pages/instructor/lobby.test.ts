@@ -74,6 +74,7 @@ describe("the instructor's lobby", () => {
     view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
     await view.reload()
     await view.click('button', sessionText.edit.openDraft)
+    await view.user.click(await view.findByText(sessionText.edit.missionSettings))
     await view.select(sessionText.edit.faults, 'none')
     await view.click('button', sessionText.edit.start)
     expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1', faults: 'none' })
