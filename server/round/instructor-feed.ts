@@ -51,7 +51,6 @@ interface Cursor {
   readonly packer: FactPacker
   next: number
   plans: readonly ActivePlan[]
-  bookmarks: readonly SimMs[]
   summary: ClusterSummary
   /** The task that sends the next update. */
   readonly flush: () => void
@@ -61,8 +60,8 @@ const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
   facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
 
 /**
- * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, the
- * bookmarks and the results. A page that opens late has its own position in the stream until it has caught up.
+ * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans and
+ * the results. A page that opens late has its own position in the stream until it has caught up.
  */
 export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
@@ -113,7 +112,6 @@ export class InstructorFeed {
         next: facts.length,
         // A fault plan can take 30 kB, so those of background clusters follow with their first update.
         plans: this.#isInBackground(cluster) ? [] : cluster.plans,
-        bookmarks: cluster.bookmarks,
         summary: this.#summaryOf(cluster),
         flush: () => this.#flush(cluster, cursor),
       }
@@ -154,7 +152,6 @@ export class InstructorFeed {
       facts,
       badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
       plans,
-      bookmarks: cluster.bookmarks,
       ...this.#summaryOf(cluster),
     }
   }
@@ -217,10 +214,7 @@ export class InstructorFeed {
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
       const isSamePosition =
-        other.next === cursor.next &&
-        other.plans === cursor.plans &&
-        other.bookmarks === cursor.bookmarks &&
-        other.summary === cursor.summary
+        other.next === cursor.next && other.plans === cursor.plans && other.summary === cursor.summary
       if (other === cursor || !isSamePosition) continue
       for (const page of other.pages) cursor.pages.add(page)
       cursors.delete(other)
@@ -235,10 +229,6 @@ export class InstructorFeed {
     if (cursor.plans !== cluster.plans) {
       cursor.plans = cluster.plans
       send('plans', { cluster: cluster.index, plans: cluster.plans })
-    }
-    if (cursor.bookmarks !== cluster.bookmarks) {
-      cursor.bookmarks = cluster.bookmarks
-      send('marks', { cluster: cluster.index, marks: cluster.bookmarks })
     }
     const summary = this.#summaryOf(cluster)
     const { result, causes } = summary

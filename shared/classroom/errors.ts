@@ -113,14 +113,12 @@ export type ServerError =
   | { code: 'recording-full' }
   | { code: 'too-many-actions' }
   | { code: 'action-limit-reached' }
-  | { code: 'too-many-bookmarks'; max: number }
   | { code: 'cluster-not-found' }
   | { code: 'cluster-ended'; cluster: string }
   | { code: 'cluster-failed' }
   | { code: 'fault-not-found' }
   | { code: 'fault-ended' }
   | { code: 'too-many-active-faults'; max: number }
-  | { code: 'too-many-active-plans'; max: number }
   | { code: 'message-not-in-flight' }
   // Questions
   | { code: 'question-closed' }

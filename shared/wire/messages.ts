@@ -128,15 +128,10 @@ export type InstructorCommand =
   | { kind: 'drop-message'; cluster: number; message: MessageId; copy: number }
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
-  /**
-   * Starts a fault plan in the current round, in addition to any that are running. With `replace`, it replaces them,
-   * which is how a running plan is edited.
-   */
-  | { kind: 'run-plan'; cluster: number | null; plan: FaultPlan; replace?: true }
+  /** Replaces the fault plan of the current round, which is how it is edited. Running faults continue. */
+  | { kind: 'run-plan'; cluster: number | null; plan: FaultPlan }
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
-  /** Bookmarks the current instant in the recordings of all clusters. */
-  | { kind: 'bookmark' }
   | { kind: 'rename'; student: string; name: string }
   /** With `alike`, also removes all students who joined later from the same network and have not played. */
   | { kind: 'remove'; student: string; alike?: true }
@@ -176,9 +171,6 @@ export type InstructorCommand =
   | { kind: 'close' }
   | SessionCommand
   | PredictCommand
-
-/** Maximum number of bookmarks in a round. */
-export const BOOKMARKS_MAX = 100
 
 /** Allowed simulation speeds. The fastest is available only at help level L3, where no student has to keep up. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
@@ -225,8 +217,6 @@ export interface MessagesToClient extends SeatMessages {
   clusterResult: { cluster: number; result: RoundResult; causes?: readonly CauseSummary[] }
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
-  /** To instructors: all bookmarks of a cluster. Sent when one is added. */
-  marks: { cluster: number; marks: readonly SimMs[] }
   /** To instructors, twice a second while the round runs: the simulated time of each cluster. */
   times: { nowMs: SimMs[] }
   /**
@@ -291,8 +281,6 @@ export interface InstructorCluster extends ClusterSummary {
   badges: NodeBadge[]
   /** Empty if a large class sends this cluster's plans later, in a `plans` message. */
   plans: readonly ActivePlan[]
-  /** Times of the instructors' bookmarks, in order. */
-  bookmarks: readonly SimMs[]
 }
 
 export const NOTICE_LENGTH_MAX = 160

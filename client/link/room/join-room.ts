@@ -70,7 +70,6 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   instructorView: true,
   facts: true,
   plans: true,
-  marks: true,
   clusterResult: true,
   idle: true,
   times: true,

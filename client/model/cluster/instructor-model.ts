@@ -84,8 +84,6 @@ export interface ObservedCluster {
    * position defines.
    */
   awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
-  /** Times that instructors bookmarked. */
-  readonly bookmarks: readonly SimMs[]
   /** The result so far. The server computes it, because that needs the state of every node. */
   readonly result: RoundResult
   /** The root causes of the violations, in the order of `compareCauses`. */
@@ -114,7 +112,6 @@ export interface InstructorModel {
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
   applyFacts(message: MessagesToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: MessagesToClient['plans']): void
-  bookmarks(message: MessagesToClient['marks']): void
   applyResult(message: MessagesToClient['clusterResult']): void
   applyTimes(message: MessagesToClient['times'], wallMs: number): void
   setSpeed(speed: number, wallMs: number): void
@@ -131,7 +128,6 @@ interface MutableCluster extends ObservedCluster {
   badges: readonly NodeBadge[]
   ended: boolean
   plans: readonly ActivePlan[]
-  bookmarks: readonly SimMs[]
   result: RoundResult
   causes: readonly CauseSummary[]
   applyFacts(facts: readonly PackedFact[]): boolean
@@ -174,11 +170,6 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
     plans(message) {
       const cluster = clusters.find(item => item.cluster === message.cluster)
       if (cluster !== undefined) cluster.plans = message.plans
-      scheduleRefresh()
-    },
-    bookmarks(message) {
-      const cluster = clusters.find(item => item.cluster === message.cluster)
-      if (cluster !== undefined) cluster.bookmarks = message.marks
       scheduleRefresh()
     },
     applyResult(message) {
@@ -234,7 +225,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     plans: start.plans,
     awaitedMilestone: ({ milestones }, nowMs) =>
       awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
-    bookmarks: start.bookmarks,
     result: start.result,
     causes: start.causes,
     ended: false,

@@ -1,17 +1,13 @@
-// Encodes a fault plan in a URL: `/instructor#plan=...`.
+// Reads the links to fault plans that version 1.1 made: `/instructor#plan=...`.
 
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { encodePlan } from '#shared/chaos/plan.ts'
-import { encodeFragment, decodeFragment } from '../../link/storage/packed-fragment.ts'
+import { decodeFragment } from '../../link/storage/packed-fragment.ts'
 import { readPlan } from './read-plan.ts'
 
 const PREFIX = '#plan='
 
 export type PlanLinkResult = { ok: true; plan: FaultPlan } | { ok: false; error: PlanError | null }
-
-/** Returns a plan's URL fragment, or null if it is too long for a link. */
-export const encodePlanFragment = (plan: FaultPlan): Promise<string | null> => encodeFragment(PREFIX, encodePlan(plan))
 
 /**
  * Decodes the plan in a URL fragment, or returns null if there is none. On failure, `error` is the validation error, or

@@ -104,11 +104,6 @@ export function buildPlanFromRound(
   }
 }
 
-/** Returns the time until the last known end of a plan's faults. */
-export function planDurationMs(plan: Pick<FaultPlan, 'steps'>): number {
-  return Math.max(0, ...plan.steps.map(step => step.atMs + (step.do === 'fault' ? (step.durationMs ?? 0) : 0)))
-}
-
 /** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
 export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): string {
   const slug = title

@@ -10,7 +10,6 @@ import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import { faultIdSuffix } from './command-deduplicator.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
@@ -19,9 +18,6 @@ import { nodeCountOf } from '#shared/sim/create-world.ts'
  * prefix, and manually injected faults have the prefix `h`.
  */
 const CUSTOM_PLAN_PREFIX = 'own'
-
-/** Maximum number of concurrent fault plans per cluster. Each one is evaluated whenever the cluster advances. */
-const PLANS_MAX = 16
 
 /**
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
@@ -57,18 +53,13 @@ export function validateCustomPlan({ plan, setup }: ClassRecord): Rejection | nu
   return problem === null ? null : { code: 'unfit-plan', error: problem }
 }
 
-/**
- * Starts a fault plan in the given clusters, alongside the running plans or, with `replace`, replacing them. Resolves
- * to null once persisted, or to the reason for refusal.
- */
-export async function startFaultPlan(
+/** Replaces the fault plans of the given clusters. Resolves to null once persisted, or to the reason for refusal. */
+export async function replaceFaultPlan(
   round: Round,
   clusters: readonly Cluster[],
-  { plan, replace }: { plan: FaultPlan; replace?: true },
+  plan: FaultPlan,
   commandId: { author: string; seq: number },
-): Promise<ServerError | Rejection | null> {
-  if (replace !== true && clusters.some(cluster => cluster.plansRunning >= PLANS_MAX))
-    return { code: 'too-many-active-plans', max: PLANS_MAX }
+): Promise<Rejection | null> {
   // The clusters of a round have the same mission, size and start position.
   for (const { mission, sim, header } of clusters.slice(0, 1)) {
     const problem = validatePlan(missions, plan, {
@@ -87,7 +78,7 @@ export async function startFaultPlan(
       id: `p${faultIdSuffix(commandId)}`,
       steps,
       seed,
-      ...(replace === true ? { instead: replace } : {}),
+      instead: true,
     }),
     commandId satisfies IdempotencyKey,
   )

@@ -6,7 +6,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart } from '#shared/sim/validate-fault.ts'
 import { findInFlight } from '#shared/sim/network/intercept.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
-import { allowedSpeeds, BOOKMARKS_MAX } from '#shared/wire/messages.ts'
+import { allowedSpeeds } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
@@ -18,7 +18,7 @@ import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { hasRoomForFacts } from '../../round/cluster/fact-budget.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
-import { startFaultPlan } from './plan-commands.ts'
+import { replaceFaultPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
@@ -53,7 +53,6 @@ const HIDDEN_COMMANDS: ReadonlySet<InstructorCommand['kind']> = new Set([
   'halt',
   'run-plan',
   'set-clocks',
-  'bookmark',
   'drop-message',
 ])
 
@@ -139,12 +138,7 @@ async function dispatchRoundCommand(
       await round.halt(targets, commandId)
       return null
     case 'run-plan':
-      return startFaultPlan(round, targets, command, commandId)
-    case 'bookmark':
-      if (targets.some(({ bookmarks }) => bookmarks.length >= BOOKMARKS_MAX))
-        return { code: 'too-many-bookmarks', max: BOOKMARKS_MAX }
-      await round.submit(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
-      return null
+      return replaceFaultPlan(round, targets, command.plan, commandId)
     case 'set-clocks':
       await round.submit(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
       return null

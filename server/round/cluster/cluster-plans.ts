@@ -15,7 +15,7 @@ export const NO_FAULT_PLAN: InitialFaultPlan = { steps: [], name: '', seed: null
 
 /**
  * The fault plans running in one cluster: the round's initial plan and those that the instructor started. A manual
- * `halt` cancels all of them.
+ * `halt` cancels all of them. Only a round that version 1.1 began can have several at once.
  */
 export class ClusterFaultPlans {
   #plans: RunningPlan[] = []
@@ -52,11 +52,6 @@ export class ClusterFaultPlans {
   /** Returns the time of the next step that is not waiting for a condition, or null if there is none. */
   nextStepMs(): SimMs | null {
     return this.#earliest(plan => plan.nextStepMs())
-  }
-
-  /** The number of unfinished plans. */
-  get running(): number {
-    return this.#unfinished().length
   }
 
   #unfinished(): RunningPlan[] {

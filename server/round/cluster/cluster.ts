@@ -89,8 +89,6 @@ export class Cluster {
   readonly #planned: PlannedInputs
   /** Tracks the current leaders, which fault plans can target. */
   readonly #leaders: LeaderWatcher
-  /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
-  bookmarks: readonly SimMs[] = []
   /** The result, the root causes and the students' decisions, updated with each fact. */
   readonly results: ResultWatcher
   /** The last value of `summary`, and what it was computed from. */
@@ -202,14 +200,6 @@ export class Cluster {
     return this.mission.faults.leaderTracker === undefined ? null : this.#leaders.current()
   }
 
-  /** The number of unfinished fault plans, including those whose start is still queued. */
-  get plansRunning(): number {
-    return (
-      this.#planned.plans.running +
-      this.#queued.filter(({ input }) => input.kind === 'plan' && input.steps.length > 0).length
-    )
-  }
-
   /**
    * Returns the result so far and its root causes. It is computed at most once per fact, and a part that has not
    * changed keeps its identity.
@@ -252,7 +242,6 @@ export class Cluster {
     this.#planned.onApplied(input)
     if (input.kind === 'act') this.#actionCounts[input.seat] = (this.#actionCounts[input.seat] ?? 0) + 1
     if (input.kind === 'seat' && !this.ended) this.#seatInputs.push(input)
-    if (input.kind === 'bookmark') this.bookmarks = [...this.bookmarks, input.atMs]
   }
 
   #onFact(fact: Fact): void {

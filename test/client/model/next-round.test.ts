@@ -41,7 +41,6 @@ function messagesOf(round: number, missionId: string) {
     facts: [],
     badges: sim.ids.map((_, seat) => mission.view.badge(sim.self(seat), sim.self(seat))),
     plans: [],
-    bookmarks: [],
     result: INITIAL_RESULT,
     causes: [],
   }
@@ -88,10 +87,11 @@ describe('the instructor page', () => {
   test('withholds a round until the lobby names it, and misses none of its messages', () => {
     const { lobbyRound, handlers, round } = afterRound('paxos')
     handlers.instructorView!(messagesOf(2, 'lease').instructorView)
-    handlers.marks!({ cluster: 0, marks: [500] })
+    const plans = [{ name: 'p1', fromMs: 500, steps: [], seed: null }]
+    handlers.plans!({ cluster: 0, plans })
     expect(round.value).toBeNull()
     lobbyRound.value = 2
-    expect(round.value?.classView.value?.clusters[0]?.bookmarks).toEqual([500])
+    expect(round.value?.classView.value?.clusters[0]?.plans).toEqual(plans)
   })
 
   test('retains its round when it reconnects', () => {

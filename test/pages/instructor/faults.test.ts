@@ -8,7 +8,8 @@ import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as refusalText } from '#text/refusals'
 import { texts as sessionText } from '#text/session'
-import { endedFaultIds, startedFaults } from '../../server/harness/chaos.ts'
+import { planFragmentOf } from '../../client/model/faults/plan-link.ts'
+import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../../server/harness/chaos.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
@@ -112,8 +113,8 @@ describe('injecting faults', () => {
     const expectCount = (view: Tab, selector: string, count: number) =>
       expect.poll(() => view.all(selector).length).toBe(count)
 
-    test('is saved as a file, refused with the place of an error, and run in all clusters', async () => {
-      const { view, instructor, command } = await openFaults(6)
+    test('is saved as a file, refused with the place of an error, and chosen for another class', async () => {
+      const { view } = await openFaults(6)
       await openFault(view, 'crash')
       await view.click('button', crash.presets.minority)
       await view.find('.fault-chip', crash.title)
@@ -123,18 +124,17 @@ describe('injecting faults', () => {
         ok: true,
         plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },
       })
-      await heal(view, crash.title)
 
+      const other = await openClass(site)
+      await other.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
+      const lobby = await other.openView()
+      await lobby.click('radio', texts.activities.single[0])
+      await setAdvanced(lobby)
       const broken = new File([(await file.text()).replace('30000', '"long"')], 'broken.json')
-      await view.user.upload(await view.find('.script input'), broken)
-      await view.find('.script-loaded[role="alert"]', 'broken.json: steps[0].durationMs')
-      await view.user.upload(await view.find('.script input'), file)
-      await expectCount(view, '.band-planned', 1)
-      await view.click('button', texts.plans.run)
-      await command({ kind: 'resume' })
-      await site.clock.advanceUntil('the second crash', () => startedFaults(instructor, 1)[1])
-      await expectCount(view, '.band-planned', 0)
-      await expectCount(view, '.band-ran', 2)
+      await lobby.user.upload(await lobby.find('.setup-file input'), broken)
+      await lobby.find('[role="alert"]', 'broken.json: steps[0].durationMs')
+      await lobby.user.upload(await lobby.find('.setup-file input'), file)
+      await other.instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
     })
 
     test('has its steps moved, removed, added and restored, and stays edited after a reload', async () => {
@@ -162,19 +162,17 @@ describe('injecting faults', () => {
       await expectCount(view, '.band-edit', 4)
     })
 
-    test('is shared by a link', async () => {
-      const { view } = await openFaults(0, true)
-      await view.click('button', texts.plans.linkLong)
-      const link = new URL((await view.findControl<HTMLInputElement>('textbox', '', 'dialog')).value)
-      const other = await site.visit(link.pathname + link.hash)
-      const title = texts.plans.savedTitle({ title: 'Distributed systems', round: 1, cluster: 'Heron' })
+    test('opens from a link of version 1.1', async () => {
+      const plan = makePlan([partitionStep(0, { type: 'ring', params: {} })])
+      const { title } = plan
+      const other = await site.visit(`/instructor${planFragmentOf(plan)}`)
       await other.waitForText(texts.plans.comesAlong({ title }))
       expect(other.url.hash).toBe('')
       await other.click('button', texts.open.button)
       await other.select(texts.setup.mission, 'election')
       await setAdvanced(other)
       await other.click('button', texts.setup.useLink({ title }))
-      await other.waitForText(texts.setup.ofFile({ plan: title, faults: texts.setup.faults({ count: 3 }) }))
+      await other.waitForText(texts.setup.ofFile({ plan: title, faults: texts.setup.faults({ count: 1 }) }))
       await (await site.visit('/instructor#plan=AAAA')).waitForText(texts.plans.brokenLink)
     })
 

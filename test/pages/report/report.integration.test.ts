@@ -173,23 +173,6 @@ describe("a class's finished round", () => {
       return tab.getByRole('link', { name }).getAttribute('href')
     })
 
-  test("has the instructor's bookmarks in its replay", async () => {
-    const countOf = (tab: Tab, label: string) => expect.poll(() => tab.all(`[aria-label^="${label}"]`).length)
-    const { id } = await playRound(async (view, step) => {
-      await view.find('.stage-label')
-      await showSection(view, 'faults')
-      const ways = [() => view.press('k'), () => view.click('button', instructorText.plans.markLong)]
-      for (const [index, mark] of ways.entries()) {
-        await mark()
-        await countOf(view, instructorText.plans.marked({ clock: '' })).toBe(index + 1)
-        await step()
-      }
-    })
-    const tab = await site.visit(`/replay/${id}`)
-    await showView(tab, 'explore')
-    await countOf(tab, replayText.scrub.mark({ clock: '' })).toBe(2)
-  })
-
   test('is linked from both debriefs, the lobby and the class home', async () => {
     const { id, student, view } = await playRound()
     await openDetails(student)

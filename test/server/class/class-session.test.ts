@@ -289,7 +289,7 @@ describe('a class that stops', () => {
 
   test.each([
     ['updateBody', { kind: 'scores', live: true }],
-    ['append', { kind: 'bookmark' }],
+    ['append', { kind: 'set-clocks', cluster: null }],
     ['saveFacts', { kind: 'end' }],
   ] as const)('waits for a pending %s', async (call, body) => {
     const { session, store, clock, command, run } = await openSmallClass('round')

@@ -7,7 +7,6 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { ABANDONED_AFTER_MS } from '#shared/lesson/sessions/clock.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
-import { BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { partial } from '../../partial.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -65,7 +64,6 @@ describe('a resent command', () => {
     { kind: 'step', cluster: null },
     { kind: 'speed', speed: 2 },
     { kind: 'extend' },
-    { kind: 'bookmark' },
     { kind: 'halt', cluster: null },
     { kind: 'set-clocks', cluster: null },
     { kind: 'run-plan', cluster: null, plan: planFor('A') },
@@ -121,20 +119,10 @@ describe('a command in a running round', () => {
     expect(await (await openSmallClass('round')).command(body)).toBe(code)
   })
 
-  test.each<[InstructorCommand, number, string]>([
-    [{ kind: 'bookmark' }, BOOKMARKS_MAX, 'too-many-bookmarks'],
-    [FAULT, FAULTS_MAX, 'too-many-active-faults'],
-  ])('is refused beyond the limit for $kind', async (body, max, code) => {
+  test('is refused beyond the limit of active faults', async () => {
     const { command, run } = await openSmallClass('round')
-    await run({ kind: 'pause' }, ...Array<InstructorCommand>(max).fill(body))
-    expect(await command(body)).toBe(code)
-  })
-
-  test('may replace 16 fault plans, but not add to them', async () => {
-    const { command, run } = await openSmallClass('round')
-    const body = { kind: 'run-plan', cluster: 0, plan: planFor('A') } as const
-    await run(...Array<InstructorCommand>(16).fill(body))
-    expect([await command(body), await command({ ...body, replace: true })]).toEqual(['too-many-active-plans', null])
+    await run({ kind: 'pause' }, ...Array<InstructorCommand>(FAULTS_MAX).fill(FAULT))
+    expect(await command(FAULT)).toBe('too-many-active-faults')
   })
 
   test('extends the round by one minute of wall time for two simultaneous requests', async () => {

@@ -80,7 +80,7 @@ describe('the custom plan for the next rounds', () => {
 })
 
 describe('a plan started during a round', () => {
-  test('runs alongside other plans until a halt cancels them all', async () => {
+  test('runs until a halt cancels it', async () => {
     const { instructor, students } = await createTestClass(server.url, 6)
     expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual({
       ok: false,
@@ -95,7 +95,6 @@ describe('a plan started during a round', () => {
       partitionStep(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
       partitionStep(9_000),
     ]
-    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan(steps) }, 101))
     await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
     // A resent command is acknowledged but does not start the plan again.
     await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan(steps) }, 102))
@@ -108,25 +107,23 @@ describe('a plan started during a round', () => {
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
-    await server.clock.advanceUntil('the page to hear of both plans', () => planNames().join() === 'p101 p102,p102')
+    await server.clock.advanceUntil('the page to hear of the plan', () => planNames().join() === 'p102,p102')
     await server.clock.advanceUntil(
       'the second steps',
-      () => startedFaults(instructor, 1).length === 2 && startedFaults(instructor, 0).length === 4,
+      () => startedFaults(instructor, 1).length === 2 && startedFaults(instructor, 0).length === 2,
     )
     const [first, second] = [startedFaults(instructor, 0), startedFaults(instructor, 1)]
-    expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p101.again', 'p101.cut', 'p102.again', 'p102.cut'])
+    expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p102.again', 'p102.cut'])
     expect(second.map(({ fault }) => fault)).toEqual(['p102.cut', 'p102.again'])
     expect(second[0]!.atMs).toBeGreaterThan(2_000)
     expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
     await server.apply(instructor.command({ kind: 'halt', cluster: 0 }))
-    await server.clock.advanceUntil('both cuts to end', () =>
-      ['p101.cut', 'p102.cut'].every(id => endedFaultIds(instructor, 0).includes(id)),
-    )
+    await server.clock.advanceUntil('the partition to end', () => endedFaultIds(instructor, 0).includes('p102.cut'))
     await server.clock.advanceUntil('the page to hear that they are called off', () => planNames().join() === ',p102')
     // The other cluster's plan continues.
     const third = await server.clock.advanceUntil('the last step', () => startedFaults(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
-    expect(startedFaults(instructor, 0)).toHaveLength(4)
+    expect(startedFaults(instructor, 0)).toHaveLength(2)
     for (const [targetCluster, value, reason] of [
       [7, makePlan([partitionStep(0)]), textOf({ code: 'cluster-not-found' })],
       [
@@ -189,10 +186,7 @@ describe('a replacing plan', () => {
       'the first cuts',
       () => startedFaults(instructor, 0).length === 1 && startedFaults(instructor, 1).length === 1,
     )
-    expect(
-      await instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: false } as never),
-    ).toEqual(refusedWith(/cannot be read/))
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true })).toEqual({
+    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]) })).toEqual({
       ok: false,
       reason: textOf({ code: 'instructor-only' }),
     })
@@ -201,12 +195,11 @@ describe('a replacing plan', () => {
         kind: 'run-plan',
         cluster: 0,
         plan: makePlan([partitionStep(0, { params: { side: ['G'] } })]),
-        replace: true,
       }),
     ).toEqual(refusedWith(/^The fault plan does not fit this round/))
     await server.apply(
       instructor.command(
-        { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]), replace: true },
+        { kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(9_000, { id: 'other' })]) },
         212,
       ),
     )
@@ -226,13 +219,8 @@ describe('a replacing plan', () => {
     )
     await server.clock.advanceUntil('the other cut', () => startedFaults(instructor, 0).length === 2)
     expect(startedFaults(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
-    // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
-    for (let n = 0; n < 17; n++)
-      await server.apply(
-        instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(400_000)]), replace: true }),
-      )
     // An empty plan cancels all others and heals nothing.
-    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true }))
+    await server.apply(instructor.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]) }))
     await server.clock.advanceUntil(
       'nothing to be planned',
       () =>
@@ -263,28 +251,6 @@ describe("the mission's plan", () => {
     const stepCount = missionSteps(registry['heartbeat']!, 1, 300_000).length
     expect(times.map(({ length }) => length)).toEqual([stepCount, stepCount])
     expect(new Set(times.map(String)).size).toBe(1)
-    await server.apply(instructor.command({ kind: 'end' }))
-  })
-})
-
-describe('the limit on concurrent plans', () => {
-  test('refuses more than 16 plans, not counting finished or cancelled ones', async () => {
-    const { instructor } = await createTestClass(server.url, 1)
-    await startRound(instructor, 3)
-    const endless = makePlan([partitionStep(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
-    const run = (): Promise<Reply> => instructor.command({ kind: 'run-plan', cluster: null, plan: endless })
-    for (let n = 0; n < 3; n++)
-      await server.apply(instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([]) }))
-    // Send them concurrently: plans that are still being persisted count too.
-    const answers = await Promise.all(Array.from({ length: 20 }, run))
-    expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
-    expect(answers.slice(16)).toEqual(
-      Array.from({ length: 4 }, () => refusedWith(textOf({ code: 'too-many-active-plans', max: 16 }))),
-    )
-    // While paused, the halt takes effect immediately.
-    await expectOk(instructor.command({ kind: 'pause' }))
-    await server.apply(instructor.command({ kind: 'halt', cluster: null }))
-    expect(await run()).toEqual({ ok: true })
     await server.apply(instructor.command({ kind: 'end' }))
   })
 })

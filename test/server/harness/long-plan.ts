@@ -7,7 +7,6 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 export const LONG_PLAN: InstructorCommand = {
   kind: 'run-plan',
   cluster: null,
-  replace: true,
   plan: {
     format: PLAN_FORMAT,
     title: 'Long',

@@ -63,7 +63,7 @@ describe('the disk quota', () => {
     session.quota.admit([])
     await clock.settle()
     expect(await logged('end')).toEqual([])
-    await run({ kind: 'bookmark' })
+    await run({ kind: 'set-clocks', cluster: null })
     expect(await logged('end')).toHaveLength(1)
   })
 })

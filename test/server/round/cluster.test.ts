@@ -22,7 +22,16 @@ const header = createHeader(mission, 1, createSettings(mission, 1, 3, DURATION_M
 const EVENTS = { fact() {}, entry() {}, due() {} }
 
 const restore = (entries: RecordingEntry[], index = 0) => new Cluster(index, header, entries, 1, NO_FAULT_PLAN, EVENTS)
-const bookmark = (atMs: number): Input => ({ kind: 'bookmark', atMs, text: '' })
+const partition = (atMs: number): Input => ({
+  kind: 'fault',
+  atMs,
+  id: `h${atMs}`,
+  type: 'partition',
+  params: { side: ['A'] },
+  durationMs: null,
+})
+const faultTimesOf = ({ facts }: Cluster) =>
+  facts.filter(({ kind }) => kind === 'fault-started').map(({ atMs }) => atMs)
 const haltingAt = (atMs: number): InitialFaultPlan => ({ ...NO_FAULT_PLAN, steps: [{ do: 'halt', atMs }] })
 const PLAN = { kind: 'plan', atMs: 100, id: 'p1', seed: null, steps: haltingAt(50).steps } as const
 
@@ -46,7 +55,7 @@ describe("an input's timestamp", () => {
 
   test('never precedes a queued input', () => {
     const cluster = running(1_000)
-    for (const atMs of [400, 500]) cluster.enqueue(bookmark(atMs))
+    for (const atMs of [400, 500]) cluster.enqueue(partition(atMs))
     expect(cluster.nextTimestamp(100)).toBe(500)
   })
 
@@ -73,22 +82,22 @@ describe('a cluster', () => {
     [false, [60]],
   ])('waits at an input until its write has settled (durable: %s)', (isDurable, applied) => {
     const cluster = running(1_000)
-    const first = cluster.enqueue(bookmark(50))
-    cluster.enqueue(bookmark(60)).settle(true)
+    const first = cluster.enqueue(partition(50))
+    cluster.enqueue(partition(60)).settle(true)
     cluster.advance(100)
-    expect([cluster.nowMs, cluster.bookmarks]).toEqual([50, []])
+    expect([cluster.nowMs, faultTimesOf(cluster)]).toEqual([50, []])
     first.settle(isDurable)
     cluster.advance(100)
-    expect([cluster.nowMs, cluster.bookmarks]).toEqual([100, applied])
+    expect([cluster.nowMs, faultTimesOf(cluster)]).toEqual([100, applied])
   })
 
   test('applies a durable input when its time has come', () => {
     const cluster = running(1_000)
-    cluster.enqueue(bookmark(50)).settle(true)
+    cluster.enqueue(partition(50)).settle(true)
     cluster.advance(49)
-    expect([cluster.bookmarks, cluster.nextWallMs()]).toEqual([[], 50])
+    expect([faultTimesOf(cluster), cluster.nextWallMs()]).toEqual([[], 50])
     cluster.advance(50)
-    expect(cluster.bookmarks).toEqual([50])
+    expect(faultTimesOf(cluster)).toEqual([50])
   })
 
   test('counts an extension once it is durable', () => {
@@ -97,12 +106,6 @@ describe('a cluster', () => {
     expect(cluster.durationMs).toBe(DURATION_MS)
     extension.settle(true)
     expect(cluster.durationMs).toBe(90_000)
-  })
-
-  test('counts a queued fault plan as running, unless it is empty', () => {
-    const cluster = running(0)
-    for (const input of [PLAN, { ...PLAN, steps: [] }]) cluster.enqueue(input)
-    expect(cluster.plansRunning).toBe(1)
   })
 
   test('keeps the identity of the parts of its summary that have not changed', () => {
@@ -118,10 +121,15 @@ describe('a restored cluster', () => {
   test('applies its inputs and then runs to its highest watermark', () => {
     const cluster = restore([
       { t: 'watermark', toMs: 500 },
-      { t: 'input', input: bookmark(490) },
+      { t: 'input', input: partition(490) },
       { t: 'watermark', toMs: 495 },
     ])
-    expect([cluster.nowMs, cluster.pace.simTimeAt(9), cluster.bookmarks]).toEqual([500, 500, [490]])
+    expect([cluster.nowMs, cluster.pace.simTimeAt(9), faultTimesOf(cluster)]).toEqual([500, 500, [490]])
+  })
+
+  test('accepts the bookmarks and concurrent plans of version 1.1', () => {
+    const inputs: Input[] = [{ kind: 'bookmark', atMs: 50, text: '' }, PLAN, { ...PLAN, id: 'p2' }]
+    expect(restore(inputs.map(input => ({ t: 'input', input }))).plans).toMatchObject([{ name: 'p1' }, { name: 'p2' }])
   })
 
   test('stops at the end of the round', () => {
@@ -184,10 +192,9 @@ describe('PlannedInputs', () => {
     ])
   })
 
-  test('does not count a finished plan, and discards it when another starts', () => {
+  test('discards a finished plan when another starts', () => {
     const { plans } = new PlannedInputs(haltingAt(0), 500)
     plans.onApplied({ ...STEP, step: 'plan0' })
-    expect(plans.running).toBe(0)
     plans.onApplied(PLAN)
     expect(plans.started).toMatchObject([{ name: 'p1' }])
   })

@@ -117,10 +117,10 @@ describe('a round', () => {
 
   test('is not advanced by a write that completes after it was disposed', async () => {
     const { round, run } = await setUp()
-    const bookmarked = run({ kind: 'bookmark' })
+    const started = run({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 })
     round.dispose()
-    await bookmarked
-    expect(round.clusters[0]?.bookmarks).toEqual([])
+    await started
+    expect(round.clusters[0]?.sim.world.faults).toEqual([])
   })
 
   test('reports a bug in a cluster once, and can then only be ended', async () => {
@@ -129,7 +129,7 @@ describe('a round', () => {
       vi.spyOn(cluster, 'advance').mockImplementation(() => {
         throw new Error('bug')
       })
-    await run({ kind: 'bookmark' })
+    await run({ kind: 'set-clocks', cluster: null })
     expect([noticesOf(instructor), await command({ kind: 'resume' })]).toEqual([
       ['paused-by-cluster-bug'],
       'cluster-failed',
@@ -241,13 +241,6 @@ describe('an instructor view', () => {
       [400, []],
       [1, ['C']],
     ])
-  })
-
-  test('gets each change of the bookmarks once, and students get none', async () => {
-    const { clock, instructor, ada, run } = await setUp()
-    await run({ kind: 'bookmark' })
-    await clock.advance(700)
-    expect([instructor.received.marks, ada.received.marks]).toMatchObject([[{ cluster: 0 }, { cluster: 1 }], undefined])
   })
 
   test('gets changed causes once, at the next tick, also after another view has left', async () => {

@@ -34,7 +34,7 @@ export function PlanBar({
     focusStep(stepIndex ?? 0)
   }
   return (
-    <div class="script-loaded plan-bar" role="group" aria-label={t.label}>
+    <div class="plan-bar" role="group" aria-label={t.label}>
       <p role="status">
         {upcoming === undefined || stepIndex === null ? (
           t.changed

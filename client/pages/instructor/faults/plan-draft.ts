@@ -67,7 +67,7 @@ function applyDraft(
       cluster.observer.faults,
       nowOf(cluster),
     )
-    void session.command({ kind: 'run-plan', cluster: targetOf(cluster), plan, replace: true }).then(accepted => {
+    void session.command({ kind: 'run-plan', cluster: targetOf(cluster), plan }).then(accepted => {
       if (draft.value === ownDraft)
         draft.value = accepted ? { ...ownDraft, basePlans: cluster.plans, isPending: false } : null
     })

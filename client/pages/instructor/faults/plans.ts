@@ -37,8 +37,9 @@ export function setAutoRunPlan(enabled: boolean): void {
   }
 }
 
-/** A plan read from a file or link and not yet used, or the error from reading it. */
+/** A plan read from a file or link, or the error from reading it. */
 export type LoadedPlan = { plan: FaultPlan; error: null } | { plan: null; error: string }
+/** The plan of the link that opened this page, until it is used. */
 export const loadedPlan = signal<LoadedPlan | null>(null)
 
 /** Moves a fault plan from the URL fragment, if there is one, into `loadedPlan`. */

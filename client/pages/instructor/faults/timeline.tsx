@@ -1,30 +1,25 @@
-import { useRef, useState } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import { faultTitle } from '#shared/describe/faults.ts'
-import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
-import { Button, CopyableLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
+import { Button, Timeline } from '../../../components/index.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { summarizeParams } from '../../../model/faults/form.ts'
-import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
+import { buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/instructor'
 import { describeTarget, targetOf, faults } from './fault-commands.ts'
-import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
+import { downloadPlan } from './plans.ts'
 import { requireRound, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
-import { texts as common } from '#text/common'
-import { getPublicUrl } from '../../../link/api/origins.ts'
-import { encodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
-import { formatClock, formatDuration } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
-import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { readPlan } from '../../../model/faults/read-plan.ts'
 
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
@@ -41,21 +36,16 @@ interface FaultTimelineProps {
   cluster: ObservedCluster
 }
 
-/**
- * Shows the past and planned faults of the selected cluster on a timeline, with controls to save, share, load, run and
- * cancel a plan.
- */
+/** Shows the past and planned faults of the selected cluster on a timeline, with controls to save and cancel them. */
 export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   subscribeToTicks(session)
   subscribeToFacts(session)
   const nowMs = cluster.clock.at(performance.now())
   const { plans } = cluster
-  const pending = loadedPlan.value
   const { mission, selectedStep } = requireRound(session)
   const sectionRef = useRef<HTMLElement>(null)
-  const [link, setLink] = useState<string | null>(null)
-  const currentPlan = (): FaultPlan =>
-    buildPlanFromRound(
+  const save = async (): Promise<void> => {
+    const plan = buildPlanFromRound(
       texts.plans.savedTitle({ title: lobby.title, round: lobby.roundNumber, cluster: cluster.name }),
       mission.id,
       cluster.observer.faults,
@@ -63,41 +53,10 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       nowMs,
       lobby.durationMs,
     )
-  const save = async (): Promise<void> => {
-    const plan = currentPlan()
-    if (plan.steps.length === 0) {
-      loadedPlan.value = { plan: null, error: texts.plans.nothing }
-      return
-    }
+    if (plan.steps.length === 0) return session.showNotice(texts.plans.nothing)
     const checked = await readPlan(encodePlan(plan))
     if (checked.ok) downloadPlan(plan)
-    else loadedPlan.value = { plan: null, error: formatPlanError(checked.error) }
-  }
-  const load = async (file: File): Promise<void> => {
-    loadedPlan.value = await readPlanFile(file, {
-      mission,
-      nodes: cluster.nodes.length,
-    })
-  }
-  const run = async (): Promise<void> => {
-    if (
-      pending?.plan &&
-      (await session.command({
-        kind: 'run-plan',
-        cluster: targetOf(cluster),
-        plan: pending.plan,
-      }))
-    )
-      loadedPlan.value = null
-  }
-  const share = async (): Promise<void> => {
-    const plan = pending?.plan ?? currentPlan()
-    const fragment = plan.steps.length === 0 ? null : await encodePlanFragment(plan)
-    if (fragment === null) {
-      loadedPlan.value = { plan: null, error: plan.steps.length === 0 ? texts.plans.nothing : texts.plans.tooLong }
-      return
-    }
-    setLink(`${getPublicUrl()}/instructor${fragment}`)
+    else session.showNotice(formatPlanError(checked.error))
   }
   const intervalMs = tickIntervalMs(lobby.durationMs)
   const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
@@ -143,9 +102,6 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
           ...upcoming.flatMap(({ step, atMs }, index) =>
             bandOf(step, `to come ${index}`, atMs, lobby.durationMs, editOf(index)),
           ),
-          ...(pending?.plan?.steps ?? []).flatMap((step, index) =>
-            bandOf(step, `loaded ${index}`, nowMs + step.atMs, lobby.durationMs),
-          ),
         ]}
         violations={cluster.observer.violations.slice(-VIOLATIONS_MAX).map(violation => ({
           key: `${violation.n}`,
@@ -155,105 +111,21 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
             clock: formatClock(violation.atMs),
           }),
         }))}
-        bookmarks={cluster.bookmarks.map((atMs, index) => ({
-          key: `mark ${index}`,
-          atMs,
-          label: texts.plans.marked({ clock: formatClock(atMs) }),
-          icon: 'flag',
-        }))}
         ticks={Array.from({ length: Math.floor(lobby.durationMs / intervalMs) + 1 }, (_, n) => ({
           atMs: n * intervalMs,
           label: `${(n * intervalMs) / 60_000}:00`,
         })).slice(1, -1)}
       />
-      {pending !== null ? (
-        <div class="script-loaded" role={pending.error === null ? 'status' : 'alert'}>
-          <p title={pending.error ?? undefined}>
-            {pending.plan === null ? (
-              pending.error
-            ) : (
-              <>
-                <b>{pending.plan.title}</b>{' '}
-                {texts.plans.length({
-                  steps: pending.plan.steps.length,
-                  long: formatDuration(planDurationMs(pending.plan)),
-                })}
-              </>
-            )}
-          </p>
-          {pending.plan !== null && (
-            <Button
-              icon="play"
-              onClick={() => {
-                void run()
-              }}
-            >
-              {texts.plans.run}
-            </Button>
-          )}
-          <Button
-            kind="quiet"
-            icon="cross"
-            label={pending.plan === null ? common.close : texts.plans.putAway}
-            onClick={() => {
-              loadedPlan.value = null
-            }}
-          >
-            {''}
-          </Button>
-        </div>
-      ) : (
-        editing && (
-          <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultTitle} focusStep={focusStep} />
-        )
+      {editing && (
+        <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultTitle} focusStep={focusStep} />
       )}
-      <div class="script-tools">
-        <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
-          {texts.plans.save}
-        </Button>
-        <FilePicker
-          label={texts.plans.load}
-          kind="button"
-          icon="open"
-          accept=".json,application/json"
-          onFile={file => {
-            void load(file)
-          }}
-        />
-        <Button
-          icon="share"
-          label={texts.plans.linkLong}
-          onClick={() => {
-            void share()
-          }}
-        >
-          {texts.plans.link}
-        </Button>
-        <Button
-          icon="flag"
-          label={texts.plans.markLong}
-          onClick={() => {
-            void session.command({ kind: 'bookmark' })
-          }}
-        >
-          {texts.plans.mark}
-        </Button>
-      </div>
+      <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
+        {texts.plans.save}
+      </Button>
       {upcoming.length > 0 && (
         <Button icon="halt" onClick={() => void session.command({ kind: 'halt', cluster: targetOf(cluster) })}>
           {texts.plans.cancel({ where: describeTarget(session, cluster) })}
         </Button>
-      )}
-      {link !== null && (
-        <Dialog
-          name="fault-plan-link"
-          title={texts.plans.linkLong}
-          closeLabel={common.close}
-          onClose={() => setLink(null)}
-        >
-          <CopyableLink label={texts.plans.linkDescription} url={link} />
-          <AddressNotice use="later" />
-        </Dialog>
       )}
     </section>
   )
@@ -299,9 +171,8 @@ export function describeCondition(when: PlanCondition): string {
 }
 
 /** Returns the band of a step that has not started, labelled with its condition if it has one. */
-function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEditControls): TimelineBand[] {
+function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit: BandEditControls): TimelineBand[] {
   if (fromMs >= endMs) return []
-  const editProps = edit === undefined ? {} : { edit }
   const conditionText = step.when === undefined ? '' : `, ${describeCondition(step.when)}`
   if (step.do === 'halt')
     return [
@@ -311,7 +182,7 @@ function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit
         fromMs,
         toMs: Math.min(endMs, fromMs + 1_000),
         kind: 'planned',
-        ...editProps,
+        edit,
       },
     ]
   return [
@@ -322,7 +193,7 @@ function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit
       fromMs,
       toMs: Math.min(endMs, step.durationMs === null ? endMs : fromMs + step.durationMs),
       kind: 'planned',
-      ...editProps,
+      edit,
     },
   ]
 }

@@ -33,7 +33,6 @@ const SHORTCUTS = [
   ['E', 'nodeView'],
   ['F', 'ask'],
   ['R', 'students'],
-  ['K', 'bookmark'],
   ['+', 'extend'],
   ['Esc', 'close'],
 ] as const

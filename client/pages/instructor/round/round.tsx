@@ -75,7 +75,6 @@ export function RoundView({ session, lobby }: SessionProps) {
     openRoster: () => (session.sheet.value = 'people'),
     openPoll: () => (session.sheet.value = 'ask'),
     togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
-    bookmark: () => void session.command({ kind: 'bookmark' }),
     toggleNodeView: () => {
       const node = tool?.kind === 'menu' && tool.target.kind === 'node' ? tool.target.node : cluster?.nodes[0]
       viewNode(viewedNode === null ? (node ?? null) : null)

@@ -11,7 +11,6 @@ export interface ShortcutHandlers {
   openRoster(): void
   openPoll(): void
   togglePartitionMode(): void
-  bookmark(): void
   toggleNodeView(): void
   escape(): void
 }
@@ -45,7 +44,6 @@ export function useRoundShortcuts(handlers: ShortcutHandlers): void {
       else if (char === 'n') latest.current.cycleCluster(1)
       else if (char === 'p') latest.current.cycleCluster(-1)
       else if (char === 'c') latest.current.togglePartitionMode()
-      else if (char === 'k') latest.current.bookmark()
       else if (char === 'e') latest.current.toggleNodeView()
       else if (char === 'r') latest.current.openRoster()
       else if (char === 'f') latest.current.openPoll()

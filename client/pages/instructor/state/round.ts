@@ -120,7 +120,6 @@ export function createRoundTracker(
           if (view.applyFacts(message, performance.now()) === 'gap') resync()
         }),
       plans: message => updateView(view => view.plans(message)),
-      marks: message => updateView(view => view.bookmarks(message)),
       clusterResult: message => updateView(view => view.applyResult(message)),
       times: message => latest.value?.classView.value?.applyTimes(message, performance.now()),
       looked: message => {

@@ -32,7 +32,6 @@ const commandBuilders: {
   move: student => ({ kind: 'move', student, cluster: 0, seat: 2 }),
   bot: student => ({ kind: 'bot', student, on: true }),
   message: () => ({ kind: 'message', student: null, text: 'Go home.' }),
-  bookmark: () => ({ kind: 'bookmark' }),
   ask: () => ({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }),
   'close-question': () => ({ kind: 'close-question' }),
   'vote-again': () => ({ kind: 'vote-again' }),

@@ -81,7 +81,7 @@ export const planStream: Attack = {
     const { target, loadSize } = context
     const { instructor, students, openPages } = await startFullClass(context, 'election')
     const pages = await openPages()
-    const start = () => instructor.command({ kind: 'run-plan', cluster: null, plan: largePlan, replace: true })
+    const start = () => instructor.command({ kind: 'run-plan', cluster: null, plan: largePlan })
     await target.health()
     const replies = Array.from({ length: 100 }, start)
     for (const endMs = performance.now() + loadSize(ATTACK_MS); performance.now() < endMs; await sleep(50))

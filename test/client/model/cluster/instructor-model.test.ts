@@ -50,7 +50,6 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     facts,
     badges: ids.map(() => badge),
     plans: [],
-    bookmarks: [],
     result: INITIAL_RESULT,
     causes: [],
   })),
@@ -197,12 +196,6 @@ describe('InstructorModel', () => {
     expect(model.clusters.map(({ plans }) => plans)).toEqual([[], [plan]])
     model.plans({ cluster: 1, plans: [] })
     expect(model.clusters.map(({ plans }) => plans)).toEqual([[], []])
-  })
-
-  test('stores the latest bookmarks per cluster', () => {
-    const model = openModel([], 2)
-    model.bookmarks({ cluster: 1, marks: [4_000, 9_000] })
-    expect(model.clusters.map(({ bookmarks }) => bookmarks)).toEqual([[], [4_000, 9_000]])
   })
 
   test('keeps the causes when an update has only the result', () => {

@@ -63,7 +63,6 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           facts,
           badges: nodes.map(() => ({ fill: 'empty', isLeader: false, label: '', summary: null })),
           plans: [],
-          bookmarks: [],
           result: INITIAL_RESULT,
           causes: [],
         },

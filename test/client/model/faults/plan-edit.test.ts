@@ -9,7 +9,8 @@ import {
   withoutStep,
 } from '#client/model/faults/plan-edit.ts'
 import { FRAGMENT_CHARS_MAX } from '#client/link/storage/packed-fragment.ts'
-import { encodePlanFragment, decodePlanFragment } from '#client/model/faults/plan-url.ts'
+import { decodePlanFragment } from '#client/model/faults/plan-url.ts'
+import { planFragmentOf } from './plan-link.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 import { repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -232,31 +233,20 @@ describe('editing pending steps', () => {
 })
 
 describe('plan in a URL', () => {
-  test('round-trips', async () => {
+  test('is read from a link of version 1.1', async () => {
     for (const item of [
       plan([partitionStep(1_000), { do: 'halt', atMs: 90_000 }]),
       plan([], 'Ñandú "1" & <b>'),
       plan(Array.from({ length: 40 }, (_, n) => partitionStep(n * 1_000, { id: `s${n}` }))),
     ]) {
-      const fragment = await encodePlanFragment(item)
-      expect(fragment).toMatch(/^#plan=[\w-]+$/)
-      expect(await decodePlanFragment(fragment ?? '')).toEqual({ ok: true, plan: item })
+      const fragment = planFragmentOf(item)
+      expect(await decodePlanFragment(fragment)).toEqual({ ok: true, plan: item })
     }
-  })
-  test('is null if the plan is too long', async () => {
-    const long = plan(
-      Array.from({ length: 40 }, (_, n) =>
-        partitionStep(n, {
-          params: { side: Array.from({ length: 60 }, (_each, index) => `${(n * 7_919 + index * 104_729) % 999_983}`) },
-        }),
-      ),
-    )
-    expect(await encodePlanFragment(long)).toBeNull()
   })
   test('returns null without a plan and an error for a corrupt one, and never throws', async () => {
     for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x'])
       expect(await decodePlanFragment(none)).toBeNull()
-    const whole = (await encodePlanFragment(plan([partitionStep(1_000)]))) ?? ''
+    const whole = planFragmentOf(plan([partitionStep(1_000)]))
     for (const broken of [
       '#plan=',
       '#plan=%%%',
@@ -266,16 +256,15 @@ describe('plan in a URL', () => {
       `#plan=${'A'.repeat(FRAGMENT_CHARS_MAX)}`,
     ])
       expect(await decodePlanFragment(broken)).toEqual({ ok: false, error: null })
-    const wrong = (await encodePlanFragment({ ...plan([]), format: 'netsplit-plan/9' } as never)) ?? ''
+    const wrong = planFragmentOf({ ...plan([]), format: 'netsplit-plan/9' } as never)
     expect(await decodePlanFragment(wrong)).toMatchObject({
       ok: false,
       error: { code: 'other-format', actual: { code: 'value', text: '"netsplit-plan/9"' } },
     })
   })
   test('rejects a decompression bomb', async () => {
-    const bomb = await encodePlanFragment({ ...plan([]), title: ' '.repeat(60_000) })
-    expect(bomb).not.toBeNull()
-    expect(await decodePlanFragment(bomb ?? '')).toMatchObject({ ok: false })
+    const bomb = planFragmentOf({ ...plan([]), title: ' '.repeat(60_000) })
+    expect(await decodePlanFragment(bomb)).toMatchObject({ ok: false })
     const packed = new Uint8Array(
       await new Response(
         new Blob([new Uint8Array(5_000_000)]).stream().pipeThrough(new CompressionStream('deflate-raw')),

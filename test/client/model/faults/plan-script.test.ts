@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { planFileName, planDurationMs, buildPlanFromRound, upcomingSteps } from '#client/model/faults/upcoming-steps.ts'
+import { planFileName, buildPlanFromRound, upcomingSteps } from '#client/model/faults/upcoming-steps.ts'
 import { faultGroupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -163,16 +163,7 @@ describe('exportPlan', () => {
     ])
     expect(upcomingSteps(started, observer.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
   })
-  test("computes a plan's duration and file name", () => {
-    expect(
-      planDurationMs({
-        steps: [
-          { do: 'halt', atMs: 5_000 },
-          { do: 'fault', atMs: 1_000, type: 'ring', params: {}, durationMs: 9_000 },
-        ],
-      }),
-    ).toBe(10_000)
-    expect(planDurationMs({ steps: [] })).toBe(0)
+  test("computes a plan's file name", () => {
     expect(planFileName('Thursday group, round 1: Ähre')).toBe('thursday-group-round-1-ähre.plan.json')
     expect(planFileName('///')).toBe('netsplit.plan.json')
   })

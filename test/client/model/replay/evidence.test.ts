@@ -38,7 +38,6 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
           facts,
           badges: [],
           plans: [],
-          bookmarks: [],
           result: INITIAL_RESULT,
           causes: [],
         }
