@@ -1,13 +1,11 @@
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledField } from '#shared/describe/faults.ts'
 import { Slider } from './controls.tsx'
-import { formatNumber, formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
+import { formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '#text/instructor-view'
 
-/** Target selectors that resolve to exactly one node. */
-const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']
 const EXPLICIT_NODES = 'these'
 
 export interface FaultParameterFieldProps {
@@ -35,29 +33,12 @@ export function FaultParameterField({
       return (
         <NodesField
           label={field.label}
-          isProperSubset={field.proper}
           selected={typeof value === 'object' ? value : []}
           nodes={nodes}
           resolved={resolved}
           isLeaderless={isLeaderless}
           onChange={onChange}
         />
-      )
-    case 'node':
-      return (
-        <label class="palette-field">
-          <span>{field.label}</span>
-          <select value={String(value)} onChange={event => onChange(event.currentTarget.value)}>
-            {[
-              ...targetSelectorsFor(isLeaderless).filter(option => SINGLE_NODE_SELECTORS.includes(option)),
-              ...nodes,
-            ].map(option => (
-              <option key={option} value={option}>
-                {targetName(option, isLeaderless)}
-              </option>
-            ))}
-          </select>
-        </label>
       )
     case 'integer':
       return (
@@ -67,7 +48,7 @@ export function FaultParameterField({
           max={field.max}
           step={field.step}
           value={Number(value)}
-          text={field.unit === '' ? formatNumber(Number(value)) : formatFieldValue(field, Number(value))}
+          text={formatFieldValue(field, Number(value))}
           onInput={onChange}
         />
       )
@@ -89,7 +70,6 @@ export function FaultParameterField({
 
 interface NodesFieldProps {
   label: string
-  isProperSubset: boolean
   selected: readonly string[]
   nodes: readonly string[]
   resolved: readonly string[]
@@ -98,7 +78,7 @@ interface NodesFieldProps {
 }
 
 /** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
-function NodesField({ label, isProperSubset, selected, nodes, resolved, isLeaderless, onChange }: NodesFieldProps) {
+function NodesField({ label, selected, nodes, resolved, isLeaderless, onChange }: NodesFieldProps) {
   const [first = ''] = selected
   // In a leaderless mission the selectors 'leader' and 'any' mean the same. The dropdown offers only 'leader', so show
   // 'any' as that option.
@@ -118,13 +98,11 @@ function NodesField({ label, isProperSubset, selected, nodes, resolved, isLeader
             onChange(event.currentTarget.value === EXPLICIT_NODES ? resolved : [event.currentTarget.value])
           }
         >
-          {targetSelectorsFor(isLeaderless)
-            .filter(option => !isProperSubset || option !== 'all')
-            .map(option => (
-              <option key={option} value={option}>
-                {targetName(option, isLeaderless)}
-              </option>
-            ))}
+          {targetSelectorsFor(isLeaderless).map(option => (
+            <option key={option} value={option}>
+              {targetName(option, isLeaderless)}
+            </option>
+          ))}
           <option value={EXPLICIT_NODES}>{texts.faults.these}</option>
         </select>
       </label>

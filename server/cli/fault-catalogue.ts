@@ -1,4 +1,6 @@
-import { labelledFaults } from '#shared/describe/faults.ts'
+import { faultTitle, labelledFaults } from '#shared/describe/faults.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import type { Json } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
 import { texts } from '#text/instructor-view'
 import { describeStep } from './describe-plan.ts'
@@ -21,19 +23,36 @@ function describeField(field: FaultField): string {
   }
 }
 
-/** Describes a fault, using the parameters of its first preset. */
-function exampleOf(type: string, fault: Fault): string {
-  return describeStep({ do: 'fault', atMs: 0, type, params: fault.presets[0]?.params ?? {}, durationMs: null })
+function exampleValueOf(name: string, field: FaultField): Json {
+  switch (field.type) {
+    case 'nodes':
+      return name === 'to' ? ['B'] : ['A']
+    case 'node':
+      return 'C'
+    case 'integer':
+      return field.defaultValue
+    case 'choice':
+      return field.options[0] ?? ''
+  }
+}
+
+/** Describes a fault with its default parameters. */
+function exampleOf(type: string, { fields }: Fault): string {
+  const params = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, exampleValueOf(name, field)]))
+  return describeStep({ do: 'fault', atMs: 0, type, params, durationMs: null })
 }
 
 /** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
 export function formatFaultCatalogue(): string[] {
-  const entries = Object.entries(labelledFaults).flatMap(([type, fault]) => [
+  const entries = Object.entries(faultRegistry).flatMap(([type, fault]) => [
     '',
-    `${type}: ${fault.title}. ${exampleOf(type, fault)}`,
+    `${type}: ${faultTitle(type)}. ${exampleOf(type, fault)}`,
     ...indented(
       formatTable([
-        ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${describeField(field)}`]),
+        ...Object.entries(fault.fields).map(([name, field]) => {
+          const label = labelledFaults[type]?.fields[name]?.label
+          return [name, label === undefined ? describeField(field) : `${label}: ${describeField(field)}`]
+        }),
         [
           'durationMs',
           `at most ${formatSeconds(fault.durationMsMax)} s${fault.canLastUntilHealed ? ', or null: until healed' : ''}`,

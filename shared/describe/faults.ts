@@ -26,10 +26,16 @@ type SentenceValues<F extends Fault> = { links: string } & {
   [Name in keyof F['fields']]: ValueByFieldType[F['fields'][Name]['type']]
 } & (F extends { sentenceValues(params: FaultParams): infer Computed } ? Computed : unknown)
 
-/** The catalogue entry that fault `F` needs. */
-interface FaultText<F extends Fault = Fault, Values = SentenceValues<F>> {
+/** The catalogue entry that every fault needs. */
+interface FaultText<Values> {
   title: string
   sentence: TextMessage<Values>
+}
+
+type FaultWithForm = Fault & Required<Pick<Fault, 'presets'>>
+
+/** What the entry of a fault with a form adds. */
+interface FormText<F extends FaultWithForm = FaultWithForm> {
   fields: Labels<keyof F['fields']>
   amounts?: { readonly [Name in keyof F['fields']]?: AmountMessage }
   options?: Labels
@@ -37,6 +43,8 @@ interface FaultText<F extends Fault = Fault, Values = SentenceValues<F>> {
   leaderlessPresets?: Labels
   compositionHelp: string
 }
+
+type EntryOf<F extends Fault> = FaultText<SentenceValues<F>> & (F extends FaultWithForm ? FormText<F> : unknown)
 
 /** The codes that the faults' own validation returns. */
 type ValidationCode = NonNullable<ReturnType<Extract<(typeof faults)[FaultId], { validate: unknown }>['validate']>>
@@ -47,9 +55,12 @@ const lookUp = <Value>(table: { readonly [key: string]: Value }, key: string): V
 
 /** A missing entry, label or preset title is a compile error here, and so is an argument that a fault lacks. */
 const textOf = (type: string) =>
-  lookUp<FaultText<Fault, never>>(texts.types satisfies { [Id in FaultId]: FaultText<(typeof faults)[Id]> }, type)
+  lookUp<FaultText<never> | (FaultText<never> & FormText)>(
+    texts.types satisfies { [Id in FaultId]: EntryOf<(typeof faults)[Id]> },
+    type,
+  )
 
-/** Returns the title of a fault type, as shown in the fault palette. */
+/** Returns the title of a fault type. */
 export const faultTitle = (type: string): string => textOf(type)?.title ?? type
 
 /** Formats the affected links: `from A and B to C`, or `between A and B` if both ends are the same. */
@@ -80,7 +91,11 @@ export function describeFaultRefusal(refusal: FaultRefusal | ActionRefusal): str
 }
 
 /** A field of a fault's form. `names` has the display names of a choice's options. */
-export type LabelledField = FaultField & { label: string; names?: Labels; amount?: AmountMessage | undefined }
+export type LabelledField = Exclude<FaultField, { type: 'node' }> & {
+  label: string
+  names?: Labels
+  amount?: AmountMessage | undefined
+}
 /** A preset with its titles in missions with and without a leader. */
 export type LabelledPreset = FaultPreset & { title: string; leaderlessTitle: string }
 
@@ -95,12 +110,14 @@ export interface LabelledFault extends Fault {
 }
 
 function labelField(field: FaultField, label: string, names: Labels = {}, amount?: AmountMessage): LabelledField {
+  if (field.type === 'node') return fail('a form has no control for a single node')
   if (field.type === 'integer') return { ...field, label, amount, unit: lookUp(texts.units, field.unit) ?? field.unit }
   return field.type === 'choice' ? { ...field, label, names } : { ...field, label }
 }
 
-function labelFault(type: string, fault: Fault): LabelledFault {
-  const text = textOf(type) ?? fail(`the fault ${type} has no text`)
+function labelFault(type: string, fault: FaultWithForm): LabelledFault {
+  const text = textOf(type)
+  if (text === undefined || !('fields' in text)) return fail(`the form of ${type} has no text`)
   const fields = Object.fromEntries(
     Object.entries(fault.fields).map(([name, field]) => [
       name,
@@ -114,9 +131,13 @@ function labelFault(type: string, fault: Fault): LabelledFault {
   return { ...fault, type, title: text.title, fields, presets, compositionHelp: text.compositionHelp }
 }
 
-/** Returns all faults with their text, in the order of the fault palette. */
+const hasForm = (fault: Fault): fault is FaultWithForm => fault.presets !== undefined
+
+/** Returns the faults that have a form, with their text, in the order of the fault palette. */
 export const labelFaults = (): { readonly [type: string]: LabelledFault } =>
-  Object.fromEntries(Object.entries(faultRegistry).map(([type, fault]) => [type, labelFault(type, fault)]))
+  Object.fromEntries(
+    Object.entries(faultRegistry).flatMap(([type, fault]) => (hasForm(fault) ? [[type, labelFault(type, fault)]] : [])),
+  )
 
 /** The faults for forms and menus. A simulation takes the plain ones, because these have translated units. */
 export const labelledFaults = /* @__PURE__ */ labelFaults()

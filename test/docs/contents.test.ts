@@ -1,7 +1,8 @@
 // Compares lists in the documents with the code that they describe.
 import { describe, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { labelledFaults } from '#shared/describe/faults.ts'
+import { faultTitle, labelledFaults } from '#shared/describe/faults.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { readFiles } from '../tidy/sources.ts'
 import { documentAt, documents, tableRows } from './documents.ts'
@@ -30,13 +31,13 @@ test.each(Object.values(missions))(
   },
 )
 
-test('docs/instructors/faults.md lists every fault with its title and presets, in the order of the registry', () => {
+test('docs/instructors/faults.md lists every fault with its title and presets, those with a form first', () => {
   const rows = tableRows(documentAt('docs/instructors/faults.md')).filter(([, id]) => isId(id))
   expect(rows.map(([title, id, , presets]) => [title, id, presets])).toEqual(
-    Object.entries(labelledFaults).map(([id, { title, presets }]) => [
-      title,
+    [...new Set([...Object.keys(labelledFaults), ...Object.keys(faultRegistry)])].map(id => [
+      faultTitle(id),
       `\`${id}\``,
-      presets.map(preset => preset.title).join(' · '),
+      labelledFaults[id]?.presets.map(preset => preset.title).join(' · '),
     ]),
   )
 })

@@ -26,7 +26,7 @@ function appearanceOnLink(effect: LinkEffect, title: string, isEverywhere: boole
   if (latency !== undefined) return { mark: 'delay', what: texts.delay({ title, ms: typicalLatencyMs(latency) }) }
   if (hold === true || rate !== undefined || reorder !== undefined) return { mark: 'delay' }
   // An adversary watches all links for a whole round and touches few messages. Marks would only hide the other faults.
-  if (adversarial === true) return { mark: isEverywhere ? 'none' : 'other', what: texts.adversary }
+  if (adversarial === true) return { mark: isEverywhere ? 'none' : 'other' }
   return { mark: 'other' }
 }
 

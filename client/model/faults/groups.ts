@@ -1,5 +1,5 @@
 import { createTargetContext, isNodeSelector } from '#shared/chaos/selectors.ts'
-import type { Fault } from '#shared/sim/model/fault.ts'
+import type { LabelledFault } from '#shared/describe/faults.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/instructor-view'
 import { resolveFormValues, defaultFormValues } from './form.ts'
@@ -19,7 +19,7 @@ export const targetName = (target: string, isLeaderless = false): string =>
 const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']
 
 /** Classifies a fault by its effects, so that new faults need not declare a group. */
-export function faultGroupOf(fault: Fault): FaultGroup {
+export function faultGroupOf(fault: LabelledFault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
   const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, [], 0))
@@ -34,7 +34,7 @@ export function faultGroupOf(fault: Fault): FaultGroup {
 /** Groups entries in palette order, preserving their order within each group. Omits empty groups. */
 export function groupByFaultGroup<T>(
   entries: readonly T[],
-  faultOf: (entry: T) => Fault | undefined,
+  faultOf: (entry: T) => LabelledFault | undefined,
 ): { group: FaultGroup; title: string; entries: T[] }[] {
   const entriesByGroup = new Map<FaultGroup, T[]>()
   for (const entry of entries) {

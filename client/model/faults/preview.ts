@@ -1,11 +1,12 @@
 import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { partition } from '#shared/faults/network/partition.ts'
-import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
+import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { FaultPreview } from '../../stage/scene.ts'
+import { defaultFormValues } from './form.ts'
 import { texts } from '#text/instructor-view'
 
 /** What a fault would do if started, or why it cannot be started. */
@@ -60,9 +61,8 @@ export const previewPartition = (side: readonly NodeId[], nodes: readonly NodeId
   sides: [side, nodes.filter(node => !side.includes(node))],
 })
 
-/** Returns why the mission allows none of the fault's presets, or null if it allows one. */
-export function disallowedReason(fault: Fault, mission: FaultPermissions): string | null {
-  const reasons = fault.presets.map(preset => checkFaultAllowed(fault, preset.params, mission))
-  const first = reasons[0] ?? null
-  return first === null || reasons.includes(null) ? null : describeFaultRefusal(first)
+/** Returns why the mission does not allow the fault, or null if it does. */
+export function disallowedReason(fault: LabelledFault, mission: FaultPermissions): string | null {
+  const refusal = checkFaultAllowed(fault, defaultFormValues(fault), mission)
+  return refusal === null ? null : describeFaultRefusal(refusal)
 }

@@ -8,7 +8,6 @@ export const clockStrobe = {
     byMs: integerField('ms', 100, 60_000, 4_000, 100),
     everyMs: integerField('ms', 200, 30_000, 2_000, 100),
   },
-  presets: [{ id: 'oneNode', params: { nodes: ['any'], byMs: 4_000, everyMs: 2_000 } }],
   ...standardDuration,
   needs: () => 'bent-clocks',
   phaseMs: params => intParam(params, 'everyMs'),

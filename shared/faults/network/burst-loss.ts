@@ -1,13 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import {
-  ALL_LINKS,
-  integerField,
-  intParam,
-  linkFields,
-  percentParamAsPpm,
-  selectsLink,
-  standardDuration,
-} from '../common.ts'
+import { integerField, intParam, linkFields, percentParamAsPpm, selectsLink, standardDuration } from '../common.ts'
 
 /**
  * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/links.ts`); `p`, `r`,
@@ -23,10 +15,6 @@ export const burstLoss = {
     lossGood: integerField('%', 0, 100, 0),
   },
   sentenceValues: params => ({ burstSeconds: Math.round(100 / intParam(params, 'r')) }),
-  presets: [
-    { id: 'short', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
-    { id: 'long', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
-  ],
   ...standardDuration,
   link: (params, from, to) =>
     selectsLink(params, from, to)

@@ -1,5 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { ALL_LINKS, integerField, linkFields, percentParamAsPpm, selectsLink, standardDuration } from '../common.ts'
+import { integerField, linkFields, percentParamAsPpm, selectsLink, standardDuration } from '../common.ts'
 
 const DETECTED = 'caught by a checksum'
 
@@ -11,7 +11,6 @@ export const corrupt = {
     // Recordings and plans contain this parameter, and digests cover it.
     damage: { type: 'choice', options: [DETECTED] },
   },
-  presets: [{ id: 'detected', params: { ...ALL_LINKS, share: 10, damage: DETECTED } }],
   ...standardDuration,
   link: (params, from, to) =>
     selectsLink(params, from, to) ? { corruptionPpm: percentParamAsPpm(params, 'share') } : null,

@@ -7,10 +7,6 @@ export const flapping = {
     side: { type: 'nodes', proper: true },
     everyMs: integerField('ms', 500, 60_000, 5_000, 500),
   },
-  presets: [
-    { id: 'leader', params: { side: ['leader'], everyMs: 5_000 } },
-    { id: 'halves', params: { side: ['half'], everyMs: 8_000 } },
-  ],
   ...standardDuration,
   phaseMs: params => intParam(params, 'everyMs'),
   link: (params, from, to, { phase }) =>

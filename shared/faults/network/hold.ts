@@ -1,13 +1,9 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { ALL_LINKS, LEADER_LINKS, linkFields, selectsLink, standardDuration } from '../common.ts'
+import { linkFields, selectsLink, standardDuration } from '../common.ts'
 
 /** A fault that buffers messages on a link and delivers them all at once, in order, when it ends. */
 export const hold = {
   fields: linkFields,
-  presets: [
-    { id: 'everywhere', params: ALL_LINKS },
-    { id: 'leader', params: LEADER_LINKS },
-  ],
   ...standardDuration,
   link: (params, from, to) => (selectsLink(params, from, to) ? { hold: true } : null),
 } as const satisfies Fault

@@ -4,13 +4,6 @@ import { includesNode, standardDuration } from '../common.ts'
 /** A symmetric partition between one set of nodes and the rest. */
 export const partition = {
   fields: { side: { type: 'nodes', proper: true } },
-  presets: [
-    { id: 'halves', params: { side: ['half'] } },
-    { id: 'isolateLeader', needsLeader: true, params: { side: ['leader'] } },
-    { id: 'isolateOne', params: { side: ['any'] } },
-    { id: 'leaderInMinority', needsLeader: true, params: { side: ['leaders-minority'] } },
-    { id: 'leaderInMajority', needsLeader: true, params: { side: ['leaders-majority'] } },
-  ],
   ...standardDuration,
   link: (params, from, to) =>
     includesNode(params['side'], from) === includesNode(params['side'], to) ? null : { partitioned: true },

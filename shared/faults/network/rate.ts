@@ -1,13 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import {
-  ALL_LINKS,
-  integerField,
-  intParam,
-  LEADER_LINKS,
-  linkFields,
-  selectsLink,
-  standardDuration,
-} from '../common.ts'
+import { integerField, intParam, linkFields, selectsLink, standardDuration } from '../common.ts'
 
 const MINUTE_MS = 60_000
 const DROPS = ['newest', 'oldest'] as const
@@ -25,10 +17,6 @@ export const rate = {
     drop: { type: 'choice', options: DROPS },
   },
   sentenceValues: params => ({ intervalMs: intervalMs(intParam(params, 'perMinute')) }),
-  presets: [
-    { id: 'everywhere', params: { ...ALL_LINKS, perMinute: 12, queue: 4, drop: 'newest' } },
-    { id: 'leader', params: { ...LEADER_LINKS, perMinute: 6, queue: 2, drop: 'oldest' } },
-  ],
   ...standardDuration,
   link: (params, from, to) =>
     selectsLink(params, from, to)

@@ -16,7 +16,6 @@ const distance = (ids: readonly NodeId[], from: NodeId, to: NodeId): number => {
  */
 export const ring = {
   fields: {},
-  presets: [{ id: 'ring', params: {} }],
   ...standardDuration,
   validate: (_params, ids) => (ids.length < 4 ? 'ring-too-small' : null),
   link: (_params, from, to, { ids }) =>

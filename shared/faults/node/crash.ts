@@ -7,8 +7,9 @@ export const crash = {
   presets: [
     { id: 'leader', params: { nodes: ['leader'] } },
     { id: 'minority', params: { nodes: ['minority'] } },
+    { id: 'short', params: { nodes: ['leader'] }, durationMs: 1_000 },
   ],
-  // Long enough for the rules to detect the crash. A shorter one would not test them.
+  // Long enough for the rules to detect the crash.
   defaultDurationMs: 30_000,
   // Limited because the student is idle while the node is down.
   durationMsMax: 30_000,

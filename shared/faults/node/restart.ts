@@ -4,10 +4,6 @@ import { includesNode, nodeFields } from '../common.ts'
 /** A crash that ends before most peers detect it. Memory is still lost. */
 export const restart = {
   fields: nodeFields,
-  presets: [
-    { id: 'leader', params: { nodes: ['leader'] } },
-    { id: 'all', params: { nodes: ['all'] } },
-  ],
   defaultDurationMs: 1_000,
   durationMsMax: 5_000,
   canLastUntilHealed: false,

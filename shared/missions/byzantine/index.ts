@@ -77,7 +77,7 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       adversary,
       randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate },
       allowsClockFaults: false,
-      suggested: ['duplicate', 'reorder', 'hold'],
+      suggested: ['duplicate', 'reorder', 'latency'],
     },
     scoring: { invariants, metrics, couldCause, involvedFacts, couldExpose: ({ type }) => type !== 'duplicate' },
     buttons: createButtons(t.buttons),

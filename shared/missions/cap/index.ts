@@ -73,7 +73,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       adversary,
       randomLimits: DEFAULT_FAULT_LIMITS,
       allowsClockFaults: false,
-      suggested: ['one-way', 'flapping', 'bridge'],
+      suggested: ['one-way', 'pause', 'duplicate'],
     },
     scoring: {
       invariants,

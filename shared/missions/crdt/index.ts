@@ -42,7 +42,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['duplicate', 'reorder', 'flapping', 'clock-bump'],
+      suggested: ['duplicate', 'reorder', 'clock-bump'],
     },
     scoring: {
       invariants,

@@ -64,7 +64,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       },
       // Leases are safe only if all clocks run at the same rate.
       allowsClockFaults: false,
-      suggested: ['pause', 'one-way', 'bridge', 'power-cut'],
+      suggested: ['pause', 'one-way', 'power-cut'],
       leaderTracker,
     },
     scoring: {

@@ -100,7 +100,7 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,
-      suggested: ['duplicate', 'one-way', 'hold', 'restart'],
+      suggested: ['duplicate', 'one-way', 'slow-node'],
     },
     scoring: { invariants, metrics, couldCause, couldExpose, involvedFacts },
     buttons: createButtons(t.buttons),

@@ -126,7 +126,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       randomLimits,
       allowsClockFaults: false,
       areHiddenByDefault: true,
-      suggested: ['pause', 'slow-node', 'burst-loss', 'one-way'],
+      suggested: ['pause', 'slow-node', 'one-way'],
     },
     scoring: {
       invariants,

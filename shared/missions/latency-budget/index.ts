@@ -37,7 +37,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       randomLimits: DEFAULT_FAULT_LIMITS,
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,
-      suggested: ['slow-node', 'pause', 'rate', 'burst-loss'],
+      suggested: ['slow-node', 'pause', 'latency'],
     },
     scoring: {
       invariants,

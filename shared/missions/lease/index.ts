@@ -139,7 +139,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
       allowsClockFaults: true,
-      suggested: ['pause', 'clock-bump', 'clock-drift', 'hold'],
+      suggested: ['pause', 'clock-bump', 'clock-drift'],
       lockTracker,
     },
     scoring: {

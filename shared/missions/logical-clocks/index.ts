@@ -63,7 +63,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       adversary,
       randomLimits,
       allowsClockFaults: true,
-      suggested: ['reorder', 'duplicate', 'hold', 'clock-bump'],
+      suggested: ['reorder', 'duplicate', 'clock-bump'],
     },
     scoring: {
       invariants,

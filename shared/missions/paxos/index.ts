@@ -61,7 +61,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['power-cut', 'hold', 'duplicate', 'one-way'],
+      suggested: ['power-cut', 'duplicate', 'one-way'],
     },
     scoring: {
       invariants,

@@ -83,7 +83,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['one-way', 'bridge', 'slow-node', 'power-cut'],
+      suggested: ['one-way', 'slow-node', 'power-cut'],
     },
     scoring: {
       invariants,

@@ -80,7 +80,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,
-      suggested: ['power-cut', 'one-way', 'reorder', 'flapping'],
+      suggested: ['power-cut', 'one-way', 'reorder'],
       leaderTracker,
     },
     scoring: {

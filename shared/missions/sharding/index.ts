@@ -53,7 +53,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,
-      suggested: ['slow-node', 'restart', 'hold'],
+      suggested: ['slow-node', 'duplicate', 'pause'],
     },
     scoring: { invariants, metrics, involvedFacts, couldCause },
     buttons: createButtons(t.buttons),

@@ -97,8 +97,6 @@ export type FaultParams = { readonly [name: string]: Json }
 export interface FaultPreset {
   /** The key of its title in the catalogue. */
   id: string
-  /** Whether missions without a leader hide the preset. */
-  needsLeader?: boolean
   params: { readonly [name: string]: Json }
   durationMs?: number | null
 }
@@ -108,8 +106,8 @@ export interface Fault {
   fields: FaultFields
   /** Computes the arguments of the fault's sentence that are not parameters. */
   sentenceValues?(params: FaultParams): { readonly [name: string]: number | boolean }
-  /** The presets for the fault palette. */
-  presets: readonly FaultPreset[]
+  /** The presets of its form. A fault without them has no form, and "More faults" does not offer it. */
+  presets?: readonly FaultPreset[]
   defaultDurationMs: number
   /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number

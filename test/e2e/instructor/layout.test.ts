@@ -1,7 +1,7 @@
 // The layout of the instructor view in states and at sizes that the tour of all screens does not reach.
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { faultRegistry } from '#shared/faults/index.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts } from '#text/instructor'
@@ -199,7 +199,7 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
               .map(element => element.textContent ?? ''),
           selector,
         )
-      for (const type of Object.keys(faultRegistry)) {
+      for (const type of Object.keys(labelledFaults)) {
         await page.getByRole('button', { name: 'More faults' }).click()
         await page.getByText('All other faults').click()
         expect(await hidden('.fault-key, .quick-fault'), `More faults at ${size.width}x${size.height}`).toEqual([])

@@ -47,15 +47,15 @@ describe.skipIf(isMissing('chromium'))('the mouse in the instructor view', () =>
     const stage = page.locator('.stage-container')
     const screenshot = (): Promise<PNG> => screenshotAfterFrames(page, () => stage.screenshot())
     expect(highlightPixels(await screenshot())).toBe(0)
-    await openFault(page, 'partition')
-    // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
-    await page.getByRole('button', { name: 'In halves' }).hover()
-    await page.getByText(/^A partition separates . and . from the rest/).waitFor()
+    await openFault(page, 'one-way')
+    // The form opens with this preset marked. Starting with it means that the stage cannot lag behind the text.
+    await page.getByRole('button', { name: 'The leader cannot send' }).hover()
+    await page.getByText(/^Nothing from . reaches/).waitFor()
     await expect
       .poll(async () => highlightPixels(await screenshot()), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     const marked = await screenshot()
-    await page.getByRole('button', { name: 'Isolate the leader' }).hover()
+    await page.getByRole('button', { name: 'One link' }).hover()
     await expect
       .poll(async () => difference(await screenshot(), marked), { message: 'another preset is marked' })
       .toBeGreaterThan(NOISE_PIXELS)

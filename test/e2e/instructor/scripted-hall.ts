@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
-import { faultRegistry } from '#shared/faults/index.ts'
+import { exampleParamsOf } from '../../shared/faults/examples.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { PublicFault } from '#shared/seat/visibility.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -39,7 +39,7 @@ function drawResult(round: number, index: number): ClusterResult {
 
 const fault = (type: string, params: PublicFault['params']): PublicFault => ({
   type,
-  params: { ...faultRegistry[type]!.presets[0]!.params, ...params },
+  params: { ...exampleParamsOf(type)[0], ...params },
   phase: 0,
 })
 

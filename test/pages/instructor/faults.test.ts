@@ -14,7 +14,7 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
 
-const { partition, loss, latency, crash, ring } = faultText.types
+const { partition, loss, latency, crash, duplicate } = faultText.types
 const ALL = [...'ABCDE']
 const activeIn = (cluster: string, count: number): string => viewText.faults.active({ cluster, count })
 
@@ -47,17 +47,17 @@ describe('injecting faults', () => {
 
   test("starts a fault from its form and one from a node's menu, and heals each alone", async () => {
     const { view } = await openFaults()
-    await openFault(view, 'partition')
+    await openFault(view, 'loss')
     await view.select(viewText.faults.lasts, viewText.faults.untilHealed)
     await view.click('button', viewText.faults.start)
     await view.find('.fault-chip', viewText.faults.untilHealed)
-    await view.find('.stage-twin li', `${partition.title}:`)
+    await view.find('.fault-label', loss.title)
     await view.user.click(await view.find('[data-node="C"]'))
     await view.click('menuitem', viewText.menu.crash)
     await view.find('.stage-twin li', new RegExp(`^C, .*${commonText.stage.states.crashed}`))
     await view.waitForText(activeIn('Heron', 2))
-    await heal(view, partition.title)
-    await view.waitForNone('.stage-twin li', `${partition.title}:`)
+    await heal(view, loss.title)
+    await view.waitForNone('.fault-label', loss.title)
     await view.waitForText(activeIn('Heron', 1))
     await heal(view, crash.title)
     await view.waitForText(activeIn('Heron', 0))
@@ -65,25 +65,43 @@ describe('injecting faults', () => {
 
   test('starts a preset on the random nodes that its preview named', async () => {
     const { view } = await openFaults()
-    await openFault(view, 'partition')
-    await view.user.hover(await view.find('.preset', partition.presets.isolateLeader))
-    await view.find('.fault-preview b', new RegExp(partition.sentence({ side: ['[A-E]'] })))
-    await view.waitForText(partition.compositionHelp)
-    const halves = await view.find('.preset', partition.presets.halves)
-    await view.user.hover(halves)
-    const sentence = new RegExp(partition.sentence({ side: ['(.)', '(.)'] }))
-    const side = sentence.exec((await view.find('.fault-preview b', sentence)).textContent)!.slice(1)
-    await view.user.click(halves)
-    await view.find('.fault-chip', side.join(' '))
+    await openFault(view, 'crash')
+    await view.user.hover(await view.find('.preset', crash.presets.leader))
+    await view.find('.fault-preview b', new RegExp(crash.sentence({ nodes: ['[A-E]'] })))
+    await view.waitForText(crash.compositionHelp)
+    const minority = await view.find('.preset', crash.presets.minority)
+    await view.user.hover(minority)
+    const sentence = new RegExp(crash.sentence({ nodes: ['(.)', '(.)'] }))
+    const nodes = sentence.exec((await view.find('.fault-preview b', sentence)).textContent)!.slice(1)
+    await view.user.click(minority)
+    await view.find('.fault-chip', nodes.join(' '))
+  })
+
+  test('restarts a node by a short crash', async () => {
+    const { view, instructor } = await openFaults()
+    await openFault(view, 'crash')
+    await view.user.click(await view.find('.preset', crash.presets.short))
+    await expect.poll(() => startedFaults(instructor).map(({ atMs, endsAtMs }) => endsAtMs! - atMs)).toEqual([1_000])
+  })
+
+  test('shows and heals a planned fault that no menu offers', async () => {
+    const { view, command } = await openFaults()
+    const { title } = faultText.types.ring
+    await command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(0, { type: 'ring', params: {} })]) })
+    await view.find('.fault-chip', title)
+    await heal(view, title)
+    await view.waitForText(activeIn('Heron', 0))
+    await view.click('button', viewText.faults.more)
+    expect((await view.find('.more-faults')).textContent).not.toContain(title)
   })
 
   test('applies a fault to the selected cluster or to all, as its form says', async () => {
     const { view, instructor } = await openFaults(6)
     const all = viewText.faults.allOf({ count: 2 })
     await view.click('radio', viewText.faults.only({ cluster: 'Heron' }))
-    await openFault(view, 'ring')
+    await openFault(view, 'duplicate')
     await view.waitForText(viewText.faults.appliesTo({ where: 'Heron' }))
-    await view.click('button', ring.presets.ring)
+    await view.click('button', duplicate.presets.everywhere)
     await view.waitForText(activeIn('Heron', 1))
     await openFault(view, 'crash')
     await view.click('radio', all)
@@ -91,12 +109,12 @@ describe('injecting faults', () => {
     await view.click('button', crash.presets.minority)
     await expect
       .poll(() => [0, 1].map(cluster => startedFaults(instructor, cluster).map(({ type }) => type)))
-      .toEqual([['ring', 'crash'], ['crash']])
+      .toEqual([['duplicate', 'crash'], ['crash']])
   })
 
   test('disables clock faults, with a reason, in a mission that does not allow them', { tags: 'slow' }, async () => {
     const { view } = await openFaults()
-    for (const type of ['clock-bump', 'clock-strobe', 'clock-drift']) {
+    for (const type of ['clock-bump', 'clock-drift']) {
       await openFault(view, type)
       await view.find('.fault-preview', refusalText.reasons['bent-clocks'])
       for (const selector of ['.preset', '.palette-start .button'])

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { labelledFaults } from '#shared/describe/faults.ts'
+import { faultTitle } from '#shared/describe/faults.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -169,8 +170,8 @@ describe('netsplit plan', () => {
 test('--faults lists every fault with its parameters, and all node selectors', async () => {
   const { status, out } = await netsplit(['plan', '--faults'])
   expect([status, out]).toEqual([0, `${formatFaultCatalogue().join('\n')}\n`])
-  for (const [type, { fields, title }] of Object.entries(labelledFaults)) {
-    const [, part = ''] = out.split(`\n${type}: ${title}. `)
+  for (const [type, { fields }] of Object.entries(faultRegistry)) {
+    const [, part = ''] = out.split(`\n${type}: ${faultTitle(type)}. `)
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))
   }
   expect(out).toContain('extraMs      Extra delay, one way: a whole number from 1 to 40000 ms; default 2500')

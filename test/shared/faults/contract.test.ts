@@ -49,12 +49,11 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
     contract.ensurePastUnchanged(faultRegistry, id, definition),
   )
   test('refuses invalid parameters with an error message', () => contract.ensureRefuses(faultRegistry, id, definition))
-  test('has complete sentences, presets and a valid default duration', () => {
-    for (const text of [describeFault(id, definition.sample), labelledFaults[id]?.compositionHelp])
+  test('has complete sentences and a valid default duration', () => {
+    for (const text of [describeFault(id, definition.sample), labelledFaults[id]?.compositionHelp ?? []].flat())
       expect(text).toMatch(/^[A-Z0-9].*\.$/)
     expect(describeFault(id, definition.sample)).not.toMatch(/undefined|NaN|null/)
     expect(fault.defaultDurationMs).toBeLessThanOrEqual(fault.durationMsMax)
-    expect(fault.presets.length).toBeGreaterThan(0)
   })
 })
 

@@ -8,6 +8,7 @@ import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { createHarness } from '../sim/probe.ts'
 import { linksWhere } from './definitions/definition.ts'
 import type { FaultDefinition, FaultScope } from './definitions/definition.ts'
+import { exampleParamsOf } from './examples.ts'
 import { ensure, ensureEqual } from './statistics.ts'
 import {
   ensureBaseLatency,
@@ -41,8 +42,12 @@ function faultOf(registry: FaultRegistry, type: string): Fault {
   return fault
 }
 
-/** Returns the fault's sample parameters, and each preset resolved for every cluster size and every leader. */
-function examples(fault: Fault, { sample }: FaultDefinition): { params: FaultParams; ids: readonly NodeId[] }[] {
+/** Returns the fault's sample parameters, and each example resolved for every cluster size and every leader. */
+function examples(
+  type: string,
+  fault: Fault,
+  { sample }: FaultDefinition,
+): { params: FaultParams; ids: readonly NodeId[] }[] {
   const selectorContext = (ids: readonly NodeId[], leader: NodeId) => ({
     ids,
     leader,
@@ -53,8 +58,8 @@ function examples(fault: Fault, { sample }: FaultDefinition): { params: FaultPar
     ...[3, 4, 5, 6, 7, 8, 9].flatMap(nodes => {
       const ids = nodeIds(nodes)
       return ids.flatMap(leader =>
-        fault.presets.map(preset => ({
-          params: resolveSelectors(fault, preset.params, selectorContext(ids, leader)),
+        exampleParamsOf(type).map(params => ({
+          params: resolveSelectors(fault, params, selectorContext(ids, leader)),
           ids,
         })),
       )
@@ -62,10 +67,10 @@ function examples(fault: Fault, { sample }: FaultDefinition): { params: FaultPar
   ]
 }
 
-/** Checks that the presets are valid in every cluster of four or more nodes, and that the declared scope is correct. */
+/** Checks that the examples are valid in every cluster of four or more nodes, and that the declared scope is correct. */
 export function ensureScope(registry: FaultRegistry, type: string, definition: FaultDefinition): void {
   const fault = faultOf(registry, type)
-  for (const { params, ids } of examples(fault, definition)) {
+  for (const { params, ids } of examples(type, fault, definition)) {
     const refusal = validateFaultParams(fault, params, ids)
     ensure(
       refusal === null || ids.length < 4,

@@ -7,6 +7,7 @@ import { defaultFormValues } from '#client/model/faults/form.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inLanguage } from '../../in-language.ts'
 import { definitions } from './definitions/index.ts'
+import { exampleParamsOf } from './examples.ts'
 
 const spanishFaults = inLanguage('es', labelFaults)
 
@@ -21,11 +22,11 @@ function withoutLabels(field: LabelledField): object {
   return Object.fromEntries(Object.entries(rest).filter(([name]) => !['names', 'unit', 'amount'].includes(name)))
 }
 
-/** Returns a preset's parameters, and whether a mission without a leader offers it. */
+/** Returns a preset without its display text. */
 const presetBehaviour = ({ title: _title, leaderlessTitle: _leaderlessTitle, ...rest }: LabelledPreset) => rest
 
 test('the Spanish registry has the same faults in the same order', () =>
-  expect(Object.keys(spanishFaults)).toEqual(Object.keys(faultRegistry)))
+  expect(Object.keys(spanishFaults)).toEqual(Object.keys(labelledFaults)))
 
 describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => {
   const spanish = spanishFaults[type]!
@@ -64,30 +65,20 @@ describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => 
     ).toEqual([])
   })
 
-  test('mentions the same nodes and numbers for every preset', () => {
-    for (const faultParams of [
-      params,
-      ...fault.presets.map(preset => resolveSelectors(fault, preset.params, selectorContext)),
-    ]) {
-      const translated = inLanguage('es', () => describeFault(type, faultParams))
-      expect(extractInterpolatedValues(translated)).toEqual(extractInterpolatedValues(describeFault(type, faultParams)))
-      expect(findEnglishWord(translated)).toBeNull()
-      expect(translated).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
-    }
-  })
-
   test('gives the same form values in both languages', () => {
     expect(defaultFormValues(spanish)).toEqual(defaultFormValues(fault))
   })
-
-  test('rejects the same parameters', () => {
-    for (const ids of [
-      ['A', 'B', 'C'],
-      ['A', 'B', 'C', 'D', 'E'],
-    ]) {
-      for (const candidate of [params, { bridge: 'A', side: ['A'] }, { bridge: 'A', side: ids.slice(1) }]) {
-        expect(spanish.validate?.(candidate, ids)).toBe(fault.validate?.(candidate, ids))
-      }
-    }
-  })
 })
+
+test.each(Object.entries(faultRegistry))(
+  '%s is described with the same nodes and numbers in Spanish',
+  (type, fault) => {
+    const examples = exampleParamsOf(type).map(params => resolveSelectors(fault, params, selectorContext))
+    for (const params of [definitions[type as keyof typeof definitions].sample, ...examples]) {
+      const translated = inLanguage('es', () => describeFault(type, params))
+      expect(extractInterpolatedValues(translated)).toEqual(extractInterpolatedValues(describeFault(type, params)))
+      expect(findEnglishWord(translated)).toBeNull()
+      expect(translated).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
+    }
+  },
+)

@@ -1,12 +1,11 @@
-import { faultTitle } from '#shared/describe/faults.ts'
 import { Button, FaultChip } from '../../../components/index.ts'
 import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { summarizeParams } from '../../../model/faults/form.ts'
+import { toStageFault } from '../../../model/cluster/stage-fault.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import { faults, targetOf } from './fault-commands.ts'
+import { targetOf } from './fault-commands.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
@@ -20,25 +19,18 @@ export function ActiveFaults({ session, cluster }: { session: InstructorSession;
   return (
     <div class="active-faults">
       <h2 class="frame-label">{texts.faults.active({ count: active.length, cluster: cluster.name })}</h2>
-      {active.map(fault => {
-        const type = faults[fault.type]
-        return (
-          <FaultChip
-            key={fault.id}
-            icon={faultIcon(fault.type)}
-            title={faultTitle(fault.type)}
-            detail={[
-              type === undefined ? null : summarizeParams(type, fault.params, nodes),
-              describeFaultState(fault, atMs, observer.skewMs),
-              describeFaultStats(fault, observer.statsOf(fault)),
-            ]
-              .filter(part => part !== null && part !== '')
-              .join('; ')}
-            secondsLeft={fault.endsAtMs === null ? null : (fault.endsAtMs - atMs) / 1_000}
-            secondsTotal={fault.endsAtMs === null ? null : (fault.endsAtMs - fault.startedMs) / 1_000}
-          />
-        )
-      })}
+      {active.map(fault => (
+        <FaultChip
+          key={fault.id}
+          icon={faultIcon(fault.type)}
+          title={toStageFault(fault, nodes).label}
+          detail={[describeFaultState(fault, atMs, observer.skewMs), describeFaultStats(fault, observer.statsOf(fault))]
+            .filter(part => part !== null && part !== '')
+            .join('; ')}
+          secondsLeft={fault.endsAtMs === null ? null : (fault.endsAtMs - atMs) / 1_000}
+          secondsTotal={fault.endsAtMs === null ? null : (fault.endsAtMs - fault.startedMs) / 1_000}
+        />
+      ))}
       <SkewedClocksNotice session={session} cluster={cluster} atMs={atMs} />
     </div>
   )

@@ -134,7 +134,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
             )
           })}
         </div>
-        {Object.keys(fault.fields).length > 0 && <h3>{texts.faults.dials}</h3>}
+        <h3>{texts.faults.dials}</h3>
         {Object.entries(fault.fields).map(([name, field]) => (
           <FaultParameterField
             key={name}

@@ -9,10 +9,10 @@ import type { BandEditControls } from '../../../components/timeline/timeline-ban
 import type { TimelineBand } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { summarizeParams } from '../../../model/faults/form.ts'
+import { toStageFault } from '../../../model/cluster/stage-fault.ts'
 import { buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/instructor'
-import { describeTarget, targetOf, faults } from './fault-commands.ts'
+import { describeTarget, targetOf } from './fault-commands.ts'
 import { downloadPlan } from './plans.ts'
 import { requireRound, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -136,19 +136,14 @@ function startedFaultBands(cluster: ObservedCluster, nowMs: number, endMs: numbe
   return cluster.observer.faults
     .slice(-BANDS_MAX)
     .filter(fault => fault.startedMs <= nowMs)
-    .map((fault): TimelineBand => {
-      const type = faults[fault.type]
-      return {
-        key: `${fault.fact}`,
-        label: [faultTitle(fault.type), type === undefined ? '' : summarizeParams(type, fault.params, cluster.nodes)]
-          .join(' ')
-          .trim(),
-        fromMs: fault.startedMs,
-        toMs: Math.min(endMs, fault.endedMs ?? fault.endsAtMs ?? endMs),
-        kind: 'ran',
-        icon: faultIcon(fault.type),
-      }
-    })
+    .map((fault): TimelineBand => ({
+      key: `${fault.fact}`,
+      label: toStageFault(fault, cluster.nodes).label,
+      fromMs: fault.startedMs,
+      toMs: Math.min(endMs, fault.endedMs ?? fault.endsAtMs ?? endMs),
+      kind: 'ran',
+      icon: faultIcon(fault.type),
+    }))
 }
 
 /** Describes the condition that a planned step waits for. */

@@ -9,7 +9,7 @@ import type { StageTarget } from '../../../stage/scene.ts'
 import type { Point } from '../../../stage/stroke.ts'
 import { texts as all } from '#text/instructor-view'
 import { SeatEditor } from '../class/seat-editor.tsx'
-import { DELAY_MS, delayOn, describeTarget, dropOn, nodeFault, partitionOf } from '../faults/fault-commands.ts'
+import { DELAY_MS, delayOn, describeTarget, dropOn, nodeFault } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { SessionProps } from '../state/session.ts'
 import { useKeyboardFocus } from './keyboard-focus.ts'
@@ -83,7 +83,6 @@ function NodeItems({ node, onStart, onViewNode }: StageMenuProps & { node: strin
   const choices = [
     { label: texts.crash, request: nodeFault('crash', node) },
     { label: texts.pause, request: nodeFault('pause', node) },
-    { label: texts.isolate, request: partitionOf([node]) },
   ]
   return (
     <>

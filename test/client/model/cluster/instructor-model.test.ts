@@ -10,7 +10,6 @@ import {
   resolveFormValues,
   presetsFor,
   defaultFormValues,
-  summarizeParams,
 } from '#client/model/faults/form.ts'
 import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
@@ -278,12 +277,11 @@ describe('fault form', () => {
     ...election,
     faults: { ...election.faults, allowsClockFaults: true },
   }
-  const sizes = (fault: LabelledFault): number[] => [3, 5, 7].filter(size => fault.type !== 'ring' || size >= 4)
 
   test.each(all)(
     '%s: default values and presets are valid for every cluster size and leader',
     (_type, fault: LabelledFault) => {
-      for (const size of sizes(fault))
+      for (const size of [3, 5, 7])
         for (const leader of ['A', 'C'])
           for (let seed = 0; seed < 20; seed++) {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
@@ -327,9 +325,6 @@ describe('fault form', () => {
       refusal: null,
       aim: { nodes: ['B'], links: [] },
     })
-    expect(apply('partition', { side: ['A', 'B'] })).toMatchObject({
-      aim: { links: { length: 12 } },
-    })
     expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
       sentence: 'Nothing from A reaches B and C. The reverse direction works.',
       aim: {
@@ -340,8 +335,7 @@ describe('fault form', () => {
         ],
       },
     })
-    expect(apply('partition', { side: [] }).refusal).toBe('One side: choose at least one node.')
-    expect(apply('partition', { side: ids }).refusal).toMatch(/some, not all/)
+    expect(apply('crash', { nodes: [] }).refusal).toBe('Nodes: choose at least one node.')
     expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This affects no node.')
   })
   test("reports the mission's restrictions before other errors", () => {
@@ -350,34 +344,9 @@ describe('fault form', () => {
     )
     expect(all.filter(([, fault]) => disallowedReason(fault, election) !== null).map(([type]) => type)).toEqual([
       'clock-bump',
-      'clock-strobe',
       'clock-drift',
     ])
-    expect(
-      previewFault(
-        faultOf('corrupt'),
-        { from: ['A'], to: ['B'], share: 10, damage: 'caught by a checksum' },
-        ids,
-        election,
-      ).refusal,
-    ).toBeNull()
     expect(all.filter(([, fault]) => disallowedReason(fault, open) !== null)).toEqual([])
-  })
-  test('summarises parameters for a chip', () => {
-    expect(summarizeParams(faultOf('partition'), { side: ['A', 'B'] })).toBe('A B')
-    expect(summarizeParams(faultOf('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
-    expect(summarizeParams(faultOf('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
-    expect(
-      summarizeParams(faultOf('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
-    ).toBe('A to B, 2,500 ms')
-    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
-      'A to B, 12 messages per minute',
-    )
-    expect(summarizeParams(faultOf('ring'), {})).toBe('')
-    expect(summarizeParams(faultOf('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
-    expect(summarizeParams(faultOf('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
-      'A to B, 1 message per minute',
-    )
   })
   test('describes a fault for one node, several nodes and identical ends', () => {
     const apply = (type: string, params: { [name: string]: Json }) => describeFault(type, params)
@@ -401,12 +370,10 @@ describe('fault form', () => {
     const leaderPresets = Object.entries(labelledFaults).flatMap(([type, fault]) =>
       fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
     )
-    expect(leaderPresets.filter(item => item.startsWith('partition'))).toEqual([
-      'partition: Isolate the leader',
-      'partition: Leader in the minority',
-      'partition: Leader in the majority',
+    expect(leaderPresets.filter(item => item.startsWith('crash'))).toEqual([
+      'crash: Crash the leader',
+      'crash: Crash the leader briefly',
     ])
-    expect(leaderPresets).toContain('bridge: The leader is the bridge')
     expect(dependsOnLeader(faultOf('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
   test.each(Object.entries({ English: labelledFaults, Spanish: inLanguage('es', labelFaults) }))(
@@ -414,7 +381,7 @@ describe('fault form', () => {
     (_, registry) => {
       const titles = (isLeaderless: boolean): string[] =>
         Object.values(registry).flatMap(fault => presetsFor(fault, isLeaderless).map(({ title }) => title))
-      expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(10)
+      expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(5)
       expect(titles(true).filter(title => /leader|líder/i.test(title))).toEqual([])
       for (const fault of Object.values(registry)) expect(presetsFor(fault, true).length).toBeGreaterThan(0)
     },

@@ -4,10 +4,8 @@ import { expect, test } from 'vitest'
 import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
 import { recentItemColumns } from '#client/model/cluster/recent-item-columns.ts'
-import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#text/instructor-view'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import { labelledFaults } from '#shared/describe/faults.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -59,9 +57,4 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
   expect(runToCompletion(computeResultInSteps(recording, mission)).causes()[0]?.atMs).toBe(commit?.atMs)
-})
-
-test('summarises a fault within one group as "each to each"', () => {
-  const among = ['B', 'C', 'D']
-  expect(summarizeParams(labelledFaults['one-way']!, { from: among, to: among })).toBe('B C D, each to each')
 })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { planFileName, buildPlanFromRound, upcomingSteps } from '#client/model/faults/upcoming-steps.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { faultGroupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -172,12 +173,12 @@ describe('exportPlan', () => {
 test('the palette groups faults by what they affect', () => {
   // A new fault needs no entry here.
   const expected = {
-    network: ['partition', 'one-way', 'flapping', 'bridge', 'ring'],
-    messages: ['latency', 'loss', 'burst-loss', 'duplicate', 'reorder', 'corrupt', 'rate', 'hold'],
-    nodes: ['crash', 'power-cut', 'restart', 'pause', 'slow-node'],
-    clocks: ['clock-bump', 'clock-strobe', 'clock-drift'],
+    network: ['one-way'],
+    messages: ['latency', 'loss', 'duplicate', 'reorder', 'adversary'],
+    nodes: ['crash', 'power-cut', 'pause', 'slow-node'],
+    clocks: ['clock-bump', 'clock-drift'],
   }
-  const groups = Object.fromEntries(Object.entries(faults).map(([type, fault]) => [type, faultGroupOf(fault)]))
+  const groups = Object.fromEntries(Object.entries(labelledFaults).map(([type, fault]) => [type, faultGroupOf(fault)]))
   for (const [group, types] of Object.entries(expected))
     for (const type of types) expect(groups[type], type).toBe(group)
 })

@@ -12,6 +12,7 @@ import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { suggestedFaultsOf } from '#client/model/faults/groups.ts'
 import { disallowedReason } from '#client/model/faults/preview.ts'
 
@@ -33,7 +34,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   test('suggests three to five faults, and allows them', () => {
     const suggested = suggestedFaultsOf(mission)
     expect(new Set(suggested).size).toBeOneOf([3, 4, 5])
-    for (const type of suggested) expect(disallowedReason(faultRegistry[type]!, mission), type).toBeNull()
+    for (const type of suggested) expect(disallowedReason(labelledFaults[type]!, mission), type).toBeNull()
   })
 
   test('has a brief of at most 60 words, a rule card, an ordered runbook, three questions and a glossary', () => {
