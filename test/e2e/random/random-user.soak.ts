@@ -90,7 +90,7 @@ describe.skipIf(isMissing('headless'))('a random user meets no error', () => {
           RETRY,
         )
         .toBe(true)
-      await scripted.addFaults()
+      scripted.addFaults()
       for (let part = 0; part < ROUND_PARTS.count; part++) {
         await control.command({ kind: 'resume' })
         await clock.advance(ROUND_PARTS.ms)

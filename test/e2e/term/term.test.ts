@@ -106,7 +106,7 @@ async function playRound(term: Term, entry: CourseEntry): Promise<void> {
   )
   await pressSpaceFor(instructor, sessionTexts.next.start)
   await until('the round', () => control.lobby.phase === 'round' && !control.lobby.paused)
-  await scripted.addFaults()
+  scripted.addFaults()
   await waitForRound(ana)
   await instructor.locator('.safety-panel').waitFor()
   await projector.getByRole('heading', { name: frameTexts.phases.round({ n: control.lobby.roundNumber }) }).waitFor()

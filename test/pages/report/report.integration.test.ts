@@ -147,17 +147,12 @@ describe('the report page', () => {
 describe("a class's finished round", () => {
   const first = { cluster: 'Heron', n: 1 }
 
-  /** Plays a round with one student, and calls `during` while it is paused. `step` lets some time pass. */
-  async function playRound(during?: (view: Tab, step: () => Promise<void>) => Promise<void>) {
+  /** Plays a round with one student. */
+  async function playRound() {
     const created = await openClass(site)
     const [student, view] = [await created.join(), await created.openView()]
     await startRound(created.instructor)
     await created.command({ kind: 'pause' })
-    await during?.(view, async () => {
-      await created.command({ kind: 'resume' })
-      await site.clock.advance(500)
-      await created.command({ kind: 'pause' })
-    })
     await created.command({ kind: 'end' })
     const { recordings } = await created.instructor.first('recordings')
     return { ...created, student, view, id: recordings[0]!.id }

@@ -19,7 +19,7 @@ async function playRound() {
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
-    await addFaults()
+    addFaults()
     await clock.advance(181_000)
     await instructor.first('recordings')
     const { moves } = await students.get(IDLE_STUDENT)!.first('result')

@@ -9,8 +9,7 @@ import type { CreatedClass } from '#shared/wire/messages.ts'
 import { answerCorrectly, judgeOption } from '../../shared/missions/card-students.ts'
 import type { Strategy } from '../../shared/missions/card-students.ts'
 import { CardStudent } from './card-student.ts'
-import { makePlan } from './chaos.ts'
-import { expectOk, joinAt, until } from './classroom.ts'
+import { joinAt, until } from './classroom.ts'
 import type { ReceivedMessage, TestPage } from './classroom.ts'
 import type { TestClock } from './clock.ts'
 
@@ -23,11 +22,11 @@ const MESSAGE_RATE = [30, 10] as const
 export const IDLE_STUDENT = 'Idle student'
 
 /** All three faults are active from 0:40 to 0:55. */
-const OVERLAPPING_FAULTS = makePlan([
-  { do: 'fault', atMs: 15_000, durationMs: 50_000, type: 'loss', params: { ...ALL_LINKS, share: 15 } },
-  { do: 'fault', atMs: 30_000, durationMs: 45_000, type: 'latency', params: faults.latency.presets[1].params },
-  { do: 'fault', atMs: 40_000, durationMs: 15_000, type: 'crash', params: { nodes: ['any'] } },
-])
+const OVERLAPPING_FAULTS = [
+  { atMs: 15_000, durationMs: 50_000, type: 'loss', params: { ...ALL_LINKS, share: 15 } },
+  { atMs: 30_000, durationMs: 45_000, type: 'latency', params: faults.latency.presets[1].params },
+  { atMs: 40_000, durationMs: 15_000, type: 'crash', params: { nodes: ['any'] } },
+]
 
 /** On a fifth of the cards, chooses an answer that `judge` calls a mistake, if the card has one. */
 const answerMessily: Strategy = turn => {
@@ -73,7 +72,7 @@ export interface MessyClass {
   /** The students' connections, by name. */
   readonly students: ReadonlyMap<string, TestPage>
   /** Adds the overlapping faults to every cluster. Call it at the start of a round. */
-  addFaults(): Promise<void>
+  addFaults(): void
   /** Connects everybody to their seats again, after a restart of the server. */
   rejoin(): Promise<MessyClass>
 }
@@ -98,7 +97,12 @@ export function joinMessyClass(
       students.set(name, page)
       if (name !== IDLE_STUDENT) await playOn(page, name, clock)
     }
-    const addFaults = () => expectOk(instructor.command({ kind: 'run-plan', cluster: null, plan: OVERLAPPING_FAULTS }))
+    function addFaults(): void {
+      for (const { atMs, ...fault } of OVERLAPPING_FAULTS)
+        clock.after(atMs / instructor.lobby.speed, () =>
+          clock.waitFor(instructor.command({ kind: 'fault', cluster: null, seed: 1, ...fault })),
+        )
+    }
     return { instructor, students, addFaults, rejoin: join }
   }
   return join()
