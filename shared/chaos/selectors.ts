@@ -26,7 +26,7 @@ export interface SelectorContext {
 }
 
 /**
- * Creates the context of a fault that the instructor starts. The same seed and cluster pick the same nodes, so a page
+ * Creates the context of a fault that the instructor starts. The same seed picks the same nodes, so a page
  * can preview what the server will do. While nobody leads, the first node counts as the leader. In a mission without
  * leaders, `leaders` is null and a random node does.
  */
@@ -34,10 +34,8 @@ export function createTargetContext(
   ids: readonly NodeId[],
   leaders: readonly NodeId[] | null,
   seed: Seed,
-  cluster = 0,
 ): SelectorContext {
-  const pick: SelectorContext['pick'] = (purpose, min, max) =>
-    drawBetween(seed, `target ${purpose}`, cluster, 0, min, max)
+  const pick: SelectorContext['pick'] = (purpose, min, max) => drawBetween(seed, `target ${purpose}`, 0, 0, min, max)
   const leader = leaders === null ? ids[pick('stand-in', 0, ids.length - 1)] : (leaders[0] ?? ids[0])
   return { ids, leader: leader ?? '', pick }
 }
@@ -169,6 +167,12 @@ export function resolveSelectors(
   return Array.isArray(from) && Array.isArray(to)
     ? { ...resolved, from: withoutSelfLink(from, to), to: withoutSelfLink(to, from) }
     : resolved
+}
+
+/** Returns whether the parameters resolve to different nodes depending on which node is the leader. */
+export function dependsOnLeader(fault: Fault, params: FaultParams, ids: readonly NodeId[]): boolean {
+  const resolved = ids.map(leader => resolveSelectors(fault, params, createTargetContext(ids, [leader], 0)))
+  return new Set(resolved.map(item => JSON.stringify(item))).size > 1
 }
 
 /**

@@ -119,9 +119,18 @@ export type InstructorCommand =
   | { kind: 'end' }
   /**
    * Injects a fault, with the same id in each cluster. A null `cluster` means all clusters. With `seed`, the parameters
-   * may contain node selectors, which are resolved for each cluster.
+   * may contain node selectors. They are resolved in the cluster `model`, by default the first that gets the fault,
+   * and the others get it on the counterparts of those nodes.
    */
-  | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null; seed?: Seed }
+  | {
+      kind: 'fault'
+      cluster: number | null
+      type: string
+      params: Json
+      durationMs: number | null
+      seed?: Seed
+      model?: number
+    }
   /** Ends one fault, and leaves the fault plans as they are. A null `cluster` means wherever it is active. */
   | { kind: 'heal'; cluster: number | null; id: string }
   /** Drops one copy of a message in flight. */

@@ -97,6 +97,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       params: json,
       durationMs: z.int().min(1).nullable(),
       seed: z.uint32().exactOptional(),
+      model: cluster.exactOptional(),
     }),
     z.strictObject({ kind: z.literal('heal'), cluster: cluster.nullable(), id }),
     z.strictObject({

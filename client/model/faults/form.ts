@@ -1,4 +1,4 @@
-import { createTargetContext, isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
+import { isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
 import type { SelectorContext, NodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/describe/faults.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
@@ -67,14 +67,6 @@ export function keepValidTargets(fault: Fault, values: FaultParams, ids: readonl
 /** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
 export const resolveFormValues = (fault: Fault, values: FaultParams, context: SelectorContext): FaultParams =>
   resolveSelectors(fault, keepValidTargets(fault, values, context.ids), context)
-
-/** Returns whether the values resolve to different nodes depending on which node is the leader. */
-export function dependsOnLeader(fault: Fault, values: FaultParams, ids: readonly NodeId[]): boolean {
-  return (
-    new Set(ids.map(leader => JSON.stringify(resolveFormValues(fault, values, createTargetContext(ids, [leader], 0)))))
-      .size > 1
-  )
-}
 
 /** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled. */
 export const presetsFor = ({ presets }: LabelledFault, isLeaderless: boolean): readonly LabelledPreset[] =>

@@ -1,5 +1,5 @@
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
-import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.ts'
+import { resolveAlike } from '#shared/chaos/counterparts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
@@ -173,25 +173,29 @@ const isObject = (params: Json): params is FaultParams =>
 async function startFault(
   round: Round,
   clusters: readonly Cluster[],
-  { type, params, durationMs, seed }: Extract<InstructorCommand, { kind: 'fault' }>,
+  { type, params, durationMs, seed, model = clusters[0]?.index ?? 0 }: Extract<InstructorCommand, { kind: 'fault' }>,
   commandId: CommandOrigin,
 ): Promise<ServerError | Rejection | null> {
   const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   if (fault === undefined) return { code: 'fault-not-found' }
-  const paramsIn = ({ sim, leaders, index }: Cluster): Json =>
-    seed !== undefined && isObject(params)
-      ? resolveSelectors(fault, params, createTargetContext(sim.ids, leaders, seed, index))
-      : params
+  const modelSituation = round.clusters[model]?.situation
+  if (modelSituation === undefined) return { code: 'cluster-not-found' }
+  const paramsByCluster = new Map<Cluster, Json>()
   for (const cluster of clusters) {
     if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
     if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
-    const refusal = validateFaultStart(fault, paramsIn(cluster), durationMs, cluster.sim.ids, cluster.mission)
+    const resolved =
+      seed !== undefined && isObject(params)
+        ? resolveAlike(fault, params, seed, modelSituation, cluster.situation)
+        : params
+    const refusal = validateFaultStart(fault, resolved, durationMs, cluster.sim.ids, cluster.mission)
     if (refusal !== null) return refusal
+    paramsByCluster.set(cluster, resolved)
   }
   const id = `h${faultIdSuffix(commandId)}`
   await round.submit(
     clusters,
-    (atMs, cluster) => ({ kind: 'fault', atMs, id, type, params: paramsIn(cluster), durationMs }),
+    (atMs, cluster) => ({ kind: 'fault', atMs, id, type, params: paramsByCluster.get(cluster) ?? null, durationMs }),
     commandId,
   )
   return null

@@ -2,6 +2,7 @@ import { isDeepStrictEqual, missions } from '#platform'
 import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import type { LeaderWatcher } from '#shared/chaos/leaders.ts'
+import type { ClusterSituation } from '#shared/chaos/counterparts.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
@@ -195,9 +196,10 @@ export class Cluster {
     return this.#planned.plans.started
   }
 
-  /** The current leaders, or null in a mission without leaders. */
-  get leaders(): readonly NodeId[] | null {
-    return this.mission.faults.leaderTracker === undefined ? null : this.#leaders.current()
+  /** What decides how a new fault would affect the cluster. */
+  get situation(): ClusterSituation {
+    const leaders = this.mission.faults.leaderTracker === undefined ? null : this.#leaders.current()
+    return { ...planContextOf(this.sim, this.#leaders), leaders, faults: this.sim.world.faults }
   }
 
   /**

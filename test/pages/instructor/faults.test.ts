@@ -77,6 +77,16 @@ describe('injecting faults', () => {
     await view.find('.fault-chip', nodes.join(' '))
   })
 
+  test('crashes the clicked node, and its counterpart in a cluster with fewer students', async () => {
+    const { view, instructor, command } = await openPausedRound(site, 7)
+    for (const [cluster, node] of ['A', 'E'].entries())
+      await command({ kind: 'fault', cluster, type: 'partition', params: { side: [node] }, durationMs: null })
+    await view.user.click(await view.find('.cluster-row', 'Plover'))
+    await view.user.click(await view.find('[data-node="E"]'))
+    await view.click('menuitem', viewText.menu.crash)
+    await expect.poll(() => [0, 1].map(cluster => startedFaults(instructor, cluster)[1]?.nodes)).toEqual([['A'], ['E']])
+  })
+
   test('restarts a node by a short crash', async () => {
     const { view, instructor } = await openFaults()
     await openFault(view, 'crash')

@@ -38,11 +38,10 @@ describe('starting a fault', () => {
   test('takes one command in the largest class, and hits the nodes that a page previews', async () => {
     const { run, active } = await startPausedRound(CLUSTERS_MAX)
     await run(CRASH)
-    const previews = Array.from({ length: CLUSTERS_MAX }, (_, cluster) =>
-      resolveSelectors(crash, CRASH.params, createTargetContext(['A', 'B', 'C'], null, CRASH.seed, cluster)),
+    const previews = Array.from({ length: CLUSTERS_MAX }, () =>
+      resolveSelectors(crash, CRASH.params, createTargetContext(['A', 'B', 'C'], null, CRASH.seed)),
     )
     expect(active()).toMatchObject(previews.map(params => [{ params }]))
-    expect(new Set(previews.flatMap(params => params['nodes']))).toEqual(new Set('ABC'))
     await run({ kind: 'heal', cluster: null, id: active()[0]![0]!.id })
     expect(active().flat()).toEqual([])
   })
@@ -51,10 +50,23 @@ describe('starting a fault', () => {
     const { session, students, run, active } = await startPausedRound(2, 'election')
     await run({ kind: 'resume' })
     for (const kind of ['start-election', 'become-leader']) await students.at(-1)!.act({ kind })
-    await until('a leader', () => session.round!.clusters[1]!.leaders?.[0])
+    await until('a leader', () => session.round!.clusters[1]!.situation.leaders?.[0])
     await run({ kind: 'pause' })
     await run(CRASH)
     expect(active().map(([fault]) => fault?.params)).toEqual([{ nodes: ['A'] }, { nodes: ['C'] }])
+  })
+
+  test("hits every cluster on the same side of its partition as the instructor's", async () => {
+    const { run, active } = await startPausedRound(3)
+    for (const [cluster, node] of [...'ABC'].entries())
+      await run({ ...CRASH, cluster, type: 'partition', params: { side: [node] } })
+    await run({ ...CRASH, params: { nodes: ['B'] }, model: 1 })
+    expect(active().flatMap(([, fault]) => fault?.params['nodes'])).toEqual([...'ABC'])
+  })
+
+  test('refuses to follow a cluster that does not exist', async () => {
+    const { instructor } = await startPausedRound(1)
+    expect(await instructor.command({ ...CRASH, model: 1 })).toBe(textOf({ code: 'cluster-not-found' }))
   })
 
   test('changes no cluster if one of them refuses', async () => {

@@ -5,7 +5,7 @@ import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
-import { subscribeToTicks } from '../state/session.ts'
+import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import {
   DELAY_MS,
@@ -26,11 +26,12 @@ const texts = all.faults
 const DROP_PERCENT = 30
 
 /** The faults that take one click. In a mission without a leader, a random node takes the leader's place. */
-const QUICK_FAULTS = [
+const quickFaultsFor = (cluster: ObservedCluster) => [
   { ...partitionOf(['leaders-minority']), description: texts.quick.partition({ ms: PARTITION_MS }) },
   { ...dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
   { ...delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
-  { ...nodeFault('crash', 'leader'), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
+  // Named by its letter, so that every cluster loses a node on this side of a partition, wherever its leader is.
+  { ...nodeFault('crash', cluster.leaders()[0] ?? 'any'), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
 ]
 
 interface FaultBarProps extends SessionProps {
@@ -42,6 +43,7 @@ interface FaultBarProps extends SessionProps {
 
 /** Offers Partition, Drop, Delay and Crash, chooses where faults apply, and announces the next planned one. */
 export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
+  subscribeToFacts(session)
   const hasChoice = lobby.clusters.length > 1
   return (
     <section class="fault-bar" aria-label={texts.head}>
@@ -61,7 +63,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
         <NextPresetFault session={session} lobby={lobby} cluster={cluster} />
       </div>
       <div class="fault-bar-buttons">
-        {QUICK_FAULTS.map(({ description, ...request }) => (
+        {quickFaultsFor(cluster).map(({ description, ...request }) => (
           <button
             type="button"
             key={request.type}

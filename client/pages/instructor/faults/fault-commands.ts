@@ -34,10 +34,16 @@ export function describeTarget(session: InstructorSession, selected: ObservedClu
   return targetsAllClusters.value && count > 1 ? texts.faults.allOf({ count }) : selected.name
 }
 
+/** Like `describeTarget`, for a text that names nodes. Their counterparts in other clusters may have other letters. */
+export function describeTargetOfNodes(session: InstructorSession, selected: ObservedCluster): string {
+  const target = describeTarget(session, selected)
+  return target === selected.name ? target : texts.faults.andAlike({ cluster: selected.name })
+}
+
 /** Resolves the node selectors in a fault's parameters, as the server would if the fault started now. */
 export function resolveParams(cluster: ObservedCluster, fault: Fault, params: FaultParams): FaultParams {
   const leaders = cluster.hasLeaderRole ? cluster.leaders() : null
-  const context = createTargetContext(cluster.nodes, leaders, selectorSeed.value, cluster.cluster)
+  const context = createTargetContext(cluster.nodes, leaders, selectorSeed.value)
   return resolveFormValues(fault, params, context)
 }
 
@@ -48,7 +54,7 @@ export interface FaultRequest {
   durationMs: SimMs | null
 }
 
-/** Starts a fault in the selected cluster or in all. Resolves to whether the server accepted it. */
+/** Starts a fault in the selected cluster or alike in all. Resolves to whether the server accepted it. */
 export function startFault(
   session: InstructorSession,
   selected: ObservedCluster,
@@ -56,7 +62,7 @@ export function startFault(
 ): Promise<boolean> {
   const seed = selectorSeed.value
   selectorSeed.value = randomSeed()
-  return session.command({ kind: 'fault', cluster: targetOf(selected), ...request, seed })
+  return session.command({ kind: 'fault', cluster: targetOf(selected), ...request, seed, model: selected.cluster })
 }
 
 /** Heals a fault in every cluster in which the same command or planned step has started it. */

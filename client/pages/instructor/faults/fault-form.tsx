@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { dependsOnLeader } from '#shared/chaos/selectors.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
@@ -6,7 +7,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button, Icon } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
-  dependsOnLeader,
   defaultFormValues,
   allowedDurations,
   keepValidTargets,

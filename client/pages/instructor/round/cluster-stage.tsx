@@ -14,7 +14,7 @@ import type { FaultPreview, StageScene } from '../../../stage/scene.ts'
 import { texts } from '#text/instructor-view'
 import { formatReason } from '../../../link/format-reason.ts'
 import {
-  describeTarget,
+  describeTargetOfNodes,
   dropMessage,
   healFault,
   partitionOf,
@@ -78,7 +78,7 @@ export function ClusterStage(props: ClusterStageProps) {
     close()
     void startFault(session, cluster, request)
   }
-  const where = describeTarget(session, cluster)
+  const where = describeTargetOfNodes(session, cluster)
   return (
     <div class={isShort ? 'stage-box is-short' : 'stage-box'} ref={box} inert={isCovered}>
       <div class="stage-head" inert={tool?.kind === 'partition'}>

@@ -9,7 +9,7 @@ import type { StageTarget } from '../../../stage/scene.ts'
 import type { Point } from '../../../stage/stroke.ts'
 import { texts as all } from '#text/instructor-view'
 import { SeatEditor } from '../class/seat-editor.tsx'
-import { DELAY_MS, delayOn, describeTarget, dropOn, nodeFault } from '../faults/fault-commands.ts'
+import { DELAY_MS, delayOn, describeTargetOfNodes, dropOn, nodeFault } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { SessionProps } from '../state/session.ts'
 import { useKeyboardFocus } from './keyboard-focus.ts'
@@ -47,7 +47,7 @@ export function StageMenu(props: StageMenuProps) {
     addEventListener('pointerdown', closeIfOutside, true)
     return () => removeEventListener('pointerdown', closeIfOutside, true)
   })
-  const where = describeTarget(session, cluster)
+  const where = describeTargetOfNodes(session, cluster)
   const title =
     target.kind === 'node'
       ? texts.node({ node: target.node, where })

@@ -1,16 +1,10 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createTargetContext } from '#shared/chaos/selectors.ts'
+import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-status.ts'
 import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
-import {
-  dependsOnLeader,
-  allowedDurations,
-  resolveFormValues,
-  presetsFor,
-  defaultFormValues,
-} from '#client/model/faults/form.ts'
+import { allowedDurations, resolveFormValues, presetsFor, defaultFormValues } from '#client/model/faults/form.ts'
 import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
@@ -300,13 +294,10 @@ describe('fault form', () => {
     expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
-    const chosen = (seed: number, cluster = 0) =>
-      JSON.stringify(
-        resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, ['A'], seed, cluster)),
-      )
+    const chosen = (seed: number) =>
+      JSON.stringify(resolveFormValues(faultOf('crash'), { nodes: ['any'] }, createTargetContext(ids, ['A'], seed)))
     expect(chosen(1)).toBe(chosen(1))
     expect(new Set(Array.from({ length: 40 }, (_, seed) => chosen(seed))).size).toBe(5)
-    expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
   test('drops duplicate nodes and nodes that the cluster lacks', () => {
     expect(

@@ -1,0 +1,94 @@
+// Carries a fault from one cluster to another, so that it has the same effect in both. The same letters would not: C
+// may lead in one cluster and follow in the next, or be on the other side of a partition. So each node is paired with
+// its counterpart, the node of the other cluster whose situation is most like its own.
+
+import { blocksLink, linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import type { Fault, FaultParams } from '../sim/model/fault.ts'
+import type { Json, NodeId, Seed } from '../sim/model/types.ts'
+import type { ActiveFault } from '../sim/model/world.ts'
+import type { PlanContext } from './plan-runner.ts'
+import { createTargetContext, dependsOnLeader, resolveSelectors } from './selectors.ts'
+
+/** What decides how a fault affects a cluster. The clusters of a round have the same `ids`: bots fill empty seats. */
+export interface ClusterSituation extends Pick<PlanContext, 'ids' | 'roles' | 'holder'> {
+  /** Null in a mission without leaders. */
+  leaders: readonly NodeId[] | null
+  faults: readonly Pick<ActiveFault, 'type' | 'params' | 'phase'>[]
+}
+
+/** Counts the running nodes with which a node can exchange messages, including itself. 0 if it does not run. */
+function countReachable({ ids, faults }: ClusterSituation, node: NodeId): number {
+  const isRunning = (id: NodeId): boolean =>
+    faults.every(fault => nodeEffectOf(fault, id, { ids, phase: fault.phase })?.power === undefined)
+  const isOpen = (from: NodeId, to: NodeId): boolean =>
+    from === to || !faults.some(fault => blocksLink(linkEffectOf(fault, from, to, { ids, phase: fault.phase })))
+  return isRunning(node) ? ids.filter(id => isRunning(id) && isOpen(node, id) && isOpen(id, node)).length : 0
+}
+
+/** Lists the parameters of running faults that name a node. This also tells two sides of equal size apart. */
+const mentionsOf = ({ faults }: ClusterSituation, node: NodeId): string[] =>
+  faults.flatMap(({ type, params }) =>
+    Object.keys(params)
+      .filter(name => [params[name]].flat().includes(node))
+      .map(name => `${type} ${name}`),
+  )
+
+/** Returns what a node's counterpart should share with it, the most important first. */
+function traitsOf(cluster: ClusterSituation, node: NodeId, isAimedAtLeader: boolean): unknown[] {
+  const { ids, roles, leaders, holder } = cluster
+  return [
+    isAimedAtLeader && node === (leaders?.[0] ?? ids[0]),
+    roles?.[node],
+    countReachable(cluster, node),
+    mentionsOf(cluster, node).toSorted().join(),
+    leaders?.indexOf(node),
+    node === holder?.node,
+    node,
+  ]
+}
+
+/** Pairs each node of `model` with a node of `cluster`, the most similar pairs first. */
+function findCounterparts(
+  model: ClusterSituation,
+  cluster: ClusterSituation,
+  isAimedAtLeader: boolean,
+): Map<Json, NodeId> {
+  const candidates = cluster.ids.map(to => ({ to, traits: traitsOf(cluster, to, isAimedAtLeader) }))
+  const pairs = model.ids.flatMap(from => {
+    const wanted = traitsOf(model, from, isAimedAtLeader)
+    return candidates.map(({ to, traits }) => ({
+      from,
+      to,
+      // One binary digit for each trait, so that a trait outweighs all later ones together.
+      similarity: traits.reduce<number>((sum, trait, index) => 2 * sum + Number(trait === wanted[index]), 0),
+    }))
+  })
+  const counterparts = new Map<Json, NodeId>()
+  const unpaired = new Set(cluster.ids)
+  for (const { from, to } of pairs.toSorted((a, b) => b.similarity - a.similarity))
+    if (!counterparts.has(from) && unpaired.delete(to)) counterparts.set(from, to)
+  return counterparts
+}
+
+/**
+ * Resolves a fault's node selectors in `model`, and returns the parameters that hit `cluster` alike. Invalid values are
+ * left for `validateFaultParams` to report.
+ */
+export function resolveAlike(
+  fault: Fault,
+  params: FaultParams,
+  seed: Seed,
+  model: ClusterSituation,
+  cluster: ClusterSituation,
+): FaultParams {
+  const context = createTargetContext(model.ids, model.leaders, seed)
+  const isAimedAtLeader = model.leaders !== null && dependsOnLeader(fault, params, model.ids)
+  const counterparts = findCounterparts(model, cluster, isAimedAtLeader)
+  const counterpartOf = (value: Json): Json => counterparts.get(value) ?? value
+  const entries = Object.entries(resolveSelectors(fault, params, context)).map(([name, value]): [string, Json] => [
+    name,
+    Array.isArray(value) ? value.map(counterpartOf) : counterpartOf(value),
+  ])
+  // No selector is left, so this only restores the seat order.
+  return resolveSelectors(fault, Object.fromEntries(entries), context)
+}
