@@ -11,7 +11,6 @@ import { isCounted } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
 import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
-import { areFaultsHidden } from '#shared/seat/visibility.ts'
 import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
 import {
   LobbyCluster,
@@ -74,7 +73,7 @@ export function lobbyFields({
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     scoresLive: record.scoresLive === true,
-    projectorHidesFaults: areFaultsHidden(missions[record.setup.missionId], record.projectorHidesFaults),
+    projectorHidesFaults: record.projectorHidesFaults ?? true,
     standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,
   }
 }

@@ -68,7 +68,7 @@ export interface ClassRecord {
   survey?: unknown
   /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
-  /** Whether the projector view leaves out the running faults. Default: as the mission prefers. */
+  /** Whether the projector view leaves out the running faults. Default: true. */
   projectorHidesFaults?: boolean
   /**
    * Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_DEFAULT`.

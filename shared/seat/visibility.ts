@@ -44,26 +44,17 @@ export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null
 /** A running fault as the whole room may see it. Its id would tell who started it, and its end lies in the future. */
 export type PublicFault = Pick<ActiveFault, 'type' | 'params' | 'phase'>
 
-/** Returns whether the projector view hides faults, by the instructor's choice or else by the mission's default. */
-export const areFaultsHidden = (mission: Mission | undefined, choice: boolean | undefined): boolean =>
-  choice ?? mission?.faults.areHiddenByDefault ?? false
-
 /**
- * Returns what the projector view may show of a cluster's running faults, or null if they are withheld: if they are
- * hidden, during a question that they might answer, or if roles are secret, because a silent node without a fault
- * would be a traitor. See docs/decisions/35-the-projector-shows-running-faults.md.
+ * Returns what the projector view may show of a cluster's running faults, or null if they are withheld: until the
+ * instructor asks for them, during a question that they might answer, or if roles are secret, because a silent node
+ * without a fault would be a traitor. See docs/decisions/35-the-projector-shows-running-faults.md.
  */
 export function publicFaults(
   running: readonly ActiveFault[],
   mission: Mission,
-  { projectorHidesFaults, question }: { projectorHidesFaults?: boolean; question?: object },
+  { projectorHidesFaults = true, question }: { projectorHidesFaults?: boolean; question?: object },
 ): PublicFault[] | null {
-  if (
-    areFaultsHidden(mission, projectorHidesFaults) ||
-    question !== undefined ||
-    mission.setup.secretRoles !== undefined
-  )
-    return null
+  if (projectorHidesFaults || question !== undefined || mission.setup.secretRoles !== undefined) return null
   return running.map(({ type, params, phase }) => ({ type, params, phase }))
 }
 

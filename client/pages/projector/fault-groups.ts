@@ -61,13 +61,17 @@ function shapeKey(cluster: FaultyCluster): string {
   return pictureKey({ ...cluster, ids: cluster.ids.toSorted((a, b) => effectsOn(a).localeCompare(effectsOn(b))) })
 }
 
-/** Returns the groups to draw, the largest first. Clusters without faults, or beyond the last picture, are in none. */
+/**
+ * Returns the largest groups in the order of their clusters, so that two pictures do not swap places when one outgrows
+ * the other. Clusters without faults, or beyond the last picture, are in none.
+ */
 export function groupByFaults(clusters: readonly FaultyCluster[]): FaultGroup[] {
   const faulty = clusters.filter(({ faults }) => faults.length > 0)
   const exact = groupBy(faulty, exactKey)
-  return [...(exact.size <= PICTURES_MAX ? exact : groupBy(faulty, shapeKey)).values()]
-    .toSorted((a, b) => b.length - a.length)
-    .slice(0, PICTURES_MAX)
+  const groups = [...(exact.size <= PICTURES_MAX ? exact : groupBy(faulty, shapeKey)).values()]
+  const largest = groups.toSorted((a, b) => b.length - a.length).slice(0, PICTURES_MAX)
+  return groups
+    .filter(members => largest.includes(members))
     .map(members => ({
       ids: members[0]?.ids ?? [],
       faults: members[0]?.faults ?? [],

@@ -33,7 +33,7 @@ export function InPlay({ view, link }: InPlayProps) {
   const module = useLoaded(() => import('./running-faults.tsx'), [])
   const mission = getMissionIfLoaded(view.mission)
   const hasSecretRoles = mission?.setup.secretRoles !== undefined
-  const hasFaults = view.clusters.some(({ faults = [] }) => faults.length > 0)
+  const showsFaults = view.clusters.some(({ faults }) => faults !== undefined)
   return (
     <Screen
       class="projector-play"
@@ -50,7 +50,7 @@ export function InPlay({ view, link }: InPlayProps) {
     >
       {hasSecretRoles ? (
         <p class="projector-secret">{texts.secretRoles}</p>
-      ) : hasFaults && mission && module ? (
+      ) : showsFaults && mission && module ? (
         <module.RunningFaults mission={mission} clusters={view.clusters} />
       ) : (
         <ServedShares clusters={view.clusters} />

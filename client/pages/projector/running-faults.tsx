@@ -7,14 +7,12 @@ import { Icon } from '../../components/icon.tsx'
 import { groupByFaults, locateFault } from './fault-groups.ts'
 import type { FaultGroup, FaultyCluster } from './fault-groups.ts'
 import { FaultPicture } from './fault-picture.tsx'
-import { isLargeClass } from './layout.ts'
 import { ServedShares } from './served-shares.tsx'
 import './running-faults.css'
 
 const t = texts.faults
 const CAPTION_NAMES_MAX = 3
 const LABELS_MAX = 4
-const SINGLE_COLUMN_LINES_MAX = 10
 
 function GroupFigure({ group, total }: { group: FaultGroup; total: number }) {
   const { names, faults, areNodesNamed } = group
@@ -64,15 +62,14 @@ export function RunningFaults({ mission, clusters }: { mission: Mission; cluster
       ({ areNodesNamed, names }) =>
         areNodesNamed && (names.length === clusters.length || names.length <= CAPTION_NAMES_MAX),
     )
-  const lineCount = clusters.length * (isPlain ? 1 : 2)
-  const hasTwoColumns = groups.length === 1 && lineCount > SINGLE_COLUMN_LINES_MAX && !isLargeClass(clusters)
   const notes = located.map(({ faults }) =>
     faults.flatMap(({ label, labelWithoutNodes }) => (labelWithoutNodes === undefined ? [] : label)).join(', '),
   )
   return (
     <div class="projector-faults">
-      <ServedShares clusters={clusters} notes={isPlain ? [] : notes} columnsMax={hasTwoColumns ? 2 : 1} />
-      <section aria-label={t.title} style={{ '--pictures': groups.length }}>
+      <ServedShares clusters={clusters} notes={isPlain ? [] : notes} columnsMax={1} />
+      <section aria-label={t.title} style={{ '--pictures': Math.max(1, groups.length) }}>
+        {groups.length === 0 && <h2>{t.none}</h2>}
         {groups.map((group, index) => (
           <GroupFigure key={index} group={group} total={clusters.length} />
         ))}

@@ -125,7 +125,6 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       adversary,
       randomLimits,
       allowsClockFaults: false,
-      areHiddenByDefault: true,
       suggested: ['pause', 'slow-node', 'one-way'],
     },
     scoring: {

@@ -310,8 +310,6 @@ interface MissionFaults<S extends MissionTypes> {
   allowsClockFaults: boolean
   /** The three to five fault types that "More faults" offers first. Default: some that suit any protocol. */
   suggested?: readonly string[]
-  /** Set if students have to guess the faults. The projector view then shows them only if the instructor chooses to. */
-  areHiddenByDefault?: true
   /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
   leaderTracker?: LeaderTracker
   /** Lock holder tracking. Absent in a mission without a lock. */

@@ -21,7 +21,7 @@ describe('groupByFaults', () => {
   })
 
   test('gives a fault in one cluster a picture of its own, and a healthy cluster none', () => {
-    expect(group([crash('A'), loss(10)], [crash('A')], [], [crash('A')])).toEqual(['13', '0'])
+    expect(group([crash('A'), loss(10)], [crash('A')], [], [crash('A')])).toEqual(['0', '13'])
   })
 
   test('tells amounts and directions apart', () => {
@@ -37,11 +37,11 @@ describe('groupByFaults', () => {
   })
 
   test('keeps a crash in the minority apart from one in the majority', () => {
-    expect(group(...ids.map(id => [partition('A', 'B'), crash(id)]))).toEqual(['234?', '01?'])
+    expect(group(...ids.map(id => [partition('A', 'B'), crash(id)]))).toEqual(['01?', '234?'])
   })
 
-  test('draws the three largest groups', () => {
-    expect(group([loss(10)], [loss(20)], [loss(30)], [loss(40)], [loss(40)])).toEqual(['34', '0', '1'])
+  test('draws the three largest groups, in the order of their clusters', () => {
+    expect(group([loss(10)], [loss(20)], [loss(30)], [loss(40)], [loss(40)])).toEqual(['0', '1', '34'])
   })
 
   test('keeps clusters of different sizes apart', () => {

@@ -14,20 +14,25 @@ import { openClass, openPausedRound } from '../instructor/steps.ts'
 describe('the projector view', () => {
   const site = setUpSite()
 
-  test('draws a fault on its link, until the instructor turns that off', async () => {
+  test('draws a fault on its link, only while the instructor has that turned on', async () => {
     const { view, command, openProjector } = await openPausedRound(site, 6)
     const params = { from: ['B'], to: ['C'], share: 100 }
     await command({ kind: 'fault', cluster: 1, type: 'loss', params, durationMs: null })
     const projector = await openProjector()
     const mark = 'figure [data-mark=loss][data-link="B C"]'
+    await view.click('button', viewText.faults.more)
+    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: false }))
     await projector.find('figure', projectorText.faults.inNamed({ names: ['Plover'] }))
     await projector.find('figure', 'B → C')
     await projector.find(mark)
-    await view.click('button', viewText.faults.more)
-    await view.click('switch', controlText.projectorFaults)
+    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: true }))
     await projector.waitForNone(mark)
-    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: false }))
-    await projector.find(mark)
+  })
+
+  test('keeps the place of the pictures while no fault is active', async () => {
+    const { command, openProjector } = await openPausedRound(site, 1)
+    await command({ kind: 'projector-faults', hidden: false })
+    await (await openProjector()).find('.projector-faults', projectorText.faults.none)
   })
 
   test('counts the answers to a question, also that of a student who waits for a node, and names nobody', async () => {

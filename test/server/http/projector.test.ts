@@ -7,10 +7,11 @@ import { startHeldServer } from '../harness/held-server.ts'
 
 const PARTITION = { type: 'partition', params: { side: ['B'] } }
 
-/** Starts a round, and isolates B in the first cluster. */
+/** Starts a round with faults on the projector, and isolates B in the first cluster. */
 async function startClass(studentCount: number, mission = 'election', clusterSize = 3) {
   const server = await startHeldServer()
   const { opened, instructor, students } = await createTestClass(server.url, studentCount)
+  await expectOk(instructor.command({ kind: 'projector-faults', hidden: false }))
   await startRound(instructor, clusterSize, false, { mission, level: 'L2' })
   await server.apply(instructor.command({ kind: 'fault', cluster: 0, ...PARTITION, durationMs: null }))
   const view = async () =>
@@ -46,14 +47,13 @@ describe('the faults in the projector view', () => {
     expect(await (await startClass(1, 'byzantine', 5)).faults()).toEqual([undefined])
   })
 
-  test('can be switched off, which outlasts a restart', async () => {
-    const { instructor, faults, restart } = await startClass(1)
-    await expectOk(instructor.command({ kind: 'projector-faults', hidden: true }))
+  test('stay on after a restart, until they are switched off', async () => {
+    const { faults, restart } = await startClass(1)
     const again = await restart()
-    await until('the round', () => again.lobby.projectorHidesFaults && again.lobby.loadState === '')
-    expect(await faults()).toEqual([undefined])
-    await expectOk(again.command({ kind: 'projector-faults', hidden: false }))
+    await until('the round', () => !again.lobby.projectorHidesFaults && again.lobby.loadState === '')
     await expect.poll(faults).toEqual([running])
+    await expectOk(again.command({ kind: 'projector-faults', hidden: true }))
+    expect(await faults()).toEqual([undefined])
   })
 })
 

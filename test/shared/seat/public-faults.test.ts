@@ -4,26 +4,25 @@ import { publicFaults } from '#shared/seat/visibility.ts'
 import { createHarness } from '../sim/probe.ts'
 
 describe('publicFaults', () => {
-  test('withholds the faults by default only where students have to guess them', () => {
-    expect(publicFaults([], missions['heartbeat']!, {})).toBeNull()
-    expect(publicFaults([], missions['election']!, {})).toEqual([])
+  const asked = { projectorHidesFaults: false }
+
+  test('withholds the faults until the instructor asks for them', () => {
+    expect([{}, asked].map(record => publicFaults([], missions['quorum-store']!, record))).toEqual([null, []])
   })
 
-  test('withholds the faults during a question, and when the instructor hides them', () => {
-    expect(publicFaults([], missions['election']!, { question: {} })).toBeNull()
-    expect(publicFaults([], missions['election']!, { projectorHidesFaults: true })).toBeNull()
+  test('withholds the faults during a question', () => {
+    expect(publicFaults([], missions['election']!, { ...asked, question: {} })).toBeNull()
   })
 
   test('tells neither who started a fault nor when it ends', () => {
     const { sim, fault } = createHarness()
     fault(1_000, 'instructor 1', 'crash', { nodes: ['A'] }, 5_000)
-    expect(publicFaults(sim.world.faults, missions['election']!, {})).toEqual([
+    expect(publicFaults(sim.world.faults, missions['election']!, asked)).toEqual([
       { type: 'crash', params: { nodes: ['A'] }, phase: 0 },
     ])
   })
 
-  test('lets the instructor override that default, but not the secrecy of roles', () => {
-    expect(publicFaults([], missions['heartbeat']!, { projectorHidesFaults: false })).toEqual([])
-    expect(publicFaults([], missions['byzantine']!, { projectorHidesFaults: false })).toBeNull()
+  test('withholds the faults if roles are secret', () => {
+    expect(publicFaults([], missions['byzantine']!, asked)).toBeNull()
   })
 })
