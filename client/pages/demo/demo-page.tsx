@@ -34,8 +34,6 @@ function useInstructorFocus(frame: RefObject<HTMLIFrameElement | null>, cluster?
       const page = frame.current?.contentDocument
       const rows = isSelected ? [] : [...(page?.querySelectorAll<HTMLElement>('.cluster-row') ?? [])]
       const row = rows.find(candidate => candidate.querySelector('b')?.textContent === cluster)
-      // The list may have summed the cluster up. Open the summary to find it, and close it afterwards.
-      if (!isSelected) page?.querySelector<HTMLElement>(`.cluster-rest[aria-expanded="${row !== undefined}"]`)?.click()
       row?.click()
       isSelected ||= row?.ariaPressed === 'true'
       outlined = selector === undefined ? null : (page?.querySelector<HTMLElement>(selector) ?? null)

@@ -21,7 +21,7 @@ import { pressSpaceFor, visibleControls } from './steps.ts'
 
 const SMALL_VIEWPORT = { width: 1024, height: 600 }
 const SIZES = [LAPTOP_VIEWPORT, SHORT_VIEWPORT, SMALL_VIEWPORT]
-const CONTROLS_MAX = { lobby: 14, round: 24, debrief: 15 }
+const CONTROLS_MAX = { lobby: 14, round: 26, debrief: 15 }
 const ALL = [...'ABCDE']
 
 /** Returns the elements that need scrolling. */
@@ -81,6 +81,7 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     await healButton(page, 'Drop 100%').waitFor()
     // The stage is one tab stop, and counts as one control.
     await expectFewControls(page, 'round', 'the stage')
+    expect(await overflowing(page)).not.toContain('cluster-list')
     await expectOk(instructor.command({ kind: 'pause' }))
   })
 

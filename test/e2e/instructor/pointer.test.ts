@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest'
 import { texts as viewText } from '#text/instructor-view'
 import { isMissing } from '../../needs.ts'
 import { startedFaults } from '../../server/harness/chaos.ts'
-import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { drawPartition, setUpApp } from '../browser.ts'
 import { clickOnStage, locateOnStage } from '../stage-steps.ts'
@@ -138,38 +137,5 @@ describe.skipIf(isMissing('chromium'))('the mouse in the instructor view', () =>
     const before = await focusedX()
     for (const key of ['Enter', 'Shift+ArrowLeft', 'Shift+ArrowLeft']) await page.keyboard.press(key)
     await expect.poll(focusedX).toBeLessThan(before - 7)
-  })
-
-  test('lists first the clusters that need help, but moves no row under the pointer or the focus', async () => {
-    const { opened, instructor, students } = await createTestClass(app.served.url, 24)
-    await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'pause' }))
-    const names = [...instructor.lobby.clusters].map(({ name }) => name)
-    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
-    const rows = page.locator('.cluster-row')
-    const rest = page.locator('.cluster-rest')
-    const expectRows = (...clusters: number[]) =>
-      expect
-        .poll(() => rows.locator('> :first-child > b').allTextContents())
-        .toEqual(clusters.map(cluster => names[cluster]))
-    await rows.first().hover()
-    await students[7]!.leave()
-    await rest.getByText(/^3 more: .*1 needs help/).waitFor()
-    await expectRows(0, 1, 2, 3, 4)
-    await page.mouse.move(0, 0)
-    await expectRows(7, 0, 1, 2, 3)
-
-    await rows.last().focus()
-    await students[6]!.leave()
-    await rest.getByText('1 needs help').waitFor()
-    await expectRows(7, 0, 1, 2, 3)
-    await page.keyboard.press('1')
-    await page.getByRole('button', { name: `${names[7]} 1 away`, pressed: true }).waitFor()
-
-    await rest.click()
-    await rows.filter({ hasText: names[5]! }).click()
-    await rest.click()
-    await page.mouse.move(0, 0)
-    await expectRows(6, 7, 0, 1, 5)
   })
 })

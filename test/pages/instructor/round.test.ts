@@ -35,6 +35,44 @@ describe('the instructor view during a round', () => {
       .toEqual([attention.awayWho({ students: 'Student 1' }), attention.waitingWho({ students: 'Late' })])
   })
 
+  test('takes a healed partition off the list while paused', async () => {
+    const { view } = await openPausedRound(site, 6)
+    await view.user.click(await view.find('.quick-fault', faultText.types.partition.title))
+    await view.find('.cluster-row .mini-partition')
+    await heal(view, faultText.types.partition.title)
+    await view.waitForNone('.cluster-row .mini-partition')
+  })
+
+  describe('with nine clusters', () => {
+    /** The fourth and the last cluster have a violation, and a student of the eighth is away. */
+    async function openTroubledRound() {
+      const { instructor, students, openView } = await openClass(site, 27)
+      await startRound(instructor, 3)
+      const view = await openView()
+      for (const index of [3, 8]) await leadWithoutMajority(students[index]!)
+      await students[7]!.leave()
+      await site.clock.advance(1_000)
+      await view.find('.cluster-next', viewText.clusters.nextViolated({ count: 2 }))
+      return { view, names: [...instructor.lobby.clusters].map(({ name }) => name) }
+    }
+
+    test('keeps every row in its place', async () => {
+      const { view, names } = await openTroubledRound()
+      expect(view.texts('.cluster-row > :first-child > b')).toEqual(names)
+    })
+
+    test.each([
+      ['have a violation', viewText.clusters.nextViolated({ count: 2 }), [3, 8, 3]],
+      ['need help', viewText.clusters.nextInNeed({ count: 1 }), [7]],
+    ])('goes through those that %s', async (_, label, clusters) => {
+      const { view, names } = await openTroubledRound()
+      for (const cluster of clusters) {
+        await view.user.click(await view.find('.cluster-next', label))
+        await view.find('.cluster-row[aria-pressed="true"]', names[cluster])
+      }
+    })
+  })
+
   test('finds students by name or cluster, and sets the idle timeout', async () => {
     const { view, code, instructor } = await openPausedRound(site, 5)
     await joinAt(site.url, code, { role: 'student', name: 'Zoë' })
@@ -127,7 +165,7 @@ describe('the instructor view during a round', () => {
     expect(rowsOf(viewText.checker.label)).toHaveLength(2)
   })
 
-  test('describes a violation and shows its cluster, until the instructor selects another', async () => {
+  test('announces a violation, and shows its cluster only when the instructor selects it', async () => {
     const { view, students, command } = await openPausedRound(site, 6)
     const { name: invariant, sentence } = electionText.invariants['quorum-to-lead']
     await view.find('.safety-verdict', new RegExp(resultText.safety.notExercised, 'i'))
@@ -135,12 +173,12 @@ describe('the instructor view during a round', () => {
     await leadWithoutMajority(students[5]!)
     await site.clock.advance(1_000)
     await view.find('h2', attention.violated({ cluster: 'Plover', invariant }))
-    await view.waitForText(viewText.safety.title({ cluster: 'Plover' }))
+    await view.advance(1_000)
+    await view.waitForText(attention.selectToSee({ cluster: 'Plover' }))
+    await view.user.click(await view.find('.cluster-row', 'Plover'))
     await view.find('.first-cause', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
     await view.find('[data-invariant="quorum-to-lead"] .invariant-status-broken')
     await view.findControl('button', new RegExp(`^Plover.*${resultText.safety.violated({ violations: 1 })}`))
-    await view.user.click(await view.find('.cluster-row', 'Heron'))
-    await view.waitForText(attention.selectToSee({ cluster: 'Plover' }))
   })
 
   test('offers Ask in place of a second Pause, and leaves the vote to the bottom bar', async () => {
@@ -185,7 +223,7 @@ describe('the instructor view during a round', () => {
       await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
     })
 
-    test('lists the leaderless, idle and split-brain clusters of eight in order, until they recover', async () => {
+    test('names the leaderless, idle and split-brain clusters of eight in order, until they recover', async () => {
       // All students are idle in the third cluster, and two in the sixth.
       const { code, secret, instructor, students, setBots } = await startLargeClass(site.url, [
         [],

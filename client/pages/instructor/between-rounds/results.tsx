@@ -38,30 +38,19 @@ interface ResultListProps extends SessionProps {
   onSelect(cluster: number): void
 }
 
-/** A class of 40 sees all its clusters. */
-const RESULT_ROWS_MAX = 8
-
-/** Lists the clusters with a violation, which the debrief is about, and then the others. Each part is by stars. */
+/** Lists the results of the clusters, in the places that they had during the round. */
 export function ResultList(props: ResultListProps) {
   const { session, lobby } = props
   subscribeToFacts(session)
   // While the server is reloading the round, this page's copy of the round's facts (its event log) may be incomplete.
   const isLoaded = lobby.loadState === '' && session.classView.value !== null
-  const clusters = isLoaded ? clustersByStars(session) : []
-  const violatedFirst = new Set([...clusters.filter(({ result }) => result.safety.violations > 0), ...clusters])
+  const clusters = isLoaded ? (session.classView.value?.clusters ?? []) : []
   return (
     <ClusterList
       {...props}
       title={texts[lobby.isUncounted ? 'uncounted' : 'resultsOf']({ round: lobby.roundNumber })}
-      ranked={[...violatedFirst].map(({ cluster }) => cluster)}
-      rowsMax={RESULT_ROWS_MAX}
-      renderStatus={({ result: { safety, stars } }, hasDetails) =>
-        hasDetails || safety.violations === 0 ? (
-          <Stars stars={stars} />
-        ) : (
-          <span class="result-safety is-violated">{formatSafety(safety, 'short')}</span>
-        )
-      }
+      clusters={clusters}
+      renderStatus={({ result }) => <Stars stars={result.stars} />}
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}

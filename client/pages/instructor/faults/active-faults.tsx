@@ -15,7 +15,7 @@ export function ActiveFaults({ session, cluster }: { session: InstructorSession;
   subscribeToFacts(session)
   const { observer, nodes } = cluster
   const atMs = cluster.clock.at(performance.now())
-  const active = observer.faultsAt(atMs).toReversed()
+  const active = observer.faultsAt(atMs)
   return (
     <div class="active-faults">
       <h2 class="frame-label">{texts.faults.active({ count: active.length, cluster: cluster.name })}</h2>

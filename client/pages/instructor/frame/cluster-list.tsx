@@ -1,55 +1,62 @@
-// The left column of `.frame-columns`. It has a row for each of the first few clusters and sums up the rest, so its
-// size and its cost do not grow with the class.
+// The left column of `.frame-columns`. Every cluster has a row, which never changes its place. In a large class the
+// rows scroll, and buttons above them lead to the clusters that matter.
 
 import type { ComponentChildren } from 'preact'
-import { useRef, useState } from 'preact/hooks'
-import { formatByKind } from '#shared/i18n/message.ts'
+import { useEffect, useRef } from 'preact/hooks'
 import { texts as all } from '#text/instructor-view'
-import { Icon } from '../../../components/icon.tsx'
-import { listedClusters, sumUpResults } from '../../../model/cluster/cluster-order.ts'
-import type { ClusterOrder } from '../../../model/cluster/cluster-order.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { formatTables } from '../class/seat-text.ts'
 import type { SessionProps } from '../state/session.ts'
 
 const texts = all.clusters
 
-interface ClusterListProps extends SessionProps {
+/** This many rows fit a laptop's screen: a class of 40. */
+const VISIBLE_ROWS = 8
+
+export const isViolated = ({ result }: ObservedCluster): boolean => result.safety.violations > 0
+
+interface ClusterListProps extends Pick<SessionProps, 'lobby'> {
   title: string
-  /** The indexes of the clusters, most important first. */
-  ranked: readonly number[]
-  /** Maximum number of rows, including the summary. */
-  rowsMax: number
+  clusters: readonly ObservedCluster[]
   selected: number | null
   onSelect(cluster: number): void
-  /** Receives the order that is on the screen, for keyboard shortcuts. */
-  orderRef?: { current: ClusterOrder }
-  /** Whether the summary counts a cluster among those that need help. */
-  needsHelp?(cluster: ObservedCluster): boolean
-  /** Renders what stands to the right of a cluster's name. The rows below the summary have no details. */
-  renderStatus(cluster: ObservedCluster, hasDetails: boolean): ComponentChildren
-  /** Renders the second line of the first rows. Its first and last element stand at opposite ends. */
+  needsHelp?: (cluster: ObservedCluster) => boolean
+  /** Renders what stands to the right of a cluster's name. */
+  renderStatus(cluster: ObservedCluster): ComponentChildren
+  /** Renders the second line of a row. Its first and last element stand at opposite ends. */
   renderDetails(cluster: ObservedCluster): ComponentChildren
   /** Shown below the rows, where a change of its height does not move them. */
   children: ComponentChildren
 }
 
-/** Lists clusters as buttons that select them. The rows keep their places while the pointer or the focus is on one. */
+/** Lists clusters as buttons that select them. */
 export function ClusterList(props: ClusterListProps) {
-  const { session, lobby, title, ranked, rowsMax, selected, orderRef } = props
-  const [isOpen, setIsOpen] = useState(false)
-  const [hasPointer, setHasPointer] = useState(false)
+  const { lobby, title, clusters, selected, needsHelp } = props
   const rows = useRef<HTMLDivElement>(null)
-  const ownOrder = useRef<ClusterOrder>({ ranked: [], listed: [] })
-  const order = orderRef ?? ownOrder
-  const isHeld = hasPointer || rows.current?.matches(':focus-within') === true
-  if (!isHeld || order.current.ranked.length !== ranked.length)
-    order.current = { ranked, listed: listedClusters(ranked, selected, rowsMax) }
-  const clustersAt = (indexes: readonly number[]) => indexes.flatMap(at => session.classView.value?.clusters[at] ?? [])
-  const { listed } = order.current
-  const rest = clustersAt(ranked.filter(index => !listed.includes(index)))
+  const isLarge = clusters.length > VISIBLE_ROWS
+  useEffect(() => {
+    if (isLarge) rows.current?.querySelector('[aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
 
-  function renderRow(cluster: ObservedCluster, hasDetails: boolean) {
+  /** Renders a button that selects the next of some clusters, wrapping around. */
+  function renderNextButton(label: typeof texts.nextViolated, matches: readonly ObservedCluster[]) {
+    const others = matches.map(({ cluster }) => cluster).filter(index => index !== selected)
+    const next = others.find(index => index > (selected ?? -1)) ?? others[0]
+    return (
+      <button
+        type="button"
+        class="cluster-next"
+        aria-disabled={next === undefined}
+        onClick={() => {
+          if (next !== undefined) props.onSelect(next)
+        }}
+      >
+        {label({ count: matches.length })}
+      </button>
+    )
+  }
+
+  function renderRow(cluster: ObservedCluster) {
     const tables = formatTables(lobby.clusters[cluster.cluster]?.seats ?? [])
     return (
       <button
@@ -60,9 +67,9 @@ export function ClusterList(props: ClusterListProps) {
         onClick={() => props.onSelect(cluster.cluster)}
       >
         <span>
-          <b>{cluster.name}</b> {props.renderStatus(cluster, hasDetails)}
+          <b>{cluster.name}</b> {props.renderStatus(cluster)}
         </span>
-        {hasDetails && <span>{props.renderDetails(cluster)}</span>}
+        <span>{props.renderDetails(cluster)}</span>
         {tables !== '' && <small>{tables}</small>}
       </button>
     )
@@ -70,28 +77,12 @@ export function ClusterList(props: ClusterListProps) {
   return (
     <section class="cluster-list" aria-label={title}>
       <h2 class="frame-label">{title}</h2>
-      <div ref={rows} onPointerEnter={() => setHasPointer(true)} onPointerLeave={() => setHasPointer(false)}>
-        {clustersAt(listed).map(cluster => renderRow(cluster, true))}
-        {rest.length > 0 && (
-          <button type="button" class="cluster-rest" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-            {describeRest(rest, rest.filter(cluster => props.needsHelp?.(cluster)).length)}
-            <Icon name="down" />
-          </button>
-        )}
-        {isOpen && rest.toSorted((a, b) => a.name.localeCompare(b.name)).map(cluster => renderRow(cluster, false))}
+      {isLarge && renderNextButton(texts.nextViolated, clusters.filter(isViolated))}
+      {isLarge && needsHelp && renderNextButton(texts.nextInNeed, clusters.filter(needsHelp))}
+      <div class={isLarge ? 'cluster-scroll' : undefined} ref={rows}>
+        {clusters.map(renderRow)}
       </div>
       {props.children}
     </section>
   )
-}
-
-/** Sums up clusters, as in "52 more: all safe, 94% served". */
-function describeRest(clusters: readonly ObservedCluster[], needHelpCount: number): string {
-  const { safety, percent } = sumUpResults(clusters.map(({ result }) => result))
-  const facts = [
-    formatByKind(texts.restSafety, safety),
-    ...(needHelpCount > 0 ? [texts.needHelp({ count: needHelpCount })] : []),
-    ...(percent === null ? [] : [texts.served({ percent })]),
-  ]
-  return texts.rest({ count: clusters.length, facts })
 }

@@ -26,7 +26,7 @@ const FEED_ITEMS_MAX = 8
 const SHORTCUTS = [
   [frameTexts.space, 'next'],
   ['→', 'step'],
-  ['1–6', 'select'],
+  ['1–9', 'select'],
   ['N, P', 'cycle'],
   ['C', 'partition'],
   ['Tab', 'stage'],

@@ -8,9 +8,8 @@ import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { MetricReading, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
-import type { ClusterOrder } from '../../../model/cluster/cluster-order.ts'
 import { formatNames } from '../class/seat-text.ts'
-import { ClusterList } from '../frame/cluster-list.tsx'
+import { ClusterList, isViolated } from '../frame/cluster-list.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentAlerts, isAway } from './headline.tsx'
@@ -18,17 +17,14 @@ import { servedPercent } from './safety-panel.tsx'
 
 const texts = all.clusters
 
-const ROWS_MAX = 6
+/** In a larger class the rows draw no nodes, which would take too long twice a second. */
+const DRAWN_CLUSTERS_MAX = 12
 
 interface LiveClusterListProps extends SessionProps {
-  orderRef: { current: ClusterOrder }
   onSelect(index: number): void
 }
 
-/**
- * Lists the clusters with their nodes, safety and availability. Those of the headline come first, then those in which
- * a student is not playing, then those with an earlier violation, which can wait for the debrief.
- */
+/** Lists the clusters with their nodes, safety and availability. */
 export function LiveClusterList(props: LiveClusterListProps) {
   const { session, lobby } = props
   subscribeToTicks(session)
@@ -39,27 +35,32 @@ export function LiveClusterList(props: LiveClusterListProps) {
   const seatsOf = ({ cluster }: ObservedCluster) => lobby.clusters[cluster]?.seats ?? []
   const needOf = (cluster: ObservedCluster): string | null =>
     describeNeed(alerts.get(cluster.cluster), idleOf(cluster).length, seatsOf(cluster).filter(isAway).length)
-  // A student who only hesitates does not count, or the rows would change places all the time.
+  // A student who only hesitates does not count.
   const lacksStudent = (cluster: ObservedCluster): boolean =>
     seatsOf(cluster).some(isAway) || idleOf(cluster).some(({ hasStandIn }) => hasStandIn)
-  const byUrgency = [...alerts.values(), ...clusters.filter(lacksStudent), ...clusters.filter(isViolated), ...clusters]
 
-  function renderDetails(cluster: ObservedCluster) {
-    const nowMs = cluster.clock.at(performance.now())
+  function renderNodes(cluster: ObservedCluster, nowMs: SimMs) {
     const nodes = cluster.observer.nodesAt(nowMs, cluster.badges, {
       students: seat => seatsOf(cluster)[seat]?.playedBy === 'student',
       idleText: seat => (idleOf(cluster).some(item => item.seat === seat) ? '' : null),
     })
     const side = isolatedSide(cluster, nowMs)
+    return (
+      <MiniTopology
+        nodes={nodes.toSorted((a, b) => Number(side.includes(b.id)) - Number(side.includes(a.id)))}
+        partitionIndex={side.length}
+      />
+    )
+  }
+
+  function renderDetails(cluster: ObservedCluster) {
+    const nowMs = cluster.clock.at(performance.now())
     const percent = servedPercent(cluster.result)
     // The violations take the place of the need in the first line.
     const need = isViolated(cluster) ? needOf(cluster) : null
     return (
       <>
-        <MiniTopology
-          nodes={nodes.toSorted((a, b) => Number(side.includes(b.id)) - Number(side.includes(a.id)))}
-          partitionIndex={side.length}
-        />
+        {clusters.length <= DRAWN_CLUSTERS_MAX && renderNodes(cluster, nowMs)}
         <span class="cluster-status">
           <MissedObjectiveIcon metrics={cluster.missionMetrics(nowMs)} />
           {need === null ? percent !== null && texts.served({ percent }) : <b class="needs-help">{need}</b>}
@@ -71,8 +72,7 @@ export function LiveClusterList(props: LiveClusterListProps) {
     <ClusterList
       {...props}
       title={texts.count({ count: clusters.length })}
-      ranked={[...new Set(byUrgency.map(({ cluster }) => cluster))]}
-      rowsMax={ROWS_MAX}
+      clusters={clusters}
       selected={session.round.value?.selected.value ?? null}
       needsHelp={cluster => lacksStudent(cluster) || (alerts.has(cluster.cluster) && needOf(cluster) !== null)}
       renderStatus={cluster => (
@@ -86,8 +86,6 @@ export function LiveClusterList(props: LiveClusterListProps) {
     </ClusterList>
   )
 }
-
-const isViolated = ({ result }: ObservedCluster): boolean => result.safety.violations > 0
 
 /** Names the students who are disconnected, and those who wait for a node. The Students dialog has them all. */
 function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProps, 'lobby'>) {
@@ -130,8 +128,9 @@ function MissedObjectiveIcon({ metrics }: { metrics: readonly MetricReading[] })
 
 /** Returns the smaller side of a two-way partition that covers all nodes. Empty if there is no such partition. */
 function isolatedSide(cluster: ObservedCluster, nowMs: SimMs): readonly NodeId[] {
+  // A running scene keeps a healed partition while it fades, which in a paused round is for ever.
   const partition = cluster.observer
-    .sceneAt(nowMs, cluster.badges, {})
+    .sceneAt(nowMs, cluster.badges, { isPaused: true })
     .partitions.find(item => !item.oneWay && item.sides.flat().length === cluster.nodes.length)
   return partition?.sides.toSorted((a, b) => a.length - b.length)[0] ?? []
 }

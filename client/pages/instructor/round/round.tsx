@@ -2,14 +2,11 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
-import { adjacentCluster } from '../../../model/cluster/cluster-order.ts'
-import type { ClusterOrder } from '../../../model/cluster/cluster-order.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { FaultBar } from '../faults/fault-bar.tsx'
 import { FaultForm } from '../faults/fault-form.tsx'
-import { targetsAllClusters } from '../faults/fault-commands.ts'
 import { MoreFaults } from '../faults/more-faults.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
 import { isAdvanced } from '../state/advanced.ts'
@@ -19,7 +16,7 @@ import { RoundAdvanced } from './advanced.tsx'
 import { ClusterStage } from './cluster-stage.tsx'
 import type { StageTool } from './cluster-stage.tsx'
 import { LiveClusterList } from './clusters.tsx'
-import { currentAlerts, Headline } from './headline.tsx'
+import { Headline } from './headline.tsx'
 import { RoundVote, useRoundPrompt } from './prompt.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
 import { useRoundShortcuts } from './shortcuts.ts'
@@ -27,7 +24,6 @@ import { extendRound, stepToNextEvent, TimeControls } from './time-controls.tsx'
 import { WitnessPanel } from './witness.tsx'
 import type { ClusterViolation } from './witness.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
-import { tryOrReport } from '../../../link/page/report-errors.ts'
 
 /** What the instructor has opened. Only one tool is open at a time, and Escape closes it. */
 type Tool =
@@ -48,21 +44,19 @@ interface ToolProps extends SessionProps {
 /** The instructor view during a round, whether running or paused. */
 export function RoundView({ session, lobby }: SessionProps) {
   const [tool, setTool] = useState<Tool | null>(null)
-  const [hasSelected, setHasSelected] = useState(false)
   const round = session.round.value
   const mission = round?.mission
-  const order = useRef<ClusterOrder>({ ranked: [], listed: [] })
+  const clusterCount = lobby.clusters.length
   const cluster = selectedCluster(session)
   const viewedNode = tool?.kind === 'node-view' ? tool.node : null
-  const select = (index: number | undefined): void => {
-    if (index === undefined || round === null) return
+  const select = (index: number): void => {
+    if (index >= clusterCount || round === null) return
     round.selected.value = index
-    setHasSelected(true)
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
   }
   const viewNode = (node: string | null): void => setTool(node === null ? null : { kind: 'node-view', node })
   const onReplay = (item: ClusterViolation): void => {
-    selectCluster(session, item.cluster)
+    select(item.cluster)
     setTool({ kind: 'witness', item })
   }
   useRoundShortcuts({
@@ -70,8 +64,8 @@ export function RoundView({ session, lobby }: SessionProps) {
       if (lobby.paused) stepToNextEvent(session)
     },
     extend: () => extendRound(session),
-    select: row => select(order.current.listed[row]),
-    cycleCluster: direction => select(adjacentCluster(order.current, round?.selected.value ?? 0, direction)),
+    select,
+    cycleCluster: direction => select(((round?.selected.value ?? 0) + direction + clusterCount) % clusterCount),
     openRoster: () => (session.sheet.value = 'people'),
     openPoll: () => (session.sheet.value = 'ask'),
     togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
@@ -84,11 +78,7 @@ export function RoundView({ session, lobby }: SessionProps) {
   const hasSide = viewedNode === null || isAdvanced.value
   const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool, onReplay }
   return (
-    <RoundFrame
-      session={session}
-      lobby={lobby}
-      followsViolations={!hasSelected && tool === null && targetsAllClusters.value && !isAdvanced.value}
-    >
+    <RoundFrame session={session} lobby={lobby}>
       <main class={hasSide ? 'frame-columns instructor-view' : 'frame-columns instructor-view is-node-view'}>
         <h1 class="sr-only">
           {lobby.isPractice
@@ -96,7 +86,7 @@ export function RoundView({ session, lobby }: SessionProps) {
             : texts.bar.round({ mission: mission?.title ?? '', round: lobby.roundNumber })}
         </h1>
         <ErrorBoundary>
-          <LiveClusterList session={session} lobby={lobby} orderRef={order} onSelect={select} />
+          <LiveClusterList session={session} lobby={lobby} onSelect={select} />
         </ErrorBoundary>
         {props && <CentreColumn {...props} />}
         {props && hasSide && <SideColumn {...props} />}
@@ -105,29 +95,15 @@ export function RoundView({ session, lobby }: SessionProps) {
   )
 }
 
-interface RoundFrameProps extends SessionProps, Pick<Parameters<typeof InstructorFrame>[0], 'children'> {
-  /** Whether to select the cluster whose violation is the headline. False while the instructor works with a cluster. */
-  followsViolations: boolean
-}
+type RoundFrameProps = SessionProps & Pick<Parameters<typeof InstructorFrame>[0], 'children'>
 
 /** The frame of a round. It renders twice a second, but does not render `children` again. */
-function RoundFrame({ followsViolations, ...props }: RoundFrameProps) {
+function RoundFrame(props: RoundFrameProps) {
   const { session, lobby } = props
   const bottomBar = useRoundPrompt({ session, lobby })
   useViolationSound(session)
-  const [alert] = followsViolations ? (tryOrReport(() => currentAlerts(props)) ?? []) : []
-  const violatedCluster = alert?.kind === 'violation' ? alert.cluster : null
-  useEffect(() => {
-    if (violatedCluster !== null) selectCluster(session, violatedCluster)
-  }, [violatedCluster])
   const timeControls = <TimeControls session={session} lobby={lobby} nextAction={bottomBar.action} />
   return <InstructorFrame {...props} {...bottomBar} topRight={timeControls} />
-}
-
-function selectCluster(session: InstructorSession, id: number): void {
-  const round = session.round.peek()
-  if (round !== null)
-    round.selected.value = round.classView.peek()?.clusters.findIndex(({ cluster }) => cluster === id) ?? 0
 }
 
 /** Plays a sound when any cluster has a new violation. */

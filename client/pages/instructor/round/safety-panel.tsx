@@ -43,25 +43,21 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
   const nowMs = cluster.clock.at(performance.now())
   const [cause] = cluster.causes
   const statuses = cluster.invariantStatuses(nowMs)
-  const rankOf = ({ invariant, status }: InvariantStatusView): number =>
-    status.state === 'broken' ? Number(isViolatedAsResult(invariant, cluster.causes)) : 2
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
     mission.scoring.invariants[invariant]?.severity === 'liveness'
   const list = (title: string, items: readonly InvariantStatusView[]) =>
     items.length > 0 && (
       <div role="group" aria-label={title}>
         <h3 class="frame-label">{title}</h3>
-        {items
-          .toSorted((a, b) => rankOf(a) - rankOf(b))
-          .map(item => (
-            <div key={item.invariant} data-invariant={item.invariant} title={item.description}>
-              <InvariantStatus
-                state={item.status.state}
-                invariant={item.name}
-                note={describeStatus(item, cluster.causes, nowMs)}
-              />
-            </div>
-          ))}
+        {items.map(item => (
+          <div key={item.invariant} data-invariant={item.invariant} title={item.description}>
+            <InvariantStatus
+              state={item.status.state}
+              invariant={item.name}
+              note={describeStatus(item, cluster.causes, nowMs)}
+            />
+          </div>
+        ))}
       </div>
     )
   return (
