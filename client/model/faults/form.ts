@@ -72,10 +72,13 @@ export const resolveFormValues = (fault: Fault, values: FaultParams, context: Se
 export const presetsFor = ({ presets }: LabelledFault, isLeaderless: boolean): readonly LabelledPreset[] =>
   isLeaderless ? presets.map(preset => ({ ...preset, title: preset.leaderlessTitle })) : presets
 
+/** Formats a number for the page's locale, with a typographic minus, e.g. `2,500`. */
+export const formatNumber = (value: number): string => value.toLocaleString(language).replace('-', '−')
+
 /** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. */
 export function formatFieldValue(field: Extract<LabelledField, { type: 'integer' }>, value: number): string {
   if (field.amount !== undefined) return field.amount({ count: value })
-  const number = value.toLocaleString(language).replace('-', '−')
+  const number = formatNumber(value)
   return field.unit === '%' ? `${number}%` : `${number} ${field.unit}`
 }
 

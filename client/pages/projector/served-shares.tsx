@@ -58,10 +58,7 @@ export function ServedShares({ clusters, notes = [], columnsMax = 4 }: ServedSha
       }))
   const rows = Math.max(1, Math.ceil(shares.length / columnsMax))
   return (
-    <ul
-      class={shares.some(({ note }) => Boolean(note)) ? 'projector-shares has-notes' : 'projector-shares'}
-      style={{ '--rows': rows, '--columns': Math.max(1, Math.ceil(shares.length / rows)) }}
-    >
+    <ul class="projector-shares" style={{ '--rows': rows, '--columns': Math.max(1, Math.ceil(shares.length / rows)) }}>
       {shares.map(({ name, percent, note }) => (
         <li key={name}>
           <h2>{name}</h2>

@@ -47,7 +47,7 @@ describe('the instructor view during a round', () => {
     /** The fourth and the last cluster have a violation, and a student of the eighth is away. */
     async function openTroubledRound() {
       const { instructor, students, openView } = await openClass(site, 27)
-      await startRound(instructor, 3)
+      await startRound(instructor, 3, false, { level: 'L2' })
       const view = await openView()
       for (const index of [3, 8]) await leadWithoutMajority(students[index]!)
       await students[7]!.leave()

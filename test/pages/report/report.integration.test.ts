@@ -24,8 +24,8 @@ import { startRound } from '../../server/harness/classroom.ts'
 import { parseReplayable } from '../../shared/recording/parse-replayable.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { openClass, setAdvanced, showSection } from '../instructor/steps.ts'
-import { chooseFile, showView } from '../replay/steps.ts'
+import { openClass, setAdvanced } from '../instructor/steps.ts'
+import { chooseFile } from '../replay/steps.ts'
 import { waitForDebrief } from '../student/steps.ts'
 
 const site = setUpSite()
