@@ -8,7 +8,7 @@ import { classStoriesInSteps, storyFramesInSteps } from '#shared/review/story/cl
 import type { StoryFrame } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { fetchRecordings } from '../link/api/recordings.ts'
-import { LONG_SLICE_MS, runInSlices } from './what-if/run-in-slices.ts'
+import { LONG_SLICE_MS, runInSlices } from './run-in-slices.ts'
 
 /** The recordings of a class's round. */
 export interface ClassRecordings {

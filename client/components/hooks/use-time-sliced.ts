@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { runInSlices } from '../../model/what-if/run-in-slices.ts'
+import { runInSlices } from '../../model/run-in-slices.ts'
 
 /**
  * Runs a long computation in time slices and returns its result. Returns null until it finishes, or if `createSteps`

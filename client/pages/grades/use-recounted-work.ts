@@ -9,7 +9,7 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchSubmission, retryWithBackoff } from '../../link/api/work.ts'
-import { runInSlices } from '../../model/what-if/run-in-slices.ts'
+import { runInSlices } from '../../model/run-in-slices.ts'
 import { loadMission } from '../../localized/missions.ts'
 
 const keyOf = ({ student, item, submission }: SubmittedPiece): string => `${student} ${itemKey(item)} ${submission.n}`

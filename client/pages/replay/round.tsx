@@ -75,7 +75,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
   const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
   const info = useLoaded(() => (id === null ? undefined : fetchRecordingInfo(id)), [id])
   const whatIf = useLoaded(() => (tab === 'whatIf' ? import('./what-if.tsx') : undefined), [tab])
-  const explore = useLoaded(() => (tab === 'explore' ? import('./explore/explore.tsx') : undefined), [tab])
+  const explore = useLoaded(() => (tab === 'explore' ? import('./all-messages/all-messages.tsx') : undefined), [tab])
   const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs/index.ts')), [dialog])
   const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const stem = name.replace(/\.\w+$/, '')

@@ -27,7 +27,7 @@ import { formatCodeRefusal } from './refusal-text.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
-import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
+import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts as common } from '#text/common'
 
 const RETRY_DELAY_MS = 3_000

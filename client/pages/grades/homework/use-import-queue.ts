@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
-import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
+import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts } from '#text/homework-tab'
 import type { GradesTabProps } from '../tab.ts'
 import { importVerifiedCode, verifySubmissionInSteps } from './import-code.ts'

@@ -22,7 +22,7 @@ import { StudentScreen } from './student-screen.tsx'
 import { usePageCursor } from './use-cursor.ts'
 import type { CursorViewProps } from './use-cursor.ts'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
-import './explore.css'
+import './all-messages.css'
 
 const texts = all.explore
 const EVENTS_BEFORE = 4
