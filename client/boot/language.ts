@@ -26,7 +26,7 @@ export const browserLocales = (): string[] => [navigator.languages, navigator.la
 
 function getPreferences(): Preference[] {
   // A worker and a frame of the demo class take the language of their page.
-  if (typeof document === 'undefined') return 'name' in globalThis ? self.name.split(' ').slice(1) : []
+  if (typeof document === 'undefined') return 'name' in globalThis ? [self.name] : []
   const fromFrame = window.frameElement?.getAttribute('lang')
   if (fromFrame) return [fromFrame]
   // On the static site, the query may have survived only in the fragment: see `client/boot/query-copy.ts`.

@@ -1,13 +1,13 @@
 import { language } from '#language'
-import type { WorkerLoadState, WorkerName } from './worker.ts'
+import type { WorkerLoadState } from './worker.ts'
 // oxlint-disable-next-line import/default -- Vite provides the URL of the worker's bundle.
 import workerUrl from './worker.ts?worker&url'
 import { downloadOnce, watchLoad } from '../link/loader/import-chunks.ts'
 import { reloadForMissingFile, waitForFiles } from '../link/loader/lazy-import.ts'
 
-async function start(name: WorkerName): Promise<Worker> {
+async function start(): Promise<Worker> {
   await downloadOnce(workerUrl)
-  const worker = new Worker(workerUrl, { type: 'module', name: `${name} ${language}` })
+  const worker = new Worker(workerUrl, { type: 'module', name: language })
   const reaches = (state: WorkerLoadState): Promise<void> =>
     new Promise(resolve => {
       worker.addEventListener('message', event => {
@@ -23,5 +23,5 @@ async function start(name: WorkerName): Promise<Worker> {
   return worker
 }
 
-/** Starts a Web Worker, and resolves once it has loaded the named program. Its files load like those of `import()`. */
-export const startWorker = (name: WorkerName): Promise<Worker> => waitForFiles([workerUrl], start(name))
+/** Starts the demo's worker, and resolves once it has loaded its program. Its files load like those of `import()`. */
+export const startWorker = (): Promise<Worker> => waitForFiles([workerUrl], start())

@@ -1,16 +1,8 @@
-// The entry point of every Web Worker. The worker's name is its program and its language. Vite bundles each entry point
-// separately, so one entry point keeps the missions from being built and downloaded once per program.
+// The entry point of the Web Worker that runs the demo class. The worker's name is its language.
 
 import { configureZod } from '../boot/configure-zod.ts'
 import { importChunks } from '../link/loader/import-chunks.ts'
 import { inPageLanguage } from '../link/loader/page-files.ts'
-
-const PROGRAMS = {
-  futures: () => import('./futures-worker.ts'),
-  // oxlint-disable-next-line no-restricted-imports -- The demo class runs the server's own code.
-  demo: () => import('#server/demo/run-tour.ts'),
-}
-export type WorkerName = keyof typeof PROGRAMS
 
 /** What a worker tells its page about its files. Its program's own messages are objects. */
 export type WorkerLoadState = 'started' | 'ready' | 'failed'
@@ -30,7 +22,8 @@ async function loadChunks(files: readonly string[]): Promise<void> {
 
 async function run(): Promise<void> {
   notifyPage('started')
-  const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[self.name.split(' ')[0] as WorkerName]()
+  // oxlint-disable-next-line no-restricted-imports -- The demo class runs the server's own code.
+  const program: { receive(event: MessageEvent): unknown } = await import('#server/demo/run-tour.ts')
   addEventListener('message', event => void Promise.resolve(program.receive(event)).catch(reportError))
   notifyPage('ready')
 }

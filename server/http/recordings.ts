@@ -43,7 +43,6 @@ const originOf = (
  * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
  */
 export function metadataFor({ stored, record, round }: RecordingContext, requester: Requester): RecordingInfo {
-  const own = headerOf(stored)
   const visible =
     requester.role === 'instructor' ? round : round.filter(recording => recording.recordingId === stored.recordingId)
   return {
@@ -53,7 +52,6 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
     clusters: visible.map(recording => ({
       id: recording.recordingId,
       name: headerOf(recording).cluster,
-      sameSeed: headerOf(recording).seed === own.seed,
     })),
     seats: seatsOf(stored, record).map(({ node, student, name }) => {
       const isOwn = requester.role === 'student' && requester.id === student
@@ -70,7 +68,7 @@ function metadataForShare(share: ShareLink, stored: PlayedRecording, record: Cla
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     ...(share.names ? originOf(stored, record) : {}),
-    clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
+    clusters: [{ id: share.shareId, name: headerOf(stored).cluster }],
     seats: seatsOf(stored, record).map(({ node, name }) => ({ node, name: share.names ? name : null, isOwn: false })),
   }
 }

@@ -1,8 +1,6 @@
 // Runs an attack. A whole run takes about a millisecond, so every edit runs it again from time 0.
 
 import { faults } from '../faults/index.ts'
-import { recordInputs } from '../recording/play-headless.ts'
-import type { Recording } from '../recording/format.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { SimMs } from '../sim/model/types.ts'
@@ -151,7 +149,3 @@ export function checkAttack(
   const run = runAttack(game, attack)
   return run.attack.length < attack.length ? { ok: false, error: 'move-without-effect' } : { ok: true, run }
 }
-
-/** Returns the recording of a run, which opens in the replay. */
-export const recordAttack = ({ puzzle, mission, settings }: Game, { inputs }: AttackRun): Recording =>
-  recordInputs(mission, PUZZLE_SEED, settings, inputs, puzzle.text.title)

@@ -11,11 +11,8 @@ export interface RecordingInfo {
   /** The class's title, and when the round began in Unix ms. Only for those who may see a name. */
   classTitle?: string
   startedAtMs?: number
-  /**
-   * The recordings of all clusters in the same round, including this one. `sameSeed` is true if the cluster used this
-   * recording's seed.
-   */
-  clusters: readonly { id: string; name: string; sameSeed: boolean }[]
+  /** The recordings of all clusters in the same round, including this one. */
+  clusters: readonly { id: string; name: string }[]
   /**
    * The player of each seat. `name` is null for a bot, or if the requester may not know it. `isOwn` marks the
    * requester's seat.

@@ -1,9 +1,7 @@
-// Measures the CPU time of one unit of each of the three longest waits: a seed of `netsplit sim --seeds`, a future of
-// the what-if curve, and a recording of the term table. The last two use a round of five scripted students.
+// Measures the CPU time of one unit of each of the two longest waits: a seed of `netsplit sim --seeds`, and a recording
+// of the term table, which is a round of five scripted students.
 
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
-import { createFutureRunner } from '#shared/recording/fork/futures.ts'
-import { forkOriginOf } from '#shared/recording/fork/run.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -11,24 +9,19 @@ import { answerCarelessly, playDecisionCards } from '../shared/missions/card-stu
 import { hashLoop, medianCpuMs, runInterleaved } from './measure.ts'
 import type { Metric } from './baseline.ts'
 import { parsePlayCommand, report } from './command.ts'
-import { replay } from '../recordings.ts'
 
 const { command, missions, seeds } = parsePlayCommand('waits', 9)
 const WARM_UPS = 3
-const FORK_AT_MS = 100_000
 
 function measure(mission: Mission): Metric[] {
   const recording = playDecisionCards(mission, { seed: 1, stage: 'guided', strategy: answerCarelessly(10) })
   const text = encodeRecording(recording)
-  const origin = forkOriginOf(mission, replay(recording), FORK_AT_MS)
-  const runFuture = createFutureRunner(origin, { atMs: FORK_AT_MS, changes: [] })
   const options = { nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules: 'good' }
   let count = command.opts().firstSeed - 1
   const { reference, ...waits } = runInterleaved(
     {
       reference: hashLoop,
       seed: () => runAndSummarize(mission, { ...options, chaos: 'random', seed: ++count }).facts,
-      future: () => runFuture(count).length,
       recording: () => computeRoundMetrics(mission, text)?.seats.length ?? 0,
     },
     WARM_UPS,

@@ -20,7 +20,7 @@ import type { TourContext } from './tour-context.ts'
 import { PAGE_SCREENS, STUDENT_SCREENS, unscrolled } from './layout-problems.ts'
 import type { Screen } from './layout-problems.ts'
 import { SHORT_VIEWPORT } from '../e2e/page-pool.ts'
-import { explore, showWhatIf } from '../e2e/replay/steps.ts'
+import { showAllMessages } from '../e2e/replay/steps.ts'
 
 /** During a round, the instructor view fits these without scrolling. */
 const SMALL_LAPTOPS = [SHORT_VIEWPORT, { width: 1024, height: 600 }].map(unscrolled)
@@ -204,13 +204,11 @@ async function tourReplay({ url, instructor, student: page, capture }: ClassTour
   const screens = [...PAGE_SCREENS, ...SMALL_LAPTOPS]
   await page.locator('.seq-drawing').waitFor()
   await capture('replay-story', page, true, screens)
-  await showWhatIf(page)
-  await capture('replay-what-if', page, true, screens)
-  await explore(page)
+  await showAllMessages(page)
   await capture('replay-diagram', page, true, screens)
-  await explore(page, 'cluster')
+  await showAllMessages(page, 'cluster')
   await capture('replay-cluster', page, true, SMALL_LAPTOPS)
-  await explore(page, 'screen')
+  await showAllMessages(page, 'screen')
   await capture('replay-screen', page, true, screens)
 }
 

@@ -1,12 +1,8 @@
 import type { Page } from 'playwright-core'
-import { missions } from '#shared/missions/index.ts'
 import { texts as joinText } from '#text/join'
 import { texts as preflightText } from '#text/preflight'
-import { texts as replayText } from '#text/replay'
 import { openClassAt } from '../server/harness/classroom.ts'
 import { mockRecordingsApi, encodeClassRecordings } from '../e2e/replay/report-class.ts'
-import { asFile, chooseFromMenu, openRecording } from '../e2e/replay/steps.ts'
-import { play } from '../shared/analysis/scripted-students.ts'
 import { goOn, messageButton } from '../e2e/puzzles/steps.ts'
 import type { TourContext } from './tour-context.ts'
 
@@ -52,7 +48,6 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
     await capture(name, page)
   }
   await tourPuzzles(tour, page)
-  await tourComparison(tour, page)
   await tourReports(tour, page)
 
   await preflight.getByRole('button', { name: preflightText.copy }).waitFor()
@@ -79,22 +74,6 @@ async function tourPuzzles({ url, capture, captureLight }: TourContext, page: Pa
   await goOn(page)
   await page.getByRole('dialog').waitFor()
   await captureLight('puzzle-ending', page)
-}
-
-/** Tours the comparison of two recordings, after one of another mission was refused. */
-async function tourComparison({ url, capture }: TourContext, page: Page): Promise<void> {
-  const playMinute = (id: string, strategy: string) =>
-    play(missions[id]!, { seed: 9, level: 'L2', strategy, minutes: 1 }).recording
-  await page.goto(`${url}/replay`)
-  await openRecording(page, playMinute('election', 'good'))
-  await chooseFromMenu(page, replayText.tools.compare)
-  const dialog = page.getByRole('dialog')
-  await dialog.locator('input[type="file"]').setInputFiles(asFile(playMinute('heartbeat', 'good')))
-  await dialog.getByText(/another mission/).waitFor()
-  await capture('replay-compare-refused', page, false, [])
-  await dialog.locator('input[type="file"]').setInputFiles(asFile(playMinute('election', 'double-voter')))
-  await dialog.getByRole('table').waitFor()
-  await capture('replay-compare', page)
 }
 
 /** Tours the report: the instructor's cluster, node and class views, the student's view and the print layout. */

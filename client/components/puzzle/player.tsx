@@ -8,11 +8,8 @@ import type { Attack } from '#shared/puzzles/moves.ts'
 import { formatPuzzleText } from '#shared/puzzles/puzzle.ts'
 import type { Puzzle, Series } from '#shared/puzzles/puzzle.ts'
 import { findSeries } from '#shared/puzzles/registry.ts'
-import { recordAttack } from '#shared/puzzles/run.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/puzzles/page'
-import { openReplay } from '../../link/page/open-replay.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { Attempt, starsFor } from '../../model/puzzle/attempt.ts'
 import type { Opening } from '../../model/puzzle/attempt.ts'
@@ -43,22 +40,6 @@ function Win({ attempt, children }: { attempt: Attempt; children: ComponentChild
       {shortfalls.map(shortfall => shortfall && <small>{shortfall}</small>)}
       {children}
     </section>
-  )
-}
-
-function ReplayLink({ attempt }: { attempt: Attempt }) {
-  const [hasFailed, setHasFailed] = useState(false)
-  const open = async (): Promise<void> =>
-    setHasFailed(
-      (await openReplay(encodeRecording(recordAttack(attempt.game, attempt.picture.value.run)), '')) !== null,
-    )
-  return (
-    <p class="puzzle-replay">
-      <button type="button" class="link" onClick={() => void open()}>
-        {texts.replay}
-      </button>{' '}
-      <small role="alert">{hasFailed && texts.noReplay}</small>
-    </p>
   )
 }
 
@@ -179,7 +160,6 @@ function StepView({ series, game, opening, onStep, onShow, onWin, next }: StepVi
               onChange={value => onStep({ puzzle: fixed[value] ?? puzzle, opening: { from: 'saved' } })}
             />
           )}
-          {!puzzle.isFixed && outcome !== null && <ReplayLink attempt={attempt} />}
         </PuzzleBoard>
       </ErrorBoundary>
       {showsEnding && (

@@ -8,12 +8,12 @@ export interface ReplayStart {
   violation: FactNo | null
   /** The reader's node. */
   ownNode: NodeId | null
-  /** Where Explore starts. Null means at the story's current step. */
+  /** Where "All messages" starts. Null means at the story's incident. */
   atMs: SimMs | null
-  /** Whether Explore starts on the cluster instead of the diagram. */
+  /** Whether "All messages" starts on the cluster instead of the diagram. */
   showsCluster: boolean
-  /** Whether the replay opens on Explore, because no story is about the linked move. */
-  opensExplore: boolean
+  /** Whether the replay opens on "All messages", because no story is about the linked move. */
+  opensAllMessages: boolean
 }
 
 /**
@@ -21,8 +21,9 @@ export interface ReplayStart {
  *
  * - `violation=FACT` or `cause=FACT` names a violation.
  * - `decision=NODE.MS` names the reader's node, and selects the violation that it caused nearest to that time.
+ *   The time may be left out.
  * - `t=MS` or `what-if=MS` names a time, and selects the violation of a decision at exactly that time.
- * - `move=MS` does the same, but opens Explore if there is no such violation.
+ * - `move=MS` does the same, but opens "All messages" if there is no such violation.
  * - `above` names the view of the cluster.
  */
 export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment: string): ReplayStart {
@@ -44,6 +45,6 @@ export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment:
     ownNode,
     atMs: atMs === null ? null : Math.min(atMs, replayed.endMs),
     showsCluster: params.has('above'),
-    opensExplore: params.has('move') && atMs !== null && nearest === undefined,
+    opensAllMessages: params.has('move') && atMs !== null && nearest === undefined,
   }
 }

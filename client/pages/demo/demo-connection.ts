@@ -64,7 +64,7 @@ export class DemoConnection {
   }
 
   #start(): Promise<Worker> {
-    const starting = startWorker('demo').then(worker => {
+    const starting = startWorker().then(worker => {
       worker.addEventListener('message', ({ data }: MessageEvent<MessageFromDemo>) => {
         if (starting !== this.#worker) return
         if (data.kind === 'opened') this.keys.value = data.keys

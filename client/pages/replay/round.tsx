@@ -1,4 +1,4 @@
-// The page of a replayed round. It opens on the story. What-if, Explore and the dialogs load on demand.
+// The page of a replayed round. It opens on the story. "All messages" and the dialogs load on demand.
 
 import { useMemo, useState } from 'preact/hooks'
 import { formatSafety } from '#shared/describe/results.ts'
@@ -19,8 +19,8 @@ import { StoryView, useStory } from './story.tsx'
 import { useMoments } from './use-moments.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-const TABS = ['story', 'whatIf', 'explore'] as const
-const DIALOGS = ['share', 'export', 'compare'] as const
+const TABS = ['story', 'allMessages'] as const
+const DIALOGS = ['share', 'export'] as const
 
 interface RoundPageProps {
   round: ReplayRound
@@ -71,15 +71,17 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
   const start = useMemo(() => findReplayStart(round, currentFragment()), [round])
   const state = useStory(round, start)
   const moments = useMoments(round)
-  const [tab, setTab] = useState<(typeof TABS)[number]>(start.opensExplore ? 'explore' : 'story')
+  const [tab, setTab] = useState<(typeof TABS)[number]>(start.opensAllMessages ? 'allMessages' : 'story')
   const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
   const info = useLoaded(() => (id === null ? undefined : fetchRecordingInfo(id)), [id])
-  const whatIf = useLoaded(() => (tab === 'whatIf' ? import('./what-if.tsx') : undefined), [tab])
-  const explore = useLoaded(() => (tab === 'explore' ? import('./all-messages/all-messages.tsx') : undefined), [tab])
+  const allMessages = useLoaded(
+    () => (tab === 'allMessages' ? import('./all-messages/all-messages.tsx') : undefined),
+    [tab],
+  )
   const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs/index.ts')), [dialog])
   const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const stem = name.replace(/\.\w+$/, '')
-  const isAtLinkedTime = tab !== 'explore' && start.ownNode === null && start.atMs === state.exploreMs
+  const labelledMs = tab === 'story' && start.ownNode === null ? state.linkedMs : null
   const RoundDialog = dialog && dialogs?.ROUND_DIALOGS[dialog]
   return (
     <div class="replay">
@@ -94,8 +96,8 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
               options={TABS.map(value => ({
                 value,
                 label:
-                  value === 'explore' && isAtLinkedTime
-                    ? texts.tabs.exploreAt({ atMs: state.exploreMs })
+                  value === 'allMessages' && labelledMs !== null
+                    ? texts.tabs.allMessagesAt({ atMs: labelledMs })
                     : texts.tabs[value],
               }))}
             />
@@ -123,10 +125,9 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
       <Warnings round={round} />
       <main>
         <ErrorBoundary key={tab}>
-          {tab === 'story' && <StoryView round={round} state={state} name={stem} onWhatIf={() => setTab('whatIf')} />}
-          {tab === 'whatIf' && whatIf && <whatIf.WhatIfView round={round} state={state} />}
-          {tab === 'explore' && explore && (
-            <explore.ExploreView round={round} start={start} startMs={state.exploreMs} moments={moments} name={stem} />
+          {tab === 'story' && <StoryView round={round} state={state} name={stem} />}
+          {tab === 'allMessages' && allMessages && (
+            <allMessages.AllMessagesView round={round} start={start} story={state} moments={moments} name={stem} />
           )}
         </ErrorBoundary>
       </main>

@@ -7,7 +7,7 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
-import type { FactOf } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Blame } from '#shared/sim/model/results.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Steps } from '#shared/review/story/diagram.ts'
@@ -35,8 +35,10 @@ export interface StoryState {
   index: number
   /** The time of the current step. */
   atMs: SimMs
-  /** Where Explore starts: at the link's time until the reader moves, and then at the current step. */
-  exploreMs: SimMs
+  /** The event that the story is about: its decision or, without a story, the violation. */
+  incident: Fact | undefined
+  /** The time that the link names, until the reader moves. */
+  linkedMs: SimMs | null
   goTo(index: number): void
   choose(violation: FactNo | null): void
 }
@@ -53,7 +55,7 @@ function* tryStory(round: ReplayRound, violation: FactNo | null, ownNode: NodeId
     })
     if (story === null || replayed.version === 'same') return story ?? 'none'
     // A fork would continue the round under rules that it was not played by.
-    return { ...story, steps: story.steps.filter(({ kind }) => kind !== 'what-if'), questions: [] }
+    return { ...story, steps: story.steps.filter(({ kind }) => kind !== 'what-if') }
   } catch (error) {
     console.error(error)
     return 'none'
@@ -82,7 +84,8 @@ export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
     ownNode: start.ownNode,
     index: index ?? 0,
     atMs,
-    exploreMs: index === null ? (start.atMs ?? atMs) : atMs,
+    incident: story?.reality.incident.decision ?? violation,
+    linkedMs: index === null ? start.atMs : null,
     goTo: next => setIndex(Math.max(0, Math.min(next, (story?.steps.length ?? 0) - 1))),
     choose(next) {
       setChosen(next)
@@ -142,22 +145,16 @@ interface StoryViewProps {
   state: StoryState
   /** The start of a saved figure's file name. */
   name: string
-  onWhatIf: () => void
 }
 
-function StepButtons({
-  story,
-  state: { index, goTo },
-  onWhatIf,
-}: { story: RoundStory } & Pick<StoryViewProps, 'state' | 'onWhatIf'>) {
+function StepButtons({ story, state: { index, goTo } }: { story: RoundStory; state: StoryState }) {
   const back = (): void => goTo(index - 1)
   const next = (): void => goTo(index + 1)
   const restart = (): void => goTo(0)
-  const ending =
-    story.questions.length > 0
-      ? { label: texts.tabs.whatIf, press: onWhatIf }
+  const primary =
+    index < story.steps.length - 1
+      ? { label: texts.story.next, press: next }
       : { label: texts.story.again, press: restart }
-  const primary = index < story.steps.length - 1 ? { label: texts.story.next, press: next } : ending
   // A presenter's remote control sends Page Up and Page Down.
   useReplayKeys({
     ' ': primary.press,
@@ -180,7 +177,7 @@ function StepButtons({
   )
 }
 
-export function StoryView({ round, state, name, onWhatIf }: StoryViewProps) {
+export function StoryView({ round, state, name }: StoryViewProps) {
   const { story, isPending, violation, index } = state
   const showsText = useSignal(false)
   const [showsWitness, setShowsWitness] = useState(false)
@@ -209,7 +206,7 @@ export function StoryView({ round, state, name, onWhatIf }: StoryViewProps) {
       </div>
       <div class="replay-footer">
         <RoundTimeline round={round} cursorMs={isPending ? null : state.atMs} />
-        {story && <StepButtons story={story} state={state} onWhatIf={onWhatIf} />}
+        {story && <StepButtons story={story} state={state} />}
       </div>
       {showsWitness && (
         <Dialog

@@ -151,7 +151,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   }
   const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
   const chartOutcome = chartOutcomeOf(mission, debrief)
-  const replayHash = `#decision=${debrief.node}.${Math.max(0, (review?.atMs ?? 0) - REPLAY_LEAD_IN_MS)}`
+  const replayTime = review ? `.${Math.max(0, review.atMs - REPLAY_LEAD_IN_MS)}` : ''
+  const replayHash = `#decision=${debrief.node}${replayTime}`
   return (
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>

@@ -26,14 +26,8 @@ import type { Steps, TracedRun } from './diagram.ts'
 import { findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftHarm, draftKnowledge, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
-import {
-  answerWhatIfInSteps,
-  correctionQuestions,
-  misconceptionQuestion,
-  noFaultQuestion,
-  tryWhatIfInSteps,
-} from './what-if.ts'
-import type { Reality, WhatIfQuestion } from './what-if.ts'
+import { answerWhatIfInSteps, correctionQuestions, noFaultQuestion, tryWhatIfInSteps } from './what-if.ts'
+import type { Reality } from './what-if.ts'
 
 export interface RoundStory {
   /** It gives the answer away, as in "Node A read from too few replicas". */
@@ -41,9 +35,7 @@ export interface RoundStory {
   /** Null for a safe round. */
   cause: RootCause | null
   steps: readonly StoryStep[]
-  /** Up to three, for `answerWhatIfInSteps`. */
-  questions: readonly WhatIfQuestion[]
-  reality: Reality
+  reality: Reality<Incident>
 }
 
 export interface StoryOptions {
@@ -94,16 +86,16 @@ function* stateAt({ mission, recording, trace }: TracedRun, node: NodeId, { n }:
   return states[0] ?? fail(`the round has no fact ${n}`)
 }
 
-function* illustrate(run: TracedRun, incident: Incident, drafts: readonly Draft[]) {
+function* illustrate<I extends Incident>(run: TracedRun, incident: I, drafts: readonly Draft[]) {
   const scene = sceneOf(run, incident, drafts)
   const steps = yield* illustrateInSteps(run, incident, drafts, scene)
-  const reality: Reality = { ...run, incident, scene, diagram: steps[0]?.diagram ?? fail('expected a step') }
-  return { steps, reality, questions: scene.fault === null ? [] : [noFaultQuestion(reality, scene.fault)] }
+  const reality: Reality<I> = { ...run, incident, scene, diagram: steps[0]?.diagram ?? fail('expected a step') }
+  return { steps, reality }
 }
 
 function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   const { mission, trace } = run
-  const incident = incidentOf(trace.facts, cause.decision, cause.effect)
+  const incident = { ...incidentOf(trace.facts, cause.decision, cause.effect), violation: cause.effect }
   const { node, decision, mistake } = incident
   const exposure = findExposure(mission, trace, incident)
   const faults = exposure === null ? [] : [draftFault(run, incident, exposure, mission.story.labels(incident))]
@@ -118,14 +110,14 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
     const assumption: Draft = { ...moment, kind: 'assumption', heading: t.headings.assumption }
     const opening = faults[0] ?? { ...moment, kind: 'fault', heading: t.headings.network, sentence: t.fault.none }
     const story = yield* illustrate(run, incident, [...context, opening, assumption, harm])
-    const [question] = story.questions
-    const ending = question === undefined ? [] : [(yield* answerWhatIfInSteps(story.reality, question)).step]
+    const question = noFaultQuestion(story.reality)
+    const ending = question === null ? [] : [(yield* answerWhatIfInSteps(story.reality, question)).step]
     return { ...story, title, cause, steps: [...story.steps, ...ending] }
   }
 
   const { headline = title, advice, correction = t.whatIf.followedRules } = mission.view.describeMistake(node, mistake)
   const isFaultEarlier = (exposure?.disturbances[0]?.fact.n ?? 0) < decision.n
-  const { steps, reality, questions } = yield* illustrate(run, incident, [
+  const { steps, reality } = yield* illustrate(run, incident, [
     ...context,
     ...(isFaultEarlier ? faults : []),
     draftKnowledge(run, incident, yield* stateAt(run, node, decision)),
@@ -140,7 +132,7 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
     ...(isFaultEarlier ? [] : faults),
     harm,
   ])
-  const [withoutFault] = questions
+  const withoutFault = noFaultQuestion(reality)
   const isIncidental = withoutFault && (yield* tryWhatIfInSteps(reality, withoutFault)).violation !== undefined
   const faultStep = steps.find(({ kind }) => kind === 'fault')
   if (isIncidental && faultStep) Object.assign(faultStep, { heading: t.headings.incidental, note: t.fault.incidental })
@@ -151,13 +143,11 @@ function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
   const lesson = advice?.replaceAll('**', '') ?? prevention
   const secondNote = isSafe ? t.whatIf.othersCorrected({ advice: lesson }) : t.whatIf.tooLate
   const note = first.isSafe ? lesson : secondNote
-  const corrections = first.isSafe ? [alone] : [alone, together]
   return {
     title: headline,
     cause,
     reality,
     steps: [...steps, { ...step, note }],
-    questions: [...corrections, ...questions],
   }
 }
 
@@ -195,17 +185,15 @@ function* safeStory(
   const moment = { atMs: decision.atMs, facts: [decision] }
   const mark = { kind: 'correct', node, label: safeguard.label } as const
   const endMs = Math.max(decision.atMs, trace.requestOf(decision)?.end?.atMs ?? 0)
-  const { steps, reality, questions } = yield* illustrate(run, incident, [
+  const { steps, reality } = yield* illustrate(run, incident, [
     ...draftContext(run, incident),
     ...(exposure === undefined ? [] : [draftFault(run, incident, exposure, mission.story.labels(incident))]),
     draftKnowledge(run, incident, yield* stateAt(run, node, decision)),
     { ...moment, kind: 'rule', heading: t.headings.rule, sentence: safeguard.sentence, mark },
     { ...moment, kind: 'result', heading: t.headings.result, sentence: safeguard.result, note: verdict, atMs: endMs },
   ])
-  const withoutRule =
-    safeguard.misconception === undefined ? [] : [misconceptionQuestion(reality, safeguard.misconception)]
   const title = isTooShort ? t.titles.noViolation : t.titles.safe
-  return { title, cause: null, steps, reality, questions: [...withoutRule, ...questions] }
+  return { title, cause: null, steps, reality }
 }
 
 /**

@@ -3,9 +3,8 @@
 import { texts as t } from '#text/story'
 import { incidentOf, subjectsOf } from '../../analysis/involvement.ts'
 import type { Involvement } from '../../analysis/involvement.ts'
-import { isUnsafe } from '../../analysis/root-cause.ts'
 import { RoundTrace, withoutAttempt } from '../../analysis/round-trace.ts'
-import type { TracedFault, TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
+import type { TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
 import { faultTitle } from '../../describe/faults.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
@@ -33,16 +32,16 @@ import {
 import type { Scene, Steps, TracedRun } from './diagram.ts'
 import { draftHarm, sceneOf } from './steps.ts'
 
+type ViolationIncident = Incident & { violation: FactOf<'violated'> }
+
 /** What really happened, with which a fork is compared. */
-export interface Reality extends TracedRun {
-  incident: Incident
+export interface Reality<I extends Incident = ViolationIncident> extends TracedRun {
+  incident: I
   scene: Scene
   diagram: SequenceDiagram
 }
 
 export interface WhatIfQuestion {
-  /** Such as "What if A had waited for a quorum?" */
-  text: string
   /** How the answer begins, such as "Had A waited for a quorum". */
   premise: string
   plan: ForkPlan
@@ -54,7 +53,7 @@ export interface WhatIfQuestion {
 
 export interface WhatIfAnswer {
   step: StoryStep
-  /** Whether the fork is free of the story's violation or, for a safe round, of any. */
+  /** Whether the fork is free of the story's violation. */
   isSafe: boolean
 }
 
@@ -87,18 +86,19 @@ export function correctionQuestions(
 ): [WhatIfQuestion, WhatIfQuestion] {
   const { nodes } = reality.trace
   const seat = nodes.indexOf(node)
-  const question = (ask: typeof t.whatIf.corrected.question, seats: Iterable<number>): WhatIfQuestion => ({
-    text: ask({ node, correction }),
-    premise: t.whatIf.corrected.premise({ node, correction }),
+  const question = (seats: Iterable<number>): WhatIfQuestion => ({
+    premise: t.whatIf.corrected({ node, correction }),
     plan: { atMs: timeBefore(reality, seat), changes: playAs(seats, null) },
     untilMs: horizonOf(reality),
     corrected: node,
   })
-  return [question(t.whatIf.corrected.question, [seat]), question(t.whatIf.allCorrected.question, nodes.keys())]
+  return [question([seat]), question(nodes.keys())]
 }
 
-/** Asks what would have happened without a fault. The adversary stops only where the story begins. */
-export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatIfQuestion {
+/** Asks what would have happened without the story's fault, if any. The adversary stops where the story begins. */
+export function noFaultQuestion(reality: Reality): WhatIfQuestion | null {
+  if (reality.scene.fault === null) return null
+  const { start } = reality.scene.fault
   const input = inputsOf(reality.recording).findLastIndex(
     other => other.kind === 'fault' && other.id === start.fault && other.atMs <= start.atMs,
   )
@@ -109,12 +109,11 @@ export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatI
     scene,
     trace,
   } = reality
-  const isExcused = violation !== null && brokenAssumptionOf(violation) !== undefined
+  const isExcused = brokenAssumptionOf(violation) !== undefined
   const seats = trace.nodes.flatMap((node, seat) => (isExcused && node !== scene.messages[0]?.sent.node ? seat : []))
   const values = { type: start.type, title: faultTitle(start.type).toLowerCase() }
   return {
-    text: t.whatIf.noFault.question(values),
-    premise: t.whatIf.noFault.premise(values),
+    premise: t.whatIf.noFault(values),
     plan: {
       atMs: start.type === 'adversary' ? reality.diagram.fromMs : start.atMs,
       changes: [{ kind: 'drop-fault', input }, ...playAs(seats, null)],
@@ -123,15 +122,6 @@ export function noFaultQuestion(reality: Reality, { start }: TracedFault): WhatI
     corrected: null,
   }
 }
-
-/** Asks what would have happened had all nodes held a misconception from where the story begins. */
-export const misconceptionQuestion = (reality: Reality, id: string): WhatIfQuestion => ({
-  text: t.whatIf.misconception.question({ statement: reality.mission.protocol.misconceptions[id]?.statement ?? id }),
-  premise: t.whatIf.misconception.premise,
-  plan: { atMs: reality.diagram.fromMs, changes: playAs(reality.trace.nodes.keys(), id) },
-  untilMs: horizonOf(reality),
-  corrected: null,
-})
 
 /**
  * Returns the mission with an adversary that drops the story's messages again. The real one reacts to mistakes, so a
@@ -206,7 +196,6 @@ function describeOutcome({ mission, trace, incident, scene }: Reality, fork: Rou
       return { text: t.whatIf[end.kind === 'replied' ? 'otherReply' : 'noReply'](values), facts: [end] }
   }
   const facts = [harmed, own].flatMap(request => counterpartOf(fork, request)?.end ?? [])
-  if (incident.violation === null) return { text: t.whatIf.stillSafe, facts }
   return { text: t.whatIf.held({ name: invariantName(mission, incident.violation.invariant) }), facts }
 }
 
@@ -273,7 +262,7 @@ function safeOutcome(
   firstChanged: number,
 ): Outcome {
   const { mission, incident, scene, diagram } = reality
-  const own = incident.violation && mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
+  const own = mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
   const { text, facts } = own ?? describeOutcome(reality, fork)
   // In place of another bot, the correct one acts a millisecond before the real decision.
   const decisionMs = Math.max(plan.atMs, incident.decision.atMs - 1)
@@ -306,7 +295,7 @@ function unsafeOutcome(
   const incident = incidentOf(fork.trace.facts, { kind: 'unknown' }, violation)
   const harm = draftHarm(fork, incident, violation)
   const name = invariantName(fork.mission, violation.invariant)
-  const outcome = t.whatIf.violated({ name, isAgain: reality.incident.violation !== null })
+  const outcome = t.whatIf.violated({ name })
   const scene = { ...sceneOf(fork, incident, [harm]), nodes: reality.diagram.lanes.map(({ node }) => node) }
   return { sentence: t.whatIf.answer({ premise, outcome }), note: harm.sentence, facts: harm.facts, scene }
 }
@@ -316,17 +305,16 @@ function unsafeOutcome(
  * same request, or the same event before the fork. Other students' mistakes cause violations of their own.
  */
 function isRecurrence(
-  { violation, witness }: Incident,
+  { violation, witness }: ViolationIncident,
   other: FactOf<'violated'>,
   fork: RoundTrace,
   firstChanged: number,
 ): boolean {
   // A key can hold a fact's number, which a fork shifts.
-  const isIdentical =
-    other.atMs === violation?.atMs && JSON.stringify(other.values) === JSON.stringify(violation.values)
+  const isIdentical = other.atMs === violation.atMs && JSON.stringify(other.values) === JSON.stringify(violation.values)
   if (isIdentical) return true
   // Several nodes can each be late after the same event.
-  if (other.severity === 'liveness' && other.values['node'] !== violation?.values['node']) return false
+  if (other.severity === 'liveness' && other.values['node'] !== violation.values['node']) return false
   const requests = new Set(witness.map(fact => fork.requestOf(fact)).filter(request => request !== undefined))
   const isShared = (fact: Fact): boolean => {
     const request = fork.requestOf(fact)
@@ -335,10 +323,10 @@ function isRecurrence(
       : requests.has(request)
   }
   const facts = other.because.flatMap(n => fork.facts[n] ?? [])
-  return other.invariant === violation?.invariant && (other.key === violation.key || facts.some(isShared))
+  return other.invariant === violation.invariant && (other.key === violation.key || facts.some(isShared))
 }
 
-/** Runs the fork of a question. `violation` is the story's own if it recurs there or, for a safe round, any. */
+/** Runs the fork of a question. `violation` is the story's own if it recurs there. */
 export function* tryWhatIfInSteps(
   reality: Reality,
   question: WhatIfQuestion,
@@ -352,9 +340,9 @@ export function* tryWhatIfInSteps(
   const firstChanged = facts.find(fact => fact.atMs >= question.plan.atMs && isChanged(fact))?.n ?? facts.length
   const original = reality.incident.violation
   const violation = facts
-    .slice(Math.min(firstChanged, original?.n ?? Infinity))
+    .slice(Math.min(firstChanged, original.n))
     .filter(fact => fact.kind === 'violated')
-    .find(fact => (original === null ? isUnsafe(fact) : isRecurrence(reality.incident, fact, fork.trace, firstChanged)))
+    .find(fact => isRecurrence(reality.incident, fact, fork.trace, firstChanged))
   return { fork, firstChanged, violation }
 }
 

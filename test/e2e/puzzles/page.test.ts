@@ -43,19 +43,6 @@ describe.skipIf(isMissing('chromium'))('the page of a puzzle', () => {
     await expect.poll(() => movesOn(page)).toEqual([])
   })
 
-  test('opens an attack in the replay, which tells its violation', async () => {
-    const page = await open('')
-    await messageButton(page, TO_C).click()
-    const [replay] = await Promise.all([
-      page.waitForEvent('popup'),
-      page.getByRole('button', { name: 'Open in the replay' }).click(),
-    ])
-    onTestFinished(() => replay.close())
-    await replay.locator('.story-step .seq-drawing').waitFor()
-    for (const sentence of ['The network dropped “store 200”', 'A stale read'])
-      expect(await replay.locator(`.story-step-spacer[data-sentence^="${sentence}"]`).count()).toBe(1)
-  })
-
   test('is played by touch on a phone', async () => {
     const context = await app.browser.newContext({ viewport: PHONE_VIEWPORT, hasTouch: true, isMobile: true })
     onTestFinished(() => context.close())

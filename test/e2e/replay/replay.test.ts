@@ -14,16 +14,15 @@ import { netsplit } from '../../server/cli/run.ts'
 import { expectOk, factsOf } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass } from '../../server/harness/played-class.ts'
-import { play } from '../../shared/analysis/scripted-students.ts'
 import { sampleRound } from '../../shared/review/story/samples.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
-import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { visibleControls } from '../instructor/steps.ts'
 import { clickOnStage } from '../stage-steps.ts'
 import { playAnnotatedRound, QUESTION } from './annotated-round.ts'
-import { asFile, chooseFromMenu, explore, openRecording } from './steps.ts'
+import { chooseFromMenu, showAllMessages, openRecording } from './steps.ts'
 
-const CONTROLS_MAX = { story: 12, explore: 25 }
+const CONTROLS_MAX = { story: 12, allMessages: 25 }
 const EXTREME_VIEWPORTS = [
   { width: 1920, height: 1080 },
   { width: 1024, height: 600 },
@@ -116,13 +115,13 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     expect((await saving).suggestedFilename()).toBe('round-2.png')
   })
 
-  test("fits the story's last step and Explore in Spanish, with few controls", async () => {
+  test("fits the story's last step and All messages in Spanish, with few controls", async () => {
     const page = await open(careless, '?lang=es#t=90000')
-    await explore(page)
-    await expectFewControls(page, CONTROLS_MAX.explore)
+    await showAllMessages(page)
+    await expectFewControls(page, CONTROLS_MAX.allMessages)
     const overflowPx = () =>
       page
-        .locator('.seq-scroller, .explore-side')
+        .locator('.seq-scroller, .all-messages-side')
         .evaluateAll(boxes => boxes.map(box => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth))
     await expect.poll(overflowPx).toEqual([0, 0])
     await page.locator('.replay > .topbar').getByRole('radio').first().click()
@@ -135,7 +134,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
 
   test('draws faults without Heal, and greys them out for a node that is clicked', async () => {
     const page = await open(careless, '#t=135000')
-    await explore(page, 'cluster')
+    await showAllMessages(page, 'cluster')
     await page.locator('.fault-label:not(.is-quiet)', { hasText: 'Partition' }).waitFor()
     expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
     await clickOnStage(page, { node: 'B' })
@@ -145,7 +144,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
 
   test("scales a node's screen to its place, and gives it no focus", async () => {
     const page = await open(playAnnotatedRound(), '#t=41500')
-    await explore(page, 'screen')
+    await showAllMessages(page, 'screen')
     await page.locator('.eyes-screen button').first().focus()
     expect(await page.locator('.eyes-screen :focus').count()).toBe(0)
     for (const size of EXTREME_VIEWPORTS) {
@@ -167,28 +166,10 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     }, encodeRecording(recording))
     await page.dispatchEvent('body', 'drop', { dataTransfer })
     await page.locator(`.replay-name[data-digest="${replay(recording).digest}"]`).waitFor()
-    await explore(page)
+    await showAllMessages(page)
     await page.keyboard.press('m')
     await page.getByRole('button', { name: texts.scrub.moments }).press('Enter')
     await page.getByRole('list', { name: QUESTION }).waitFor()
-    expect(await findAxeViolations(page)).toEqual([])
-  })
-
-  test('compares two recordings of one mission, and finds where they diverge', async () => {
-    const record = (strategy: string, cluster = 'Heron'): Recording => {
-      const { header, entries } = play(missions['election']!, { seed: 9, level: 'L1', strategy }).recording
-      return { header: { ...header, cluster }, entries }
-    }
-    const page = await open(record('good'))
-    await chooseFromMenu(page, texts.tools.compare)
-    const dialog = page.getByRole('dialog')
-    await dialog.locator('input[type="file"]').setInputFiles(asFile({ ...careless, entries: [] }))
-    await dialog.getByText(texts.compare.otherMission({ title: '' }).slice(0, -1)).waitFor()
-    await dialog.locator('input[type="file"]').setInputFiles(asFile(record('double-voter', 'Otter')))
-    await dialog.getByRole('row', { name: /^Safety safe [1-9]\d* violation/ }).waitFor()
-    expect(await dialog.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
-    await dialog.getByText(/^First decision that differs: A at /).waitFor()
-    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT, ...EXTREME_VIEWPORTS])
     expect(await findAxeViolations(page)).toEqual([])
   })
 })

@@ -45,7 +45,7 @@ function recordingInfoFor(id: string, viewer: RecordingViewer): RecordingInfo {
   const name = viewer === 'anyone' ? null : (NAMES[id] ?? null)
   return {
     viewer,
-    clusters: CLUSTERS.map(([clusterId, cluster]) => ({ id: clusterId, name: cluster, sameSeed: clusterId === id })),
+    clusters: CLUSTERS.map(([clusterId, cluster]) => ({ id: clusterId, name: cluster })),
     seats: ['A', 'B', 'C', 'D', 'E'].map(node => ({
       node,
       name: node === 'A' ? name : null,

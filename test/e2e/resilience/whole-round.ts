@@ -84,12 +84,7 @@ export async function playFullRound(
   await browser.goto(`${url}/replay/${id}`)
   await expectText('.story-step-sentence')
   await browser.click('.topbar [role="radio"]:nth-child(2)')
-  await expectText(
-    '.what-if-futures, main > .replay-note',
-    /safe in \d+ of|no share to show|no mistake or fault to undo/,
-  )
-  await browser.click('.topbar [role="radio"]:nth-child(3)')
-  await expectText('.explore-pages')
+  await expectText('.all-messages-pages')
   await browser.goto(`${url}/report/${id}`)
   await expectText('main table')
   await browser.goto(`${url}/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`)

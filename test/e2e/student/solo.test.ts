@@ -13,7 +13,7 @@ import {
   suspectSilentPeer,
   waitForDebrief,
 } from './steps.ts'
-import { explore } from '../replay/steps.ts'
+import { showAllMessages } from '../replay/steps.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import { newIsolatedPage } from '../resilience/isolated-page.ts'
 import { resumeSoloRound } from './resume-solo.ts'
@@ -81,7 +81,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.context().setOffline(false)
     await page.keyboard.press('Escape')
     const replay = await openReplay(page)
-    await explore(replay, 'cluster')
+    await showAllMessages(replay, 'cluster')
     await replay.getByText('Practice, round 1').waitFor()
     await expect.poll(() => replay.locator('.stage-label').count()).toBeGreaterThan(0)
     // The result is still displayed, and the URL contains the seed.

@@ -18,7 +18,7 @@ import { memoryStore } from '../../server/store/memory.ts'
 import { aClass } from '../../server/store/samples.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { chooseFile, openReplay, openTool, showView } from './steps.ts'
+import { chooseFile, openReplay, openTool, showAllMessages } from './steps.ts'
 
 const mission = missions['election']!
 const store = memoryStore()
@@ -54,11 +54,6 @@ describe('a recording of an older mission version', () => {
     recordedWith: texts.versions({ simulation: SIM_VERSION, mission: 0 }),
     current: texts.versions({ simulation: SIM_VERSION, mission: mission.version }),
   }
-  async function expectNoWhatIf(tab: Tab): Promise<void> {
-    await showView(tab, 'whatIf')
-    await tab.waitForText(texts.whatIf.otherVersion(versions))
-    expect(tab.all('.what-if')).toEqual([])
-  }
 
   test('needs its stored facts if it diverges', async () => {
     const tab = await site.visit(await storeRound('diverging', { missionVersion: 0, seed: 99 }))
@@ -68,9 +63,8 @@ describe('a recording of an older mission version', () => {
     await tab.waitForText(texts.fromCache(versions))
     await waitForDigest(tab)
     await tab.findByRole('region', { name: /Majority to lead/ })
-    await showView(tab, 'explore')
+    await showAllMessages(tab)
     await tab.find('.seq-drawing')
-    await expectNoWhatIf(tab)
   })
 
   test('has a story without a what-if if its digest matches', async () => {
@@ -80,7 +74,6 @@ describe('a recording of an older mission version', () => {
     expect(tab.all('.replay-warnings')).toEqual([])
     await tab.press('{End}')
     await tab.find('.story-step[data-kind="harm"]')
-    await expectNoWhatIf(tab)
   })
 })
 
@@ -161,7 +154,7 @@ describe('the replay page', () => {
     ['export', texts.save.recording],
   ] as const)('saves its bookmarks in the file of the %s dialog', async (tool, button) => {
     const tab = await site.visit(await storeRound(tool))
-    await showView(tab, 'explore')
+    await showAllMessages(tab)
     await tab.find('.playback')
     await tab.press('{Home}m')
     await tab.click('button', texts.scrub.moments)
@@ -170,7 +163,7 @@ describe('the replay page', () => {
     await openTool(tab, tool)
     const elsewhere = await openReplay(site, await tab.download(button))
     await waitForDigest(elsewhere)
-    await showView(elsewhere, 'explore')
+    await showAllMessages(elsewhere)
     await elsewhere.findByLabelText(texts.scrub.markWithText({ clock: '00:00.0', text: 'Look here' }))
   })
 })

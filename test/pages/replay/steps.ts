@@ -31,12 +31,12 @@ export function visitAsInstructor(site: Site, opened: CreatedClass, path: string
   return profile.visit(path)
 }
 
-export async function showView(tab: Tab, view: 'whatIf' | 'explore'): Promise<void> {
-  await tab.click('radio', texts.tabs[view], '.topbar')
+export async function showAllMessages(tab: Tab): Promise<void> {
+  await tab.click('radio', texts.tabs.allMessages, '.topbar')
   // A focused tab would take the arrow keys.
   tab.all(':focus')[0]?.blur()
 }
 
-export async function openTool(tab: Tab, tool: 'share' | 'export' | 'compare'): Promise<void> {
+export async function openTool(tab: Tab, tool: 'share' | 'export'): Promise<void> {
   for (const name of [texts.tools.menu, texts.tools[tool]]) await tab.click('button', name)
 }

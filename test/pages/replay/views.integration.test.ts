@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { describeViolation } from '#shared/describe/facts.ts'
+import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -9,15 +9,14 @@ import { texts as sequenceText } from '#text/sequence'
 import { texts as storyText } from '#text/story'
 import { playAnnotatedRound, QUESTION } from '../../e2e/replay/annotated-round.ts'
 import { replay } from '../../recordings.ts'
-import { expectOk, startRound } from '../../server/harness/classroom.ts'
-import { httpRequest } from '../../server/harness/played-class.ts'
+import { startRound } from '../../server/harness/classroom.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import { analyse } from '../../shared/review/story/samples.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
 import { waitForDebrief } from '../student/steps.ts'
-import { chooseFile, openReplay, openTool, showView, visitAsInstructor } from './steps.ts'
+import { chooseFile, openReplay, showAllMessages } from './steps.ts'
 
 const site = setUpSite()
 
@@ -32,18 +31,13 @@ describe('a replay with violations', () => {
     analysis = analyse(mission, recording)
   })
 
-  test('leads through its steps to the questions and their futures, with Space alone', async () => {
+  test('leads through its steps and back to the first, with Space alone', async () => {
     const tab = await openReplay(site, recording)
     for (const { sentence } of analysis.story.steps) {
       await tab.find('.story-step-sentence', sentence)
       await tab.press(' ')
     }
-    for (const { text, premise } of analysis.story.questions) {
-      await tab.findByRole('radio', { name: text, checked: true })
-      await tab.find('.what-if-history[data-kind="what-if"]', premise)
-      await tab.press(' ')
-    }
-    await tab.waitForText(new RegExp(texts.whatIf.changed({ safe: 7, count: 50 }).replace('7', '\\d+')))
+    await tab.find('.story-step-sentence', analysis.story.steps[0]!.sentence)
   })
 
   test.each(['link', 'menu'])('shows the cause that the %s names, with its witness one step further', async way => {
@@ -66,37 +60,48 @@ describe('a replay with violations', () => {
     await tab.find('.seq-sentences')
   })
 
-  test('turns the page in Explore, and jumps to the next mistake', async () => {
+  test('opens All messages at the decision that the story tells', async () => {
+    const tab = await openReplay(site, recording)
+    await showAllMessages(tab)
+    const { decision } = analysis.story.reality.incident
+    await tab.find(
+      '.event-list [aria-current="true"]',
+      `${formatClock(decision.atMs)} ${describeFact(decision, mission)}`,
+    )
+    await tab.find('.seq-drawing', storyText.labels.mistake)
+  })
+
+  test('turns the page in All messages, and jumps to the next mistake', async () => {
     const tab = await openReplay(site, recording, '#t=0')
-    await showView(tab, 'explore')
-    await tab.click('button', texts.explore.later)
+    await showAllMessages(tab)
+    await tab.click('button', texts.allMessages.later)
     await tab.waitForText('Page 2 of ')
     await tab.click('button', texts.scrub.incident)
     await tab.find('.seq-drawing', storyText.labels.mistake)
   })
 })
 
-describe('Explore', () => {
+describe('All messages', () => {
   let recording: Recording
   beforeAll(() => {
     recording = playAnnotatedRound()
   })
   const expectTime = (tab: Tab, ms: number) => tab.find('.playback time', formatClock(ms))
-  async function exploreAt(ms: number): Promise<Tab> {
+  async function openAt(ms: number): Promise<Tab> {
     const tab = await openReplay(site, recording, `#t=${ms}`)
-    await showView(tab, 'explore')
+    await showAllMessages(tab)
     await expectTime(tab, ms)
     return tab
   }
 
   test("shows a chosen node's events", async () => {
-    const tab = await exploreAt(41_500)
-    await tab.select(texts.explore.node, 'B')
-    await tab.findByRole('region', { name: texts.explore.eventsAt({ node: 'B' }) })
+    const tab = await openAt(41_500)
+    await tab.select(texts.allMessages.node, 'B')
+    await tab.findByRole('region', { name: texts.allMessages.eventsAt({ node: 'B' }) })
   })
 
   test("steps from the link's time with the arrows, and plays with Space", async () => {
-    const tab = await exploreAt(41_500)
+    const tab = await openAt(41_500)
     const next = replay(recording).facts.find(({ atMs }) => atMs > 41_500)!
     await tab.press('{ArrowRight}')
     await expectTime(tab, next.atMs)
@@ -105,7 +110,7 @@ describe('Explore', () => {
   })
 
   test('jumps between questions and bookmarks, and lists the answers', async () => {
-    const tab = await exploreAt(0)
+    const tab = await openAt(0)
     await tab.findByLabelText(texts.scrub.questionAsked({ clock: '00:20.0', question: QUESTION }))
     for (const [key, ms] of [
       [']', 20_000],
@@ -123,7 +128,7 @@ describe('Explore', () => {
   })
 
   test('keeps a named bookmark across a reload, until its key removes it', async () => {
-    const tab = await exploreAt(0)
+    const tab = await openAt(0)
     const clock = '01:00.0'
     await tab.press('{End}m')
     await tab.findByLabelText(texts.scrub.mark({ clock }))
@@ -131,7 +136,7 @@ describe('Explore', () => {
     await tab.user.type(await tab.findByLabelText(texts.moments.note({ clock })), 'The end{Escape}')
     await tab.reload()
     await chooseFile(tab, recording)
-    await showView(tab, 'explore')
+    await showAllMessages(tab)
     await tab.findByLabelText(texts.scrub.markWithText({ clock, text: 'The end' }))
     await tab.press('{End}m')
     await tab.waitForNone(`[aria-label^="${texts.scrub.mark({ clock })}"]`)
@@ -139,21 +144,6 @@ describe('Explore', () => {
 })
 
 describe("a replay of a class's round", () => {
-  test('compares clusters that were given the same seed', async () => {
-    const { opened, instructor } = await openClass(site, 6)
-    await startRound(instructor, 3)
-    for (const kind of ['pause', 'end'] as const) await expectOk(instructor.command({ kind }))
-    const { recordings } = await instructor.first('recordings')
-    const files = await Promise.all(recordings.map(({ id }) => httpRequest(site.url, `/api/recordings/${id}`)))
-    const seeds = files.map(({ text }) => /"seed":\d+/.exec(text)![0])
-    expect(seeds).toEqual([seeds[0], seeds[0]])
-    const tab = await visitAsInstructor(site, opened, `/replay/${recordings[0]?.id}`)
-    await openTool(tab, 'compare')
-    await tab.find('dialog', texts.compare.same)
-    await tab.user.click(await tab.find('.compare-list button'))
-    await tab.find('.compared-metrics')
-  })
-
   test("shows a node's screen as its student saw it at the pause", async () => {
     const parts = [
       '.live-board .sr-only',
@@ -183,7 +173,7 @@ describe("a replay of a class's round", () => {
     await student.click('button', texts.title)
     await expect.poll(() => student.profile.tabs[1]?.text()).toBeTruthy()
     const tab = student.profile.tabs[1]!
-    await showView(tab, 'explore')
+    await showAllMessages(tab)
     await tab.find('.replay-toolbar')
     await tab.user.click(tab.all('.replay-toolbar [role="radio"]')[2]!)
     await tab.press('{End}')

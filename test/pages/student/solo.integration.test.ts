@@ -166,7 +166,7 @@ describe('the debrief', () => {
     const startMs = Number(/^#decision=A\.(\d+)$/.exec(replay.url.hash)?.[1])
     expect(Math.abs(60 * Number(minutes) + Number(seconds) - startMs / 1_000)).toBeLessThan(1)
     await replay.find('.replay-story[aria-busy="false"]')
-    await replay.click('radio', replayText.tabs.explore)
+    await replay.click('radio', replayText.tabs.allMessages)
     await replay.find('.playback time', formatClock(startMs))
   })
 

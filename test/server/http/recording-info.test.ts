@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { metadataFor } from '#server/http/recordings.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
-import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { firstMission } from '#shared/missions/index.ts'
@@ -39,25 +38,12 @@ afterAll(async () => {
   await server.stop()
 })
 
-test('flags clusters with the same seed, and gives no name to a seat that is not in the record', async () => {
+test('gives no name to a seat that is not in the record', async () => {
   const stored = { ...(await store.readRecording(mainClass.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
-  const header = stored.header as RecordingHeader
-  const sibling = (recordingId: string, cluster: number, seed: number) => ({
-    ...stored,
-    recordingId,
-    cluster,
-    header: { ...header, cluster: recordingId, seed },
-  })
-  const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
   const info = metadataFor(
-    { stored, record: createClassRecord(firstMission, 'A class'), round },
+    { stored, record: createClassRecord(firstMission, 'A class'), round: [stored] },
     { role: 'instructor', rank: 'primary', coInstructorKey: '' },
   )
-  expect(info.clusters).toEqual([
-    { id: stored.recordingId, name: 'Heron', sameSeed: true },
-    { id: 'same', name: 'same', sameSeed: true },
-    { id: 'other', name: 'other', sameSeed: false },
-  ])
   expect(info.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, isOwn: false })))
 })
 
@@ -78,7 +64,6 @@ describe('recording metadata', () => {
           clusters: mainClass.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
-            sameSeed: index === cluster,
           })),
         })
       }
@@ -91,7 +76,7 @@ describe('recording metadata', () => {
       viewer: 'student',
       classTitle: expect.any(String),
       startedAtMs: expect.any(Number),
-      clusters: [{ id: mainClass.recordings[0], name: 'Heron', sameSeed: true }],
+      clusters: [{ id: mainClass.recordings[0], name: 'Heron' }],
       seats: [
         { node: 'A', name: null, isOwn: false },
         { node: 'B', name: 'Student 3', isOwn: true },

@@ -102,7 +102,7 @@ describe('a share link', () => {
         [named, withNames],
         [bare, without],
       ] as const) {
-        expect(info.body.clusters).toEqual([{ id: own, name: 'Heron', sameSeed: true }])
+        expect(info.body.clusters).toEqual([{ id: own, name: 'Heron' }])
         expect(info.body.seats.some(seat => seat.isOwn)).toBe(false)
       }
     }

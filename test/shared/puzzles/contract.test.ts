@@ -8,8 +8,10 @@ import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { formatPuzzleText } from '#shared/puzzles/puzzle.ts'
 import { chapters, puzzles, withPuzzleMission } from '#shared/puzzles/registry.ts'
-import { checkAttack, isOffered, recordAttack, replyTo, runAttack } from '#shared/puzzles/run.ts'
+import { PUZZLE_SEED } from '#shared/puzzles/game.ts'
+import { checkAttack, isOffered, replyTo, runAttack } from '#shared/puzzles/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
 import { isVerified, parseRecording, replay } from '#shared/recording/replay.ts'
 import { tierOf } from '../../missions.ts'
 import { sampleSize } from '../../sample-sizes.ts'
@@ -88,11 +90,11 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
         expect(findUnlabelled(layoutSequence(drawAttack(one, attack).diagram, LAPTOP))).toEqual([])
   })
 
-  test('records its attack, and the replay has the same facts', () => {
+  test('replays an attack as version 1.1 recorded it, with the same facts', () => {
     const run = runAttack(game, puzzle.attack)
     const parsed = parseRecording(
       withPuzzleMission(missions, game.mission.id),
-      encodeRecording(recordAttack(game, run)),
+      encodeRecording(recordInputs(game.mission, PUZZLE_SEED, game.settings, run.inputs, puzzle.text.title)),
     )
     if (!parsed.ok) throw new Error(parsed.error)
     const replayed = replay(parsed.mission, parsed.recording)

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { describeFact } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
 import { SegmentedControl } from '../../../components/index.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
@@ -14,6 +14,7 @@ import { factsAround } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import '../../../screens/style/index.css'
 import { FigureMenu } from '../figure-menu.tsx'
+import type { StoryState } from '../story.tsx'
 import type { MomentsState } from '../use-moments.ts'
 import { ClusterStage } from './cluster-stage.tsx'
 import { PagedDiagram } from './diagram.tsx'
@@ -24,7 +25,7 @@ import type { CursorViewProps } from './use-cursor.ts'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './all-messages.css'
 
-const texts = all.explore
+const texts = all.allMessages
 const EVENTS_BEFORE = 4
 const EVENTS_AFTER = 5
 
@@ -51,21 +52,33 @@ function Events({ round: { replayed, mission }, cursor: { index, playing }, node
   )
 }
 
-interface ExploreViewProps {
+interface AllMessagesViewProps {
   round: ReplayRound
   start: ReplayStart
-  startMs: SimMs
+  story: StoryState
   moments: MomentsState
   /** The name of a saved figure. */
   name: string
 }
 
-export function ExploreView({ round, start, startMs, moments, name }: ExploreViewProps) {
+/** Opens at the time that the link names, or else at the story's incident once that is known. */
+export function AllMessagesView(props: AllMessagesViewProps) {
+  const { isPending, linkedMs } = props.story
+  return isPending && linkedMs === null ? (
+    <p class="replay-note" role="status">
+      {all.story.pending}
+    </p>
+  ) : (
+    <Views {...props} />
+  )
+}
+
+function Views({ round, start, story: { linkedMs, incident }, moments, name }: AllMessagesViewProps) {
   const { nodes, settings } = round.replayed.recording.header
   const [view, setView] = useState(start.showsCluster ? 'cluster' : 'diagram')
   const [node, setNode] = useState<NodeId | null>(null)
   const showsText = useSignal(false)
-  const cursor = usePageCursor(round, node, startMs)
+  const cursor = usePageCursor(round, node, linkedMs ?? incident ?? 0)
   // The stage's replay cursor runs ahead of the panels' time, so sharing it would force constant rewinds.
   const state = useMemo(() => createReplayCursor(round.replayed), [round]).at(cursor.nowMs)
   const screenNode = node ?? start.ownNode ?? nodes[Math.max(0, settings.playedBy.indexOf('student'))] ?? ''
@@ -80,7 +93,7 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
       <div class="replay-toolbar">
         <SegmentedControl label={texts.view} value={view} onChange={setView} options={views} />
         <select
-          class="field explore-node"
+          class="field all-messages-node"
           aria-label={texts.node}
           value={node ?? ''}
           onChange={event => setNode(event.currentTarget.value || null)}
@@ -92,7 +105,7 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
         </select>
         {view === 'diagram' && <FigureMenu name={name} showsText={showsText} />}
       </div>
-      <div class="explore">
+      <div class="all-messages">
         <ErrorBoundary key={view}>
           {view === 'diagram' && <PagedDiagram {...props} ownNode={start.ownNode} showsText={showsText.value} />}
           {view === 'cluster' && (
@@ -106,7 +119,7 @@ export function ExploreView({ round, start, startMs, moments, name }: ExploreVie
             />
           )}
         </ErrorBoundary>
-        <div class="explore-side" role="group" tabIndex={0} aria-label={texts.details}>
+        <div class="all-messages-side" role="group" tabIndex={0} aria-label={texts.details}>
           <ErrorBoundary>
             <Events {...props} />
           </ErrorBoundary>

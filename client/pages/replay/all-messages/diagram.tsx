@@ -9,7 +9,7 @@ import { drawPage, paginate, traceOf } from '../../../model/replay/diagram-pages
 import { useReplayKeys } from '../keys.ts'
 import type { CursorViewProps } from './use-cursor.ts'
 
-const texts = all.explore
+const texts = all.allMessages
 
 /** The page of the round's sequence diagram on which the cursor is, with the current event emphasized. */
 export function PagedDiagram({
@@ -33,14 +33,14 @@ export function PagedDiagram({
   }
   useReplayKeys({ PageUp: turn(-1), PageDown: turn(1) })
   return (
-    <div class="explore-diagram">
+    <div class="all-messages-diagram">
       {diagram && (
         <SequenceFigure
           view={{ diagram, untilMs: cursor.playing ? cursor.nowMs : diagram.toMs, focus, covered: [] }}
           {...figure}
         />
       )}
-      <div class="explore-pages">
+      <div class="all-messages-pages">
         <Button kind="quiet" icon="left" disabledReason={index === 0 ? texts.noPage : null} onClick={turn(-1)}>
           {texts.earlier}
         </Button>

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { PLAYBACK_SPEEDS, createPlaybackClock } from '../../../model/replay/playback-clock.ts'
 import type { PlaybackClock } from '../../../model/replay/playback-clock.ts'
@@ -32,12 +33,16 @@ export interface CursorViewProps {
   node: NodeId | null
 }
 
-export function usePageCursor(round: ReplayRound, selectedNode: NodeId | null, startMs: SimMs): PageCursor {
+/** Returns a cursor that begins at a time or at a fact. */
+export function usePageCursor(round: ReplayRound, selectedNode: NodeId | null, start: SimMs | Fact): PageCursor {
+  const startMs = typeof start === 'number' ? start : start.atMs
   const { facts } = round.replayed
   const clock = useMemo(() => createPlaybackClock(round.endMs, startMs), [round])
   const playing = clock.playing.value
   const [nowMs, setNowMs] = useState(startMs)
-  const [pinned, setPinned] = useState<{ index: FactNo; atMs: SimMs } | null>(null)
+  const [pinned, setPinned] = useState<{ index: FactNo; atMs: SimMs } | null>(
+    typeof start === 'number' ? null : { index: start.n, atMs: startMs },
+  )
   const index = pinned !== null && pinned.atMs === nowMs ? pinned.index : factIndexAt(facts, nowMs)
 
   useEffect(() => {

@@ -1,7 +1,6 @@
-import { CompareRoundsDialog } from './compare.tsx'
 import { ExportRoundDialog } from './export.tsx'
 import { ShareRoundDialog } from './share.tsx'
 import './dialogs.css'
 
 /** The dialogs of the page's menu, which load together. */
-export const ROUND_DIALOGS = { share: ShareRoundDialog, export: ExportRoundDialog, compare: CompareRoundsDialog }
+export const ROUND_DIALOGS = { share: ShareRoundDialog, export: ExportRoundDialog }

@@ -136,7 +136,6 @@ function safeguardOf(self: Self, fact: BattleFact, { safeguards }: Text): Safegu
     return {
       ...text,
       sentence: sentence({ node: self.id, order, needed, total }),
-      misconception: 'obeys-the-commander',
       priority,
     }
   }

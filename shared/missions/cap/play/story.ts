@@ -135,15 +135,14 @@ function safeguardOf(self: Self, fact: CapFact, { safeguards }: StoryText): Safe
   const request = requestOfDecision(self, fact)
   if (request === undefined || fact.kind !== 'acted') return null
   const { kind } = fact.action
-  const safeguard = (id: keyof typeof safeguards, misconception: string, priority: number): Safeguard => {
+  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
     const values = { ...valuesOf(self, request), kind }
-    return { ...safeguards[id], sentence: safeguards[id].sentence(values), misconception, priority }
+    return { ...safeguards[id], sentence: safeguards[id].sentence(values), priority }
   }
-  if (shortfall(self, request) > 0)
-    return kind === 'pay' ? null : safeguard('escrow', 'pays-everywhere', kind === 'refuse' ? 2 : 0)
-  if (kind === 'hold-back') return heldPostCount(self) > 0 ? safeguard('holdBack', 'shows-all', 1) : null
+  if (shortfall(self, request) > 0) return kind === 'pay' ? null : safeguard('escrow', kind === 'refuse' ? 2 : 0)
+  if (kind === 'hold-back') return heldPostCount(self) > 0 ? safeguard('holdBack', 1) : null
   if (request.operation.kind !== 'balance' || kind === 'query-peers') return null
-  return kind === 'reply-consistent' ? safeguard('confirmed', 'all-sure', 0) : safeguard('unconfirmed', 'all-sure', 2)
+  return kind === 'reply-consistent' ? safeguard('confirmed', 0) : safeguard('unconfirmed', 2)
 }
 
 export const createStory = (t: StoryText): MissionStory<CapTypes> => ({

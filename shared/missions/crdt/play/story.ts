@@ -119,7 +119,6 @@ function safeguardOf(self: Self, fact: CrdtFact, { story: { safeguards: t } }: C
     return {
       ...t.read,
       sentence: t.read.sentence({ node, tag: tagName(operation.tag) }),
-      misconception: 'answers-at-once',
     }
   }
   if (action.kind !== 'decide') return null
@@ -127,11 +126,10 @@ function safeguardOf(self: Self, fact: CrdtFact, { story: { safeguards: t } }: C
   if (question === undefined) return null
   const text = t[action.verdict]
   const sentence = text.sentence({ node, tag: tagName(question.tag), lacking: lackingNodeOf(self, question) })
-  if (action.verdict === 'drop')
-    return { ...text, sentence, misconception: 'union', priority: question.holder === 'other' ? 2 : 0 }
+  if (action.verdict === 'drop') return { ...text, sentence, priority: question.holder === 'other' ? 2 : 0 }
   return question.isMissingFromLater
-    ? { ...text, sentence, misconception: 'last-writer-wins', priority: 3 }
-    : { ...text, sentence, misconception: 'missing-means-removed', priority: question.holder === 'own' ? 1 : 0 }
+    ? { ...text, sentence, priority: 3 }
+    : { ...text, sentence, priority: question.holder === 'own' ? 1 : 0 }
 }
 
 export const createStory = (t: CrdtText): MissionStory<CrdtTypes> => ({

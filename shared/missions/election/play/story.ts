@@ -88,22 +88,22 @@ function safeguardOf(
   fact: FactOf<'acted' | 'expired', ElectionTypes>,
   { safeguards }: Text,
 ): Safeguard | null {
-  const safeguard = (id: keyof typeof safeguards, misconception: string, priority: number): Safeguard => {
+  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
     const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence({ node: self.id }), misconception, priority }
+    return { ...text, sentence: sentence({ node: self.id }), priority }
   }
   // Waiting is no action, so a heartbeat stands for the moment at which a leader lets a client wait.
   if (fact.kind === 'expired' || fact.action.kind === 'heartbeat' || fact.action.kind === 'step-down') {
     const ms = expiredForMs(self)
     // The longer ago the lease expired, the likelier it is that the diagram shows another leader.
-    return ms === null || self.requests.length === 0 ? null : safeguard('lease', 'overconfident', 3 + ms)
+    return ms === null || self.requests.length === 0 ? null : safeguard('lease', 3 + ms)
   }
   const { action } = fact
-  if (action.kind === 'become-leader') return safeguard('majority', 'eager', 0)
-  if (action.kind === 'adopt-term') return isLeader(self) ? safeguard('stepDown', 'deaf', 2) : null
+  if (action.kind === 'become-leader') return safeguard('majority', 0)
+  if (action.kind === 'adopt-term') return isLeader(self) ? safeguard('stepDown', 2) : null
   const isSecondVote =
     action.kind === 'deny-vote' && voteMistake(self, messageOf(self, action.message))?.code === 'secondVote'
-  return isSecondVote ? safeguard('oneVote', 'double-voter', 1) : null
+  return isSecondVote ? safeguard('oneVote', 1) : null
 }
 
 export const createStory = (t: Text): MissionStory<ElectionTypes> => ({

@@ -103,14 +103,12 @@ function safeguardOf(
     return {
       ...t.duplicate,
       sentence: t.duplicate.sentence({ node, key: action.key }),
-      misconception: 'new-key',
       priority: 2,
     }
-  if (action.kind === 'reply-paid')
-    return { ...t.paid, sentence: t.paid.sentence({ node }), misconception: 'silence-means-yes', priority: 0 }
+  if (action.kind === 'reply-paid') return { ...t.paid, sentence: t.paid.sentence({ node }), priority: 0 }
   const key = action.kind === 'retry' ? self.memory.attempts[action.request]?.keys.at(-1) : undefined
   if (key === undefined) return null
-  return { ...t.retry, sentence: t.retry.sentence({ node, key }), misconception: 'silence-means-yes', priority: 1 }
+  return { ...t.retry, sentence: t.retry.sentence({ node, key }), priority: 1 }
 }
 
 export const createStory = (t: StoryText): MissionStory<ExactlyOnceFactTypes> => ({

@@ -127,12 +127,11 @@ function safeguardOf(
 ): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
-  if (action.kind === 'reply')
-    return { ...t.reply, sentence: t.reply.sentence({ node }), misconception: 'fire-and-forget', priority: 0 }
+  if (action.kind === 'reply') return { ...t.reply, sentence: t.reply.sentence({ node }), priority: 0 }
   if (!('peer' in action)) return null
   const { kind, peer }: { kind: string; peer: string } = action
   if (kind === 'trust' && suspects(self, peer))
-    return { ...t.trust, sentence: t.trust.sentence({ node, peer }), misconception: 'no-forgiveness', priority: 1 }
+    return { ...t.trust, sentence: t.trust.sentence({ node, peer }), priority: 1 }
   if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
   // A restart helps only if it goes to a peer that is not silent too.
   const others = self.peers.filter(other => other !== peer && !suspects(self, other))
@@ -142,7 +141,6 @@ function safeguardOf(
   return {
     ...t.suspect,
     sentence: t.suspect.sentence({ node, peer, ...assignment }),
-    misconception: 'trusting',
     priority: 2,
   }
 }

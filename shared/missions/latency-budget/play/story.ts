@@ -122,11 +122,10 @@ function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', LatencyBudget
   const { node, action } = fact
   const request = 'request' in action ? findRequest(self, action.request) : undefined
   if (request === undefined) return null
-  if (action.kind === 'reply-complete')
-    return { ...t.complete, sentence: t.complete.sentence({ node }), misconception: 'nearly-whole', priority: 0 }
+  if (action.kind === 'reply-complete') return { ...t.complete, sentence: t.complete.sentence({ node }), priority: 0 }
   if (action.kind === 'reply-partial') {
     const sentence = t.partial.sentence({ node, missing: namesOf(missingParts(self, request), text) })
-    return { ...t.partial, sentence, misconception: 'nearly-whole', priority: 1 }
+    return { ...t.partial, sentence, priority: 1 }
   }
   const [hedge] = action.kind === 'hedge' ? dueHedges(self, request) : []
   if (hedge === undefined) return null
@@ -135,7 +134,6 @@ function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', LatencyBudget
   return {
     ...t.hedge,
     sentence,
-    misconception: 'nearly-whole',
     priority: missingParts(self, request).length === 1 ? 2 : 0,
   }
 }

@@ -195,17 +195,17 @@ function safeguardOf(
   const { grant, fence } = self.disk
   const body = messageOfAction(self, action)?.body
   if (action.kind === 'reject' && body?.kind === 'write' && body.token < fence)
-    return { ...t.fence, sentence: t.fence.sentence({ node, ...body, fence }), misconception: 'no-fence', priority: 3 }
+    return { ...t.fence, sentence: t.fence.sentence({ node, ...body, fence }), priority: 3 }
   if (
     (action.kind === 'acquire' || action.kind === 'release') &&
     isInPhase(self, 'working', 'finished') &&
     leaseRemainingMs(self) <= 0
   )
-    return { ...t.expiry, sentence: t.expiry.sentence({ node }), misconception: 'check-then-act', priority: 2 }
+    return { ...t.expiry, sentence: t.expiry.sentence({ node }), priority: 2 }
   if (action.kind !== 'grant-next' || grant === null || grant.node === action.to || !isLockFree(self)) return null
   const wasReleased = grant.releasedAtMs !== null
   const sentence = t.grant.sentence({ node, to: action.to, holder: grant.node, wasReleased })
-  return { ...t.grant, sentence, misconception: 'early-regrant', priority: wasReleased ? 0 : 1 }
+  return { ...t.grant, sentence, priority: wasReleased ? 0 : 1 }
 }
 
 export const createStory = (t: StoryText): MissionStory<LeaseFactTypes> => ({

@@ -156,7 +156,6 @@ function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText):
     return {
       ...t.holdBack,
       sentence: t.holdBack.sentence({ node, id: entry.id, awaited }),
-      misconception: 'arrival-order',
       priority: 2,
     }
   }
@@ -168,7 +167,6 @@ function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText):
   return {
     ...t.compare,
     sentence,
-    misconception: 'total-means-causal',
     priority: Number(action.relation === 'concurrent'),
   }
 }

@@ -125,16 +125,15 @@ function safeguardOf({ id: node }: Self, fact: PaxosFact, { safeguards, gates }:
   const move = decisionIn(fact)
   const { promise, adopt, majority } = safeguards
   if (move?.kind === 'reject' && move.ballot < move.promisedBallot)
-    return { ...promise, sentence: promise.sentence({ ...move, node }), misconception: 'last-letter-wins', priority: 1 }
+    return { ...promise, sentence: promise.sentence({ ...move, node }), priority: 1 }
   if (move?.kind === 'propose' && move.value !== move.requestedValue && move.value === move.highestReport?.value) {
     const sentence = adopt.sentence({ node, value: gates[move.value], requested: gates[move.requestedValue] })
-    return { ...adopt, sentence, misconception: 'my-value', priority: 2 }
+    return { ...adopt, sentence, priority: 2 }
   }
   if (move?.kind !== 'reply' || move.acceptCount < move.majority) return null
   return {
     ...majority,
     sentence: majority.sentence({ node, value: gates[move.value] }),
-    misconception: 'one-is-enough',
   }
 }
 

@@ -149,19 +149,17 @@ function safeguardOf(
   const active = requestOfDecision(self, fact)
   if (active === undefined) return null
   const progress = progressOf(self, active)
-  const safeguard = (id: keyof typeof safeguards, misconception: string, priority: number): Safeguard => {
+  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
     const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence(progress), misconception, priority }
+    return { ...text, sentence: sentence(progress), priority }
   }
   const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
   if (kind === 'reply-fail')
-    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 'no-overlap', 2) : null
+    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 2) : null
   if (progress.readQuorum + progress.writeQuorum <= progress.replicas) return null
-  if (kind === 'write-back') return safeguard('writeBack', 'no-write-back', 0)
-  if (kind === 'reply-ok') return safeguard('writeQuorum', 'write-one', 1)
-  return kind === 'reply-value' && active.coordination.phase === 'query'
-    ? safeguard('readQuorum', 'no-overlap', 0)
-    : null
+  if (kind === 'write-back') return safeguard('writeBack', 0)
+  if (kind === 'reply-ok') return safeguard('writeQuorum', 1)
+  return kind === 'reply-value' && active.coordination.phase === 'query' ? safeguard('readQuorum', 0) : null
 }
 
 export const createStory = (t: StoryText): MissionStory<QuorumStoreTypes> => ({

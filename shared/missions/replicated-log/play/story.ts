@@ -260,32 +260,25 @@ function safeguardOf(
   { safeguards }: Text,
 ): Safeguard | null {
   const { log, term } = self.disk
-  const safeguard = (
-    id: keyof typeof safeguards,
-    index: number,
-    misconception: string,
-    priority: number,
-  ): Safeguard => {
+  const safeguard = (id: keyof typeof safeguards, index: number, priority: number): Safeguard => {
     const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence({ node: self.id, index }), misconception, priority }
+    return { ...text, sentence: sentence({ node: self.id, index }), priority }
   }
   if (fact.kind === 'expired') {
     const request = self.requests.find(({ n }) => n === fact.local)
     const index = (request && findOperation(log, request.operation)) ?? 0
     const isUncommitted = isLeader(self) && index > Math.max(majorityMatchIndex(self), self.memory.commitIndex)
-    return isUncommitted ? safeguard('noMajority', index, 'commits-alone', 3) : null
+    return isUncommitted ? safeguard('noMajority', index, 3) : null
   }
   const { action } = fact
-  if (action.kind === 'commit') return safeguard('majority', action.index, 'commits-alone', 0)
+  if (action.kind === 'commit') return safeguard('majority', action.index, 0)
   if (action.kind === 'deny-vote') {
     const { body } = messageOf(self, action.message)
-    return body.term < term || isUpToDate(body.lastLog, log) ? null : safeguard('upToDate', log.length, 'any-log', 2)
+    return body.term < term || isUpToDate(body.lastLog, log) ? null : safeguard('upToDate', log.length, 2)
   }
   if (action.kind !== 'reject') return null
   const { body } = messageOf(self, action.message)
-  return body.term < term || hasEntry(log, body.prevLog)
-    ? null
-    : safeguard('consistency', body.prevLog.index, 'takes-all', 1)
+  return body.term < term || hasEntry(log, body.prevLog) ? null : safeguard('consistency', body.prevLog.index, 1)
 }
 
 export const createStory = (t: Text): MissionStory<ReplicatedLogFactTypes> => ({

@@ -123,14 +123,13 @@ function safeguardOf(self: Self, fact: ShardFact, { safeguards: t }: StoryText):
   const { node, action } = fact
   if (action.kind === 'ack-move') {
     const { shard } = messageOf(self, action.message).body
-    const misconception = heldShard(self, shard.shardId) === undefined ? 'old-copy-will-do' : 'take-again'
-    return { ...t.duplicate, sentence: t.duplicate.sentence({ ...shard, node }), misconception, priority: 2 }
+    return { ...t.duplicate, sentence: t.duplicate.sentence({ ...shard, node }), priority: 2 }
   }
   const move = self.disk.outgoingMove
   if (move === null || (action.kind !== 'resend-move' && action.kind !== 'delete-copy')) return null
   const isResent = action.kind === 'resend-move'
   const sentence = t.keepCopy.sentence({ ...move.shard, node, peer: move.to, isResent })
-  return { ...t.keepCopy, sentence, misconception: 'send-once', priority: Number(isResent) }
+  return { ...t.keepCopy, sentence, priority: Number(isResent) }
 }
 
 export const createStory = (t: StoryText): MissionStory<ShardingTypes> => ({

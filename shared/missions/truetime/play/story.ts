@@ -106,11 +106,10 @@ function safeguardOf(fact: TimeFact, { safeguards: t }: StoryText): Safeguard | 
     return {
       ...t.commitWait,
       sentence: t.commitWait.sentence({ ...action, node }),
-      misconception: 'no-wait',
       priority: 1,
     }
   if (!('visible' in action)) return null
-  return { ...t.snapshot, sentence: t.snapshot.sentence({ ...action, node }), misconception: 'skips-pending' }
+  return { ...t.snapshot, sentence: t.snapshot.sentence({ ...action, node }) }
 }
 
 export const createStory = (t: StoryText): MissionStory<TrueTimeTypes> => ({

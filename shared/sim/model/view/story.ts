@@ -53,8 +53,6 @@ export interface Safeguard {
   label: string
   /** What the rule prevents, in one sentence. */
   result: string
-  /** The id of the misconception that lacks the rule, for a what-if question. */
-  misconception?: string
   /** Among those that one fault provoked, the story prefers the highest. Default: 0. */
   priority?: number
 }

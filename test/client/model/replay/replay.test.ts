@@ -97,11 +97,13 @@ describe('findReplayStart', () => {
     [`#decision=${node}.${atMs}`, { violation: effect.n, ownNode: node, atMs }],
     ['#t=999999999', { atMs: round.endMs }],
     [`#t=${atMs}`, { violation: effect.n, atMs }],
-    ['#move=1', { atMs: 1, opensExplore: true }],
+    [`#what-if=${atMs}`, { violation: effect.n, atMs }],
+    [`#decision=${node}`, { violation: expect.any(Number), ownNode: node }],
+    ['#move=1', { atMs: 1, opensAllMessages: true }],
     ['#above', { showsCluster: true }],
     ['#violation=0&decision=Z.x', {}],
   ])('reads %s', (fragment, expected) => {
-    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false, opensExplore: false }
+    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false, opensAllMessages: false }
     expect(findReplayStart(round, fragment)).toEqual({ ...defaults, ...expected })
   })
 })

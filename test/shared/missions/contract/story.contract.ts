@@ -7,7 +7,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import type { RoundStory } from '#shared/review/story/story.ts'
-import { answerWhatIfInSteps } from '#shared/review/story/what-if.ts'
 import { findOverlaps } from '../../../client/model/sequence/examples.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -20,8 +19,8 @@ const VIOLATION_COUNT = sampleSize({ test: 2, soak: 50 })
 const SAFE_COUNT = sampleSize({ test: 1, soak: 8 })
 /** A careless round can stay safe, so more are played. */
 const ROUNDS_PER_VIOLATION_MAX = 5
-/** Every so many stories are also told in Spanish, and have all their questions answered. */
-const THOROUGH_EVERY = sampleSize({ test: 2, soak: 7 })
+/** Every so many stories are also told in Spanish. */
+const TRANSLATE_EVERY = sampleSize({ test: 2, soak: 7 })
 const MESSAGES_MAX = 25
 /** The figure's part of a screen of 1366 by 768 pixels. */
 const FIGURE = { width: 1366, height: 560 }
@@ -51,11 +50,9 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
 
   function add({ story, results }: ReturnType<typeof analyse>): void {
     const summary = summarize(story)
-    if (stories.length % THOROUGH_EVERY === 0) {
+    if (stories.length % TRANSLATE_EVERY === 0) {
       const steps = buildStoryInSteps(spanishMissions[mission.id]!, story.reality.recording, { results })
       translations.push(summarize(inLanguage('es', () => runToCompletion(steps))!))
-      for (const question of story.questions)
-        summary.diagrams.push(runToCompletion(answerWhatIfInSteps(story.reality, question)).step.diagram)
     }
     stories.push(summary)
   }

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { countSafeFutures } from '#shared/review/story/safe-futures.ts'
 import { createFutureRunner, futureSeed } from '#shared/recording/fork/futures.ts'
 import { forkOriginOf, runFork } from '#shared/recording/fork/run.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -17,23 +16,6 @@ const round = (id: string, rules: string, seed: number): ReplayResult =>
   )
 const FUTURES = sampleSize({ test: 18, soak: 60 })
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
-
-test('countSafeFutures counts only the violations between the fork and the end of the sample', () => {
-  const replayed = round('election', 'eager', 7)
-  const firstMs = replayed.violations[0]!.atMs
-  const countSafe = (atMs: number, untilMs: number): number =>
-    countSafeFutures(forkOriginOf(replayed.mission, replayed, atMs), {
-      plan: { atMs, changes: [] },
-      untilMs,
-      count: 3,
-      invariant: null,
-    })
-  expect([
-    countSafe(firstMs - 2, firstMs - 1),
-    countSafe(firstMs - 1, firstMs + 1),
-    countSafe(firstMs + 1, firstMs + 2),
-  ]).toEqual([3, 0, 3])
-})
 
 describe.each(sampleMissions('election'))('futures of $id', { tags: 'slow' }, mission => {
   const { id } = mission

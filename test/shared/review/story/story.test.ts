@@ -11,7 +11,7 @@ import type { Input, InterceptMode } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { answerWhatIfInSteps } from '#shared/review/story/what-if.ts'
+import { answerWhatIfInSteps, noFaultQuestion } from '#shared/review/story/what-if.ts'
 import { scoreDecisionCards } from '../../missions/card-students.ts'
 import { findCauseError } from './cause-errors.ts'
 import { analyse, sampleRound } from './samples.ts'
@@ -112,14 +112,16 @@ describe('the story of a stale read', () => {
     expect(lanes.slice(0, 2).map(({ states }) => states.at(-1)?.label)).toEqual(['x=100 v0', 'x=507 v1'])
   })
 
+  const reality = () => ({ ...story.reality, incident: { ...story.reality.incident, violation: story.cause!.effect } })
+
   test('answers what would have happened without the partition', () => {
-    const { step } = runToCompletion(answerWhatIfInSteps(story.reality, story.questions.at(-1)!))
+    const { step } = runToCompletion(answerWhatIfInSteps(reality(), noFaultQuestion(reality())!))
     expect(step.sentence).toBe('Without the partition, client 1 would have read 507 instead of 100.')
   })
 
   test('reports a fork that changes nothing as unsafe', () => {
-    const question = { ...story.questions[0]!, plan: { atMs: 10_000, changes: [] } }
-    expect(runToCompletion(answerWhatIfInSteps(story.reality, question)).isSafe).toBe(false)
+    const question = { ...noFaultQuestion(reality())!, plan: { atMs: 10_000, changes: [] } }
+    expect(runToCompletion(answerWhatIfInSteps(reality(), question)).isSafe).toBe(false)
   })
 })
 
