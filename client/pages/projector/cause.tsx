@@ -6,7 +6,6 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { Icon } from '../../components/icon.tsx'
 import { BoardPicture } from '../../components/stage/board-picture.tsx'
-import { describeChosenCause } from '../../localized/chosen-cause-text.ts'
 import { texts } from '#text/projector'
 import { Screen } from './screen.tsx'
 import { voteKeysOf } from '../../model/vote-keys.ts'
@@ -16,11 +15,10 @@ const t = texts.cause
 
 /** Says where a cause comes from, unless it simply happened. */
 export function SourceLabel({ cause }: { cause: ChosenCause }) {
-  const { label } = describeChosenCause(cause)
-  if (label === null) return null
+  if (cause.source === 'class') return null
   return (
     <b class="cause-source">
-      <Icon name={cause.source === 'bots' ? 'bot' : 'eye'} /> {label}
+      <Icon name={cause.source === 'bots' ? 'bot' : 'eye'} /> {t.sources[cause.source]}
     </b>
   )
 }
@@ -98,7 +96,7 @@ export function ProjectorCause({ cause, vote, isAnswered }: ProjectorCauseProps)
   return (
     <Screen
       class={isAnswered ? 'projector-cause is-answer' : 'projector-cause is-question'}
-      title={isAnswered ? mistake : describeChosenCause(cause).title}
+      title={isAnswered ? mistake : cause.slide.symptom}
       subtitle={
         <>
           <b>{t.invariant}</b> {invariant}

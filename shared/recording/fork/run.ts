@@ -5,12 +5,9 @@
 // allows them.
 
 import { faults } from '../../faults/index.ts'
-import { inputsOf } from '../format.ts'
 import type { RecordingHeader, Recording } from '../format.ts'
-import { runToCompletion } from '../run-to-completion.ts'
-import type { Checkpoint, ReplayResult } from '../replay.ts'
-import { assert } from '../../sim/model/assert.ts'
-import type { Seed, SimMs } from '../../sim/model/types.ts'
+import { createWorld } from '../../sim/create-world.ts'
+import type { SimMs } from '../../sim/model/types.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -21,57 +18,14 @@ import type { World } from '../../sim/model/world.ts'
 import type { ForkChange, ForkPlan, InputIndex } from './change.ts'
 import { DivergenceDetector } from './divergence.ts'
 
-/**
- * The original run from which forks are made.
- *
- * - `facts`: the original history. If it is null, every student's node counts as diverged at the fork time.
- * - `preparedWorld`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
- */
+/** The original run from which a fork is made. */
 export interface ForkOrigin {
   mission: Mission
   header: RecordingHeader
   inputs: readonly Input[]
-  checkpoint: Checkpoint
   endMs: SimMs
-  facts: readonly Fact[] | null
-  preparedWorld?: World
+  facts: readonly Fact[]
 }
-
-/** The parts of a replayed round that a fork needs. If `facts` is null, every student's node counts as diverged. */
-export type PlayedRound = Pick<ReplayResult, 'recording' | 'checkpoints' | 'endMs'> & {
-  facts: ReplayResult['facts'] | null
-}
-
-/** Returns the origin for forks at `atMs`, with the latest checkpoint that precedes them. */
-export function forkOriginOf(
-  mission: Mission,
-  { recording, checkpoints, endMs, facts }: PlayedRound,
-  atMs: SimMs,
-): ForkOrigin {
-  const inputs = inputsOf(recording)
-  const from = countInputsBefore(inputs, atMs)
-  const checkpoint = checkpoints.findLast(candidate => candidate.atMs <= atMs && candidate.inputs <= from)
-  assert(checkpoint !== undefined, 'the replay has no checkpoint at 0')
-  return { mission, header: recording.header, inputs, checkpoint, endMs, facts }
-}
-
-export interface ForkResult {
-  /** All inputs of the fork, including the shared history. Together with the header they form a recording. */
-  inputs: Input[]
-}
-
-/** `forkSeed` is a new seed for all random choices after the fork time. `skipDigest` makes the run faster. */
-export interface ForkOptions {
-  sink?: (fact: Fact) => void
-  forkSeed?: Seed
-  skipDigest?: true
-}
-
-/** Returns a fork as a recording, which replays like any other. */
-export const forkToRecording = ({ header, endMs }: ForkOrigin, { inputs }: ForkResult): Recording => ({
-  header,
-  entries: [...inputs.map(input => ({ t: 'input' as const, input })), { t: 'watermark', toMs: endMs }],
-})
 
 const isAct = (input: Input): input is Extract<Input, { kind: 'act' }> => input.kind === 'act'
 /** Returns the ids of the message and the client request that a decision responds to. */
@@ -79,22 +33,14 @@ const subjectIdsOf = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
   [action.message, action.request].filter(id => id !== undefined)
 
 /**
- * Runs a fork to its end incrementally: each `next()` advances by at most one simulated second and yields the time.
- * Facts after the fork go to `options.sink`. Propagates `AssertionFailed` from the simulation.
+ * Runs a fork to its end, and returns it as a recording, which replays like any other. Each `next()` advances by at
+ * most one simulated second and yields the time. Propagates `AssertionFailed` from the simulation.
  */
-export function* runForkIncrementally(
-  origin: ForkOrigin,
-  plan: ForkPlan,
-  options: ForkOptions = {},
-): Generator<SimMs, ForkResult, void> {
-  const run = new ForkRun(origin, plan, options)
+export function* runForkIncrementally(origin: ForkOrigin, plan: ForkPlan): Generator<SimMs, Recording, void> {
+  const run = new ForkRun(origin, plan)
   while (run.step()) yield run.nowMs
-  return run.result
-}
-
-/** Runs `runForkIncrementally` to completion. */
-export function runFork(...args: Parameters<typeof runForkIncrementally>): ForkResult {
-  return runToCompletion(runForkIncrementally(...args))
+  const entries = run.inputs.map(input => ({ t: 'input' as const, input }))
+  return { header: origin.header, entries: [...entries, { t: 'watermark', toMs: origin.endMs }] }
 }
 
 const SLICE_MS = 1_000
@@ -103,28 +49,17 @@ const SLICE_MS = 1_000
 const countInputsBefore = (inputs: readonly Input[], atMs: SimMs): number =>
   inputs.findLastIndex(input => input.atMs < atMs) + 1
 
-/** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
-function simAt({ mission, inputs, checkpoint }: ForkOrigin, until: InputIndex, atMs: SimMs): Simulation {
-  const sim = resumeSimulation({ mission, faults }, JSON.parse(checkpoint.world) as World)
-  for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
+/** Returns the world at the fork time, after the inputs of the shared history. */
+function worldAt({ mission, header }: ForkOrigin, history: readonly Input[], atMs: SimMs): World {
+  const sim = resumeSimulation({ mission, faults }, cloneJson(createWorld(mission, header.seed, header.settings)))
+  for (const input of history) sim.submit(input)
   sim.runUntil(Math.max(atMs, sim.world.nowMs))
-  return sim
-}
-
-/** Returns the world at the fork time, after the shared history and before any re-evaluated input. */
-function worldAt(origin: ForkOrigin, atMs: SimMs): World {
-  if (origin.preparedWorld === undefined) return simAt(origin, countInputsBefore(origin.inputs, atMs), atMs).world
-  assert(origin.preparedWorld.nowMs === atMs, 'the world must be at the time of the fork')
-  return cloneJson(origin.preparedWorld)
-}
-
-/** Returns the origin with the world at `atMs` precomputed, so that many forks can start there cheaply. */
-export function prepareOrigin(origin: ForkOrigin, atMs: SimMs): ForkOrigin {
-  return { ...origin, preparedWorld: worldAt(origin, atMs) }
+  return sim.world
 }
 
 class ForkRun {
-  readonly result: ForkResult
+  /** All inputs of the fork so far, including the shared history. */
+  readonly inputs: Input[]
   readonly #sim: Simulation
   readonly #endMs: SimMs
   readonly #pending: Input[]
@@ -136,30 +71,27 @@ class ForkRun {
   readonly #replaced = new Set<number>()
   readonly #diverged = new Set<number>()
   readonly #detectors = new Map<number, DivergenceDetector>()
-  readonly #delegated: ReadonlySet<InputIndex>
 
-  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan, { sink, forkSeed, skipDigest }: ForkOptions) {
+  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan) {
     const { mission, inputs, endMs, facts } = origin
     const from = countInputsBefore(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
-    this.result = { inputs: inputs.slice(0, from) }
-    this.#delegated = new Set(changes.flatMap(change => (change.kind === 'delegate' ? change.input : [])))
+    this.inputs = inputs.slice(0, from)
     const sim = (this.#sim = resumeSimulation(
       {
         mission,
         faults,
-        ...(skipDigest === undefined ? {} : { skipDigest }),
+        skipDigest: true,
         sink: fact => {
-          sink?.(fact)
           const seat = fact.node === null ? -1 : sim.ids.indexOf(fact.node)
           this.#detectors.get(seat)?.observe(fact)
         },
       },
-      worldAt(origin, atMs),
+      worldAt(origin, this.inputs, atMs),
     ))
     this.#pending = pendingInputsOf(inputs, from, changes)
-    this.#begin(changes, atMs, facts, forkSeed)
+    this.#begin(changes, atMs, facts)
   }
 
   get nowMs(): SimMs {
@@ -167,18 +99,17 @@ class ForkRun {
   }
 
   /** Submits the inputs for the changes at the fork time, and starts watching the students' seats for divergence. */
-  #begin(changes: readonly ForkChange[], atMs: SimMs, facts: readonly Fact[] | null, forkSeed: Seed | undefined): void {
+  #begin(changes: readonly ForkChange[], atMs: SimMs, facts: readonly Fact[]): void {
     const { world, ids } = this.#sim
-    if (forkSeed !== undefined) this.#submit({ kind: 'luck', atMs, seed: forkSeed })
     for (const change of changes) {
       if (change.kind === 'drop-fault') {
         const fault = this.#recorded[change.input]
         if (fault?.kind === 'fault' && world.faults.some(({ id }) => id === fault.id))
           this.#submit({ kind: 'heal', atMs, id: fault.id })
       }
-      if (change.kind === 'play') {
+      if (change.kind === 'correct') {
         this.#replaced.add(change.seat)
-        this.#submit({ kind: 'seat', atMs, seat: change.seat, playedBy: 'bot', belief: change.misconception })
+        this.#submit({ kind: 'seat', atMs, seat: change.seat, playedBy: 'bot', belief: null })
       }
     }
     const students = new Set(
@@ -186,8 +117,7 @@ class ForkRun {
     )
     for (const [seat, node] of world.nodes.entries()) {
       if (this.#replaced.has(seat) || (node.playedBy !== 'student' && !students.has(seat))) continue
-      if (facts === null) this.#takeOver(seat)
-      else this.#detectors.set(seat, new DivergenceDetector(facts, ids[seat] ?? '', world.factCount))
+      this.#detectors.set(seat, new DivergenceDetector(facts, ids[seat] ?? '', world.factCount))
     }
   }
 
@@ -230,10 +160,8 @@ class ForkRun {
   /** Gives a seat to a correct bot, which leaves alone the messages and requests that the student handles later. */
   #takeOver(seat: number): void {
     this.#diverged.add(seat)
-    const reservedIds = this.#recorded.flatMap((input, index) =>
-      isAct(input) && input.seat === seat && input.atMs >= this.nowMs && !this.#delegated.has(index)
-        ? subjectIdsOf(input)
-        : [],
+    const reservedIds = this.#recorded.flatMap(input =>
+      isAct(input) && input.seat === seat && input.atMs >= this.nowMs ? subjectIdsOf(input) : [],
     )
     this.#submit({ kind: 'seat', atMs: this.nowMs, seat, playedBy: 'bot', leaves: [...new Set(reservedIds)] })
   }
@@ -256,12 +184,12 @@ class ForkRun {
   }
 
   #submit(input: Input): void {
-    this.result.inputs.push(input)
+    this.inputs.push(input)
     this.#sim.submit(input)
   }
 }
 
-/** Returns the inputs after the fork in time order: the recorded ones with the changes applied, and the new faults. */
+/** Returns the recorded inputs after the fork, without those of the dropped faults. */
 function pendingInputsOf(recorded: readonly Input[], from: InputIndex, changes: readonly ForkChange[]): Input[] {
   const droppedIndexes = new Set(changes.flatMap(change => ('input' in change ? change.input : [])))
   const droppedFaultIds = new Set(
@@ -270,10 +198,8 @@ function pendingInputsOf(recorded: readonly Input[], from: InputIndex, changes: 
       return input?.kind === 'fault' ? [input.id] : []
     }),
   )
-  const retained = recorded.filter(
+  return recorded.filter(
     (input, index) =>
       index >= from && !droppedIndexes.has(index) && !(input.kind === 'heal' && droppedFaultIds.has(input.id)),
   )
-  const added = changes.flatMap(change => (change.kind === 'add-fault' ? change.fault : []))
-  return [...added, ...retained].toSorted((a, b) => a.atMs - b.atMs)
 }

@@ -75,7 +75,5 @@ export function* classStoriesInSteps(
     return { cause: ofCause, class: ofCause }
 
   const ofClass = yield* storyFramesInSteps(mission, best)
-  // The future of a violation that nobody noticed has already shown the class's mistake.
-  const wouldRepeat = chosen?.source === 'future' && best.results.result().safety.causes > 0
-  return { cause: wouldRepeat ? ofCause : [...ofCause, ...ofClass], class: ofClass }
+  return { cause: [...ofCause, ...ofClass], class: ofClass }
 }

@@ -26,15 +26,13 @@ const bestCasesOf = (mission: Mission, cluster: FinishedCluster) =>
 
 /**
  * Returns the indices of at most `SHORTLIST_LENGTH` clusters, in ascending order: the one with the best story, then
- * those with the best cases, then those whose wrong moves may lead to a what-if.
+ * those with the best cases, then those with the next best stories.
  */
 export function shortlistClusters(mission: Mission, clusters: readonly FinishedCluster[]): number[] {
   const byStory = clusters.toSorted((a, b) => storyRankOf(b.result) - storyRankOf(a.result))
   const byCase = rankCases(clusters.flatMap(cluster => bestCasesOf(mission, cluster))).flat()
-  const lucky = clusters.filter(({ result }) => result.safety.isLucky)
-  const byWrongMoves = clusters.toSorted((a, b) => b.result.moves.wrong - a.result.moves.wrong)
   const isLong = mission.stages.challenge.level === 'L3' && clusters.some(({ result }) => result.challenge)
-  return [...new Set([...byStory.slice(0, 1), ...byCase.map(({ round }) => round), ...lucky, ...byWrongMoves])]
+  return [...new Set([...byStory.slice(0, 1), ...byCase.map(({ round }) => round), ...byStory])]
     .slice(0, isLong ? CHALLENGE_SHORTLIST_LENGTH : SHORTLIST_LENGTH)
     .map(cluster => clusters.indexOf(cluster))
     .toSorted((a, b) => a - b)

@@ -10,10 +10,9 @@ import { faultTitle } from '../../describe/faults.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
 import type { ForkChange, ForkPlan } from '../../recording/fork/change.ts'
 import { factComparisonKey } from '../../recording/fork/divergence.ts'
-import { forkToRecording, runForkIncrementally } from '../../recording/fork/run.ts'
+import { runForkIncrementally } from '../../recording/fork/run.ts'
 import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording, RecordingHeader } from '../../recording/format.ts'
-import { createWorld } from '../../sim/create-world.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
@@ -63,8 +62,7 @@ const SEQUEL_MS = 30_000
 const horizonOf = ({ mission, recording, diagram }: Reality): SimMs =>
   Math.min(recordingEndMs(recording), diagram.toMs + Math.max(SEQUEL_MS, mission.workload.deadlineMs))
 
-const playAs = (seats: Iterable<number>, misconception: string | null): ForkChange[] =>
-  Array.from(seats, seat => ({ kind: 'play', seat, misconception }))
+const correctSeats = (seats: Iterable<number>): ForkChange[] => Array.from(seats, seat => ({ kind: 'correct', seat }))
 
 /** Returns the last time at which a fork can undo a decision. A paused or slow node acts some time after the press. */
 function timeBefore({ recording, incident: { decision } }: Reality, seat: number): SimMs {
@@ -88,7 +86,7 @@ export function correctionQuestions(
   const seat = nodes.indexOf(node)
   const question = (seats: Iterable<number>): WhatIfQuestion => ({
     premise: t.whatIf.corrected({ node, correction }),
-    plan: { atMs: timeBefore(reality, seat), changes: playAs(seats, null) },
+    plan: { atMs: timeBefore(reality, seat), changes: correctSeats(seats) },
     untilMs: horizonOf(reality),
     corrected: node,
   })
@@ -116,7 +114,7 @@ export function noFaultQuestion(reality: Reality): WhatIfQuestion | null {
     premise: t.whatIf.noFault(values),
     plan: {
       atMs: start.type === 'adversary' ? reality.diagram.fromMs : start.atMs,
-      changes: [{ kind: 'drop-fault', input }, ...playAs(seats, null)],
+      changes: [{ kind: 'drop-fault', input }, ...correctSeats(seats)],
     },
     untilMs: horizonOf(reality),
     corrected: null,
@@ -150,7 +148,7 @@ function withSameLosses({ mission, scene }: Reality): Mission {
 /** Returns a fork's header. A bot acts at time 0 before any input, so a fork there must remove its misconception. */
 function headerOf({ header }: Recording, { atMs, changes }: ForkPlan): RecordingHeader {
   const isReplaced = (seat: string): boolean =>
-    atMs === 0 && changes.some(change => change.kind === 'play' && change.seat === Number(seat))
+    atMs === 0 && changes.some(change => change.kind === 'correct' && change.seat === Number(seat))
   const beliefs = Object.fromEntries(Object.entries(header.settings.beliefs).filter(([seat]) => !isReplaced(seat)))
   return { ...header, settings: { ...header.settings, beliefs } }
 }
@@ -163,11 +161,10 @@ function* forkInSteps(reality: Reality, { plan, untilMs }: WhatIfQuestion): Step
     mission,
     header,
     inputs: inputsOf(recording).filter(({ atMs }) => atMs <= untilMs),
-    checkpoint: { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(mission, header.seed, header.settings)) },
     endMs: untilMs,
     facts: trace.facts,
   }
-  const fork = forkToRecording(origin, yield* runForkIncrementally(origin, plan, { skipDigest: true }))
+  const fork = yield* runForkIncrementally(origin, plan)
   const forkTrace = yield* watchReplayInSteps(
     fork,
     mission,

@@ -39,7 +39,7 @@ export type Input =
    */
   | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: InterceptMode; delayMs?: number }
   | { kind: 'level'; atMs: SimMs; seat: number; level: Level }
-  /** Switches to another seed, which gives the same past a different future. Messages in flight are unaffected. */
+  /** Switches to another seed. Messages in flight are unaffected. Only forks saved by version 1.0 have it. */
   | { kind: 'luck'; atMs: SimMs; seed: Seed }
   /**
    * Marks the start of a fault plan. Its steps follow as separate inputs, whose ids begin with `id`. If `instead` is

@@ -6,7 +6,6 @@ import { entriesOf } from '#server/class/resources/round-loader.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import type { Round } from '#server/round/round.ts'
-import { forkOriginOf, runFork } from '#shared/recording/fork/run.ts'
 import { encodeRecording, inputsOf, plannedDurationMs, REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -18,6 +17,7 @@ import { textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { forkRound } from '../../shared/recording/fork/fork-round.ts'
 
 const mission = missions['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
@@ -95,7 +95,7 @@ test('gives the same facts and forks as a round that had that length from the st
     const played = replay(recording)
     return {
       digest: played.digest,
-      forkEndMs: runFork(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
+      forkEndMs: replay(forkRound(played, 10_000)).endMs,
     }
   }
   const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))

@@ -4,7 +4,6 @@ import type { RoundToExport } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { VectorClocks } from '#shared/analysis/causality/vector-clocks.ts'
 import { missions } from '#shared/missions/index.ts'
-import { forkOriginOf, forkToRecording, runFork } from '#shared/recording/fork/run.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { play } from '../analysis/scripted-students.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -14,6 +13,7 @@ import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 import { sampleMissions } from '../../missions.ts'
 import { replay } from '../../recordings.ts'
+import { forkRound } from '../recording/fork/fork-round.ts'
 
 const election = missions['election'] as Mission
 const textFor = (round: RoundToExport): string => exportText(exportFormats.shiviz.write(round, { key: null }))
@@ -72,11 +72,7 @@ describe('ShiViz export', () => {
       'a fork of election',
       () => {
         const { recording } = play(election, { seed: 6, level: 'L1', strategy: 'good', minutes: 3 })
-        const origin = forkOriginOf(election, replay(recording), 60_000)
-        return forkToRecording(
-          origin,
-          runFork(origin, { atMs: 60_000, changes: [{ kind: 'play', seat: 0, misconception: null }] }),
-        )
+        return forkRound(replay(recording), 60_000, [{ kind: 'correct', seat: 0 }])
       },
     ],
   ]

@@ -2,28 +2,24 @@
 // view and the instructor view reach the same one without talking to each other. In order of preference:
 //   1. a case that a client saw, or else another severe one: the earliest of the most frequent mistake that has one,
 //      unless its harm came much later;
-//   2. if no client noticed, a future of the most frequent mistake in which one does;
+//   2. if no client noticed, a case of the most frequent mistake;
 //   3. a violation of liveness, in the missions that are about it;
 //   4. a bot's mistake.
 
-import { isWrongMove } from '../../../analysis/decisions/decision-quality.ts'
 import { computeResultInSteps } from '../../../analysis/stars.ts'
 import type { ResultWatcher } from '../../../analysis/stars.ts'
 import type { Recording } from '../../../recording/format.ts'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { Mission } from '../../../sim/model/mission.ts'
 import type { RootCause } from '../../../sim/model/results.ts'
 import { casesOf, compareCases, isLiveness, isSevere, rankCases } from './cases.ts'
 import type { Case } from './cases.ts'
-import { botRoundsInSteps, failingFuturesInSteps } from './other-rounds.ts'
+import { botRoundsInSteps } from './other-rounds.ts'
 import { buildCauseSlide } from './slide.ts'
 import type { CauseSlide } from './slide.ts'
 import { traceCause } from './trace.ts'
 
 /** How many cases of one kind of mistake are offered to the mission. Each costs several replays. */
 const CASES_TRIED_MAX = 12
-/** How many of the class's harmless wrong moves are searched for a failing future. */
-const MOVES_TRIED_MAX = 3
 
 /** A recording, with the results of its replay. */
 export interface AnalysedRound {
@@ -32,16 +28,15 @@ export interface AnalysedRound {
 }
 
 export interface ChosenCause {
-  /** The round that has the violation: a cluster's, a future of one, or the bots'. */
+  /** The round that has the violation: a cluster's or the bots'. */
   round: AnalysedRound
   cause: RootCause
   slide: CauseSlide
   /**
    * Where the cause comes from. `class`: it happened in the round. `unnoticed`: it happened, but no client noticed.
-   * `future`: the decision happened, and the rest is one way in which the round could have continued. `bots`: bots
-   * played it.
+   * `bots`: bots played it.
    */
-  source: 'class' | 'unnoticed' | 'future' | 'bots'
+  source: 'class' | 'unnoticed' | 'bots'
   /**
    * The recording in which the decision was made, by which node, and when. Null for bots. Not for the projector view.
    */
@@ -52,11 +47,6 @@ type Steps<Result> = Generator<unknown, Result, void>
 
 type AnalysedCase = Case<AnalysedRound>
 
-interface WrongMove {
-  recording: Recording
-  move: FactOf<'acted'>
-}
-
 /** Replays a recording for its results, and yields often. */
 export function* analyseRoundInSteps(mission: Mission, recording: Recording): Steps<AnalysedRound> {
   const results = yield* computeResultInSteps(recording, mission)
@@ -64,14 +54,6 @@ export function* analyseRoundInSteps(mission: Mission, recording: Recording): St
   results.causes()
   return { recording, results }
 }
-
-const wrongMovesOf = (mission: Mission, { recording, results }: AnalysedRound): WrongMove[] =>
-  results.quality
-    .decisions()
-    .filter(decision => isWrongMove(decision) && mission.protocol.actions[decision.choice]?.refuses !== true)
-    .map(({ fact }) => results.trace.facts[fact])
-    .filter(fact => fact?.kind === 'acted')
-    .map(move => ({ recording, move }))
 
 /** Returns the first of the cases that the mission can explain. */
 function* explainFirst(
@@ -83,19 +65,6 @@ function* explainFirst(
     const traced = traceCause(mission, item.round.recording, item.round.results.trace.facts, item.cause)
     const slide = traced === null ? null : buildCauseSlide(mission, traced)
     if (slide !== null) return { ...item, slide }
-  }
-  return null
-}
-
-/** Returns a future in which a wrong move leads to a severe violation. */
-function* explainFuture(mission: Mission, { recording, move }: WrongMove): Steps<ChosenCause | null> {
-  const isCausedByMove = ({ cause: { decision } }: Case) => decision.kind === 'wrong-move' && decision.move.n === move.n
-  for (const future of failingFuturesInSteps(mission, recording, move)) {
-    yield
-    if (future === null) continue
-    const cases = casesOf(mission, yield* analyseRoundInSteps(mission, future))
-    const found = yield* explainFirst(mission, cases.filter(isSevere).filter(isCausedByMove))
-    if (found !== null) return { ...found, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
   }
   return null
 }
@@ -125,18 +94,7 @@ export function* chooseCauseInSteps(mission: Mission, rounds: readonly AnalysedR
     const { node, cause } = found
     const { recording } = found.round
     const origin = { recording, node, atMs: cause.atMs }
-    if (isSevere(found) || isLiveness(found)) return { ...found, source: 'class', origin }
-    const future =
-      cause.decision.kind === 'wrong-move'
-        ? yield* explainFuture(mission, { recording, move: cause.decision.move })
-        : null
-    return future ?? { ...found, source: 'unnoticed', origin }
-  }
-
-  const harmless = rounds.flatMap(round => wrongMovesOf(mission, round)).toSorted((a, b) => a.move.atMs - b.move.atMs)
-  for (const wrongMove of harmless.slice(0, MOVES_TRIED_MAX)) {
-    const future = yield* explainFuture(mission, wrongMove)
-    if (future !== null) return future
+    return { ...found, source: isSevere(found) || isLiveness(found) ? 'class' : 'unnoticed', origin }
   }
   return yield* explainBots(mission, settings.nodes)
 }

@@ -6,7 +6,6 @@ import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/dia
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
-import { forkOriginOf, forkToRecording, runFork } from '#shared/recording/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -16,6 +15,7 @@ import { sampleCases, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../../review/debrief/planted-mistake.ts'
 import type { RoundSet } from './round-set.ts'
+import { forkRound } from '../../recording/fork/fork-round.ts'
 
 /** Declares the tests of what follows a mission's round. */
 export function debriefContract(mission: Mission, rounds: RoundSet): void {
@@ -75,9 +75,8 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
   })
 
   test('a fork without changes reproduces the round', () => {
-    const origin = forkOriginOf(mission, replayed(), 90_001)
-    const result = runFork(origin, { atMs: 90_001, changes: [] })
-    expect(result.inputs).toEqual(inputsOf(careless()))
-    expect(replay(forkToRecording(origin, result)).digest).toBe(replayed().digest)
+    const fork = forkRound(replayed(), 90_001)
+    expect(inputsOf(fork)).toEqual(inputsOf(careless()))
+    expect(replay(fork).digest).toBe(replayed().digest)
   })
 }

@@ -2,10 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
-import { createFutureRunner } from '#shared/recording/fork/futures.ts'
-import { forkOriginOf } from '#shared/recording/fork/run.ts'
 import { missions } from '#shared/missions/index.ts'
-import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -13,7 +11,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPositionOutcome } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/missions/replicated-log'
 import { tierOf } from '../../../missions.ts'
-import { replay } from '../../../recordings.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import type { StudentSetup } from '../../review/debrief/students.ts'
@@ -144,14 +141,6 @@ describe('figure 8', tierOf(mission), () => {
     expect(outcomeOf('figure-8', onFact => playHeadlessRound(commitsOnlyOldEntry, plan, onFact)).verdict).toBe(
       verdicts.safeCommit,
     )
-  })
-
-  test('can be forked: every future after the unsafe commit has a violation', () => {
-    const played = replay(
-      recordHeadlessRound(mission, optionsFor('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })),
-    )
-    const future = createFutureRunner(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
-    expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
   })
 
   test('commits entry 2 with entry 3 in the other ending, where E is never elected', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
-import { variationsOf } from '#shared/review/debrief/cause/other-rounds.ts'
 import { causeVoteCommand, isVoteOn } from '#shared/review/debrief/cause/vote.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -57,21 +56,12 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [early(), frequent(), repeated])?.origin?.recording).toBe(frequent().recording)
   })
 
-  test('prefers a case that a client saw to a future of a more frequent mistake', { tags: 'slow' }, () => {
+  test('prefers a case that a client saw to a more frequent mistake', { tags: 'slow' }, () => {
     const lucky = [1, 2].map(() => ({ ...play(3, 'agreeing'), recording: { ...play(3, 'agreeing').recording } }))
     expect(choose(quorumStore, [...lucky, early()])).toMatchObject({
       source: 'class',
       origin: { recording: early().recording },
     })
-  })
-
-  test("tries the round's own faults first in a future, and adds no partition during another", () => {
-    const { recording, facts } = frequent()
-    const partition = facts.find(fact => fact.kind === 'fault-started' && fact.type === 'partition')!
-    const adding = (type: string) => [{ fault: { type } }]
-    const variationsAt = (atMs: number) => variationsOf('A', atMs, recording.header.nodes, facts)
-    expect(variationsAt(1)).toMatchObject([[], adding('partition'), adding('crash')])
-    expect(variationsAt(partition.atMs + 1)).toMatchObject([[], adding('crash')])
   })
 
   test('never gives two values the same version', { tags: 'slow' }, () => {
@@ -92,11 +82,11 @@ describe('chooseCauseInSteps', () => {
     expect(choose(mission, [frequent(), early()])?.origin?.recording).toBe(early().recording)
   })
 
-  test('shows a failing future of a wrong move that no client noticed', { tags: 'slow' }, () => {
+  test('shows a wrong move that no client noticed', { tags: 'slow' }, () => {
     const lucky = play(3, 'agreeing')
     expect(lucky.watcher.occurrences().filter(({ effect }) => effect.severity === 'severe')).toEqual([])
     expect(choose(quorumStore, [lucky])).toMatchObject({
-      source: 'future',
+      source: 'unnoticed',
       origin: { recording: lucky.recording },
       slide: { mistake: storeTexts.mistakes.earlyAck.headline({ node: 'A' }) },
     })

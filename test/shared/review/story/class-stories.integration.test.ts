@@ -47,9 +47,9 @@ describe('classStoriesInSteps', () => {
     ])
   })
 
-  test('does not tell a mistake again after its possible future', () => {
+  test('tells a mistake that nobody noticed once', () => {
     const { stories } = debrief(quorumStore, safe(), play('agreeing'))
-    expect([outline(stories.cause), outline(stories.class)]).toEqual([['future: what-if'], ['own: what-if']])
+    expect([outline(stories.cause), outline(stories.class)]).toEqual([['unnoticed: what-if'], ['unnoticed: what-if']])
   })
 
   test('tells the story of a start position, which has no cause to vote on', () => {
