@@ -37,9 +37,15 @@ export interface Exercise extends ExerciseSpec {
 /** What a lesson prefills in the form that sets homework. Its worksheets may be too many, or not fit the mission. */
 export type HomeworkSuggestion = Pick<ExerciseSpec, 'mission' | 'sheets'>
 
-/** Returns the exercises whose due date has not passed at `nowMs` (Unix ms). */
+/** So many exercises fit on the homework slide. An instructor may have set those of a whole term. */
+const EXERCISES_DUE_MAX = 3
+
+/** Returns the next few exercises that are due at or after `nowMs` (Unix ms), soonest first. */
 export const exercisesDue = (exercises: readonly Exercise[], nowMs: number): Exercise[] =>
-  exercises.filter(({ dueAtMs }) => dueAtMs >= nowMs)
+  exercises
+    .filter(({ dueAtMs }) => dueAtMs >= nowMs)
+    .toSorted((a, b) => a.dueAtMs - b.dueAtMs)
+    .slice(0, EXERCISES_DUE_MAX)
 
 /** Homework that a lesson of version 1.1 assigned: one worksheet, without a round or a due date. */
 export interface TakeHomeSheet {

@@ -47,7 +47,7 @@ describe('the homework tab', () => {
     expect(earlier).not.toBe(text)
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith(work) ? Response.json(JSON.parse(earlier)) : undefined)
-    await (await profile.visit(path)).find('.homework-table td', /quality 0\s%/)
+    await (await profile.visit(path)).find('.homework-table td', 'quality 0%')
   })
 })
 

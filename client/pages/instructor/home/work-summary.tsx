@@ -38,10 +38,13 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
         <h2>{texts.homework}</h2>
         {homeworkOfClass(work).map(({ id, title, details }) => (
           <p key={id}>
-            <a {...linkTo('homework', id)}>{title}</a> <small>{details.join(' · ')}</small>
+            <a {...linkTo('homework', id)}>{title}</a>{' '}
+            {details.map(detail => (
+              <small key={detail}>{detail} </small>
+            ))}
           </p>
         ))}
-        <SetHomeworkLink code={access.code} secret={access.key} />
+        <SetHomeworkLink class="button" code={access.code} secret={access.key} />
       </section>
     </>
   )

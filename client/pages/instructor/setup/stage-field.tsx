@@ -2,6 +2,7 @@ import { STAGES } from '#shared/sim/model/types.ts'
 import { texts } from '#text/stages'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
 import { SegmentedControl } from '../../../components/index.ts'
+import { switchToSingleRound } from '../lobby/activity.ts'
 import type { SessionProps } from '../state/session.ts'
 import { selectStage } from './round-setup.ts'
 
@@ -15,7 +16,10 @@ export function StageField({ session, lobby }: SessionProps) {
         label={texts.label}
         value={stage}
         options={STAGES.map(value => ({ value, label: texts.names[value] }))}
-        onChange={next => selectStage({ session, lobby }, next)}
+        onChange={next => {
+          switchToSingleRound({ session, lobby })
+          selectStage({ session, lobby }, next)
+        }}
       />
       <small>{stage === 'challenge' ? session.selectedMission()?.stages.challenge.title : texts.notes[stage]}</small>
       {stage !== 'challenge' && (

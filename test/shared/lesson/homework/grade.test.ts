@@ -12,11 +12,13 @@ describe('three answers in four right', () => {
   const common = { ...result, stars: 1, shortfall: null, moves: { right: 3, wrong: 1, late: 0 } } as const
 
   test('do not pass', () => {
-    expect(formatGrade(scoreOf({ ...common, percent: 75 }), DEFAULT_SCALE)).toBe('Not yet, 0 of 100 points (decision quality 75 %)')
+    expect(formatGrade(scoreOf({ ...common, percent: 75 }), DEFAULT_SCALE)).toBe(
+      'Not yet, 0 of 100 points (decision quality 75%)',
+    )
   })
 
   test('keep their grade if version 1.0 stored them', () => {
     const { scoredBy: _scoredBy, percent: _percent, ...stored } = common
-    expect(formatGrade(scoreOf(stored), DEFAULT_SCALE)).toBe('Target, 80 of 100 points (decision quality 75 %)')
+    expect(formatGrade(scoreOf(stored), DEFAULT_SCALE)).toBe('Target, 80 of 100 points (decision quality 75%)')
   })
 })
