@@ -3,6 +3,7 @@
 
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
+import { texts as stageText } from '#text/stages'
 import type { Exercise } from '../../classroom/exercises.ts'
 import { shortfallKeyOf } from '../../describe/results.ts'
 import type { GradedMoves } from '../homework/result.ts'
@@ -102,7 +103,7 @@ function roundRows({ rounds, rows }: TermTableData): Cell[][] {
   const columns: Columns<PlayedParticipation> = [
     [t.head.cluster, ({ cluster }) => cluster],
     [t.head.node, ({ node }) => node],
-    [t.head.level, ({ level }) => level],
+    [stageText.label, ({ stage }) => stageText.names[stage]],
     ...moveColumns<PlayedParticipation>(({ moves }) => moves),
     [inPercent(t.summary.quality), ({ quality }) => quality],
     [t.head.stars, ({ stars }) => stars],

@@ -3,7 +3,7 @@
 
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
-import type { Level, NodeId } from '../../sim/model/types.ts'
+import type { NodeId, Stage } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
@@ -17,7 +17,7 @@ export interface PlayedParticipation extends CountedAnswers {
   recording: string
   cluster: string
   node: NodeId
-  level: Level
+  stage: Stage
   /** The student's decision quality, in percent. */
   quality: number | null
   /** Null if the round is unscored. */
@@ -90,7 +90,7 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
 /**
  * For a student who was moved during the round, sums the decisions of all seats and names the one played longest.
  */
-function participationOf(student: string, { clusters }: SeatedRound): Participation {
+function participationOf(student: string, { clusters, stage = 'guided' }: SeatedRound): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
   const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
   for (const { id, name, seats, metrics, stars: storedStars = null } of clusters)
@@ -99,11 +99,11 @@ function participationOf(student: string, { clusters }: SeatedRound): Participat
       if (metrics === undefined) return { status: 'pending' }
       const own = metrics?.seats[seat]
       if (metrics === null || own === undefined) return { status: 'unscored' }
-      const { level, result } = metrics
+      const { result } = metrics
       const ownStars = own.stars ?? null
       const stars = result?.stars ?? storedStars
       if (own.played > 0)
-        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result, stars, ownStars })
+        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, stage, result, stars, ownStars })
     }
   const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }

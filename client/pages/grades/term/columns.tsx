@@ -10,6 +10,7 @@ import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
+import { texts as stageText } from '#text/stages'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '#language'
 import { texts } from '#text/term'
@@ -139,9 +140,9 @@ function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): Compon
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const formatTooltip = ({ cluster, node, level, moves, ownStars, result }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, stage, moves, ownStars, result }: PlayedParticipation): string =>
   [
-    `${texts.seat({ cluster, node })}, ${level}`,
+    `${texts.seat({ cluster, node })}, ${stageText.names[stage]}`,
     ...(moves === null ? [] : [formatMoves(moves)]),
     ...(ownStars === null ? [] : [`${t.student}: ${resultText.stars({ stars: ownStars })}`]),
     ...(result === null

@@ -272,7 +272,7 @@ describe('termTables', () => {
       '3-4,0,,0,0,,,,,,,unverified,',
     ])
     expect([1, 5].map(index => lines('rounds')[index])).toEqual([
-      'José Ñúñez,1,Election,took part,Heron,A,L1,1,1,0,0,50,1,Clients were served, but an invariant was violated.,26,31,1,15,verified,007',
+      'José Ñúñez,1,Election,took part,Heron,A,Guided,1,1,0,0,50,1,Clients were served, but an invariant was violated.,26,31,1,15,verified,007',
       'Jan 2,1,Election,absent,,,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
@@ -285,7 +285,7 @@ describe('termTables', () => {
   test('leaves an unscored round blank, and out of the average', () => {
     expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,2,17.5,8.75,7.5,10,,100,verified,007')
     expect(lines('rounds', partlyScoredTerm)[1]).toBe(
-      'José Ñúñez,1,Election,took part (unscored),Heron,A,L1,,,,,,,,,,,,verified,007',
+      'José Ñúñez,1,Election,took part (unscored),Heron,A,Guided,,,,,,,,,,,,verified,007',
     )
   })
 })
