@@ -153,12 +153,10 @@ describe('a plan started during a round', () => {
     )
     await server.apply(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
-    for (const { id, cluster } of recordings) {
+    for (const { id } of recordings) {
       const read = parseRecording(await (await fetch(`${server.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
-      expect(read.recording.entries.filter(entry => entry.t === 'input' && entry.input.kind === 'plan')).toHaveLength(
-        2 - cluster,
-      )
+      expect(read.recording.entries.filter(entry => entry.t === 'input' && entry.input.kind === 'plan')).toHaveLength(1)
       expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
     }
   })
