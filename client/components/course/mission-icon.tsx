@@ -1,7 +1,7 @@
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import { courseEntries } from '../../localized/course.ts'
-import { nextMission } from '../../model/course/built-in-courses.ts'
-import type { CourseProgress } from '../../model/course/built-in-courses.ts'
+import { nextMission } from '../../model/course/progress.ts'
+import type { CourseProgress } from '../../model/course/progress.ts'
 
 /** A mission's place in the student's progress, which sets the colour of its icon. */
 export type MissionStatus = 'played' | 'next' | 'ahead'

@@ -1,6 +1,6 @@
 import { courseEntries } from '../../localized/course.ts'
-import { COURSES, missionsInCourse } from '../../model/course/built-in-courses.ts'
-import type { Course, CourseProgress } from '../../model/course/built-in-courses.ts'
+import { COURSES, missionsInCourse } from '../../model/course/progress.ts'
+import type { Course, CourseProgress } from '../../model/course/progress.ts'
 import { texts } from '#text/course'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
 

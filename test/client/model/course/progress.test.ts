@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextMission, missionsInCourse } from '#client/model/course/built-in-courses.ts'
-import type { Course } from '#client/model/course/built-in-courses.ts'
+import { classMinutes, nextMission, missionsInCourse } from '#client/model/course/progress.ts'
+import type { Course } from '#client/model/course/progress.ts'
 import { eightStops, fourteenStops } from './stop-fixtures.ts'
 
 test('an hour has one class, three weeks have nine, and a term has all', () => {
