@@ -1,16 +1,15 @@
-// Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round.
+// Encodes a practice round in the page's URL, so that the same URL gives the same round.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
-import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
-export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MAX
-export const ROUND_LENGTHS_MINUTES: readonly number[] = [2, 3, 5, 10]
+const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MAX
 
 /** Returns the seed of the round after this one. Adjacent seeds select different fault plans. */
 export const nextSeed = (seed: number): number => (seed < SEED_MAX ? seed + 1 : seed - 1)
@@ -18,70 +17,51 @@ export const nextSeed = (seed: number): number => (seed < SEED_MAX ? seed + 1 : 
 /** Returns the settings with which a stage is meant to be played. */
 export function presetOfStage(mission: Mission, stage: Stage): Omit<SoloChoice, 'seed'> {
   const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage)
-  return { ...options, mission, chaos: true }
+  return { ...options, mission }
+}
+
+/** Returns the settings of a stage that is played from a start position. An unknown position is ignored. */
+function presetOfPosition(mission: Mission, stage: Stage, position: string): Omit<SoloChoice, 'seed'> {
+  const start = findStartPosition(mission, position)
+  if (start === undefined) return presetOfStage(mission, stage)
+  return { ...presetOfStage(mission, stage), position, nodes: start.nodes, minutes: start.minutes }
+}
+
+/** Returns a mission's optional challenges: the start positions that none of its stages uses. */
+export function listOptionalChallenges(mission: Mission): { title: string; preset: Omit<SoloChoice, 'seed'> }[] {
+  return Object.entries(mission.setup.positions ?? {})
+    .filter(([position]) => STAGES.every(stage => mission.stages[stage].position !== position))
+    .map(([position, { title }]) => ({ title, preset: presetOfPosition(mission, 'guided', position) }))
 }
 
 /**
- * Parses a query string such as `?mission=heartbeat&stage=unguided&seed=7`. Omits missing and invalid values. Only the
- * seed of a challenge can be chosen, because its goal depends on the other settings.
+ * Returns the round of `mission` that a query string such as `?stage=unguided&seed=7` names. Invalid and unknown
+ * parameters are ignored, and a missing seed is random. A challenge takes only the seed, because its goal depends on
+ * the role and the start position.
  */
-export function parseSoloChoice(search: string, missions: { readonly [id: string]: Mission }): Partial<SoloChoice> {
+export function parseSoloChoice(search: string, mission: Mission, defaultStage: Stage = 'guided'): SoloChoice {
   const params = new URLSearchParams(search)
-  const id = params.get('mission') ?? ''
-  const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
-  const seed = Number(params.get('seed'))
-  const stage = STAGES.find(candidate => candidate === params.get('stage'))
-  if (mission !== undefined && stage === 'challenge')
-    return { ...presetOfStage(mission, stage), ...(isSeed(seed) ? { seed } : {}) }
-  const nodes = Number(params.get('nodes'))
-  const minutes = Number(params.get('minutes'))
-  const role = Object.keys(mission?.lesson.roles ?? {}).find(candidate => candidate === params.get('role'))
-  const position = params.get('position') ?? ''
-  const startPosition = findStartPosition(mission, position)
-  const level = LEVELS.find(candidate => candidate === params.get('level'))
-  const parseFlag = (name: 'chaos'): Partial<SoloChoice> =>
-    params.has(name) ? { [name]: params.get(name) === 'yes' } : {}
-  return {
-    ...(mission === undefined ? {} : { mission }),
-    ...(stage === undefined ? {} : { stage }),
-    ...(level === undefined ? {} : { level }),
-    ...(role === undefined ? {} : { role }),
-    ...(isSeed(seed) ? { seed } : {}),
-    ...(mission !== undefined &&
-    Number.isInteger(nodes) &&
-    nodes >= mission.setup.nodes.min &&
-    nodes <= mission.setup.nodes.max
-      ? { nodes }
-      : {}),
-    ...(ROUND_LENGTHS_MINUTES.includes(minutes)
-      ? { minutes }
-      : startPosition === undefined
-        ? {}
-        : { minutes: startPosition.minutes }),
-    ...parseFlag('chaos'),
-    ...(startPosition === undefined ? {} : { position, nodes: startPosition.nodes }),
-  }
+  const requestedSeed = Number(params.get('seed'))
+  const seed = isSeed(requestedSeed) ? requestedSeed : randomSeed()
+  const stage = STAGES.find(candidate => candidate === params.get('stage')) ?? defaultStage
+  if (stage === 'challenge') return { ...presetOfStage(mission, stage), seed }
+  const preset = presetOfPosition(mission, stage, params.get('position') ?? '')
+  const role = Object.keys(mission.lesson.roles ?? {}).find(candidate => candidate === params.get('role'))
+  return { ...preset, seed, role: role ?? preset.role }
 }
 
+/** Returns the query string that names a round. */
 export const formatSoloChoice = ({
   mission,
   stage,
-  level,
-  nodes,
-  minutes,
   seed,
-  chaos,
   role,
   position,
-}: SoloChoice): string =>
+}: Pick<SoloChoice, 'mission' | 'stage' | 'seed' | 'role' | 'position'>): string =>
   `?${new URLSearchParams({
     mission: mission.id,
     ...(stage === undefined ? {} : { stage }),
-    level,
-    nodes: String(nodes),
-    minutes: String(minutes),
     seed: String(seed),
-    chaos: chaos ? 'yes' : 'no',
     ...(role === undefined ? {} : { role }),
     ...(position === undefined ? {} : { position }),
   }).toString()}`

@@ -1,11 +1,12 @@
 // Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
 // round.
 
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { parseOwnRecording } from '#shared/recording/header.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
-import { parseSoloChoice, formatSoloChoice, presetOfStage } from './choice-url.ts'
+import { formatSoloChoice } from './choice-url.ts'
 import { startSolo } from './solo-game.ts'
 import type { SoloGame, SoloChoice } from './solo-game.ts'
 
@@ -19,7 +20,7 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
  * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
  * give a different round.
  */
-export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): SoloGame | null {
+export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission' | 'role'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, previousStars] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseOwnRecording(lines.join('\n'), choice.mission) : null
@@ -32,6 +33,7 @@ export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' |
       stage: settings.stage,
       level: settings.level,
       nodes: settings.nodes,
+      minutes: settings.durationMs / minutesToSimulatedMs(choice.mission, settings.level, 1),
       position: settings.position,
       previousStars: [0, 1, 2, 3].find(stars => stars === previousStars),
     },
@@ -50,12 +52,11 @@ export function deleteSavedRound(): void {
 /**
  * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
  */
-export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): SoloGame | null {
+export function resumeRound(search: string, mission: Mission): SoloGame | null {
   const [savedSearch, ...lines] = (getTabItem('practice') ?? '').split('\n')
-  const { mission, stage = 'guided', ...requested } = parseSoloChoice(search, missions)
-  if (savedSearch !== search || mission === undefined) return null
-  // Version 1.1 could give a bot a misconception. The same moves would now give another round.
-  if (search.includes('hidden=yes')) return null
-  const { minutes = presetOfStage(mission, stage).minutes, chaos = false, role } = requested
-  return deserializeRound(lines.join('\n'), { mission, minutes, chaos, role })
+  if (savedSearch !== search) return null
+  // Version 1.1 could omit the faults or give a bot a misconception. The same moves would now give another round.
+  if (/chaos=no|hidden=yes/.test(search)) return null
+  const role = new URLSearchParams(search).get('role') ?? undefined
+  return deserializeRound(lines.join('\n'), { mission, role })
 }

@@ -19,10 +19,9 @@ import type { LocalGame } from './local-game.ts'
 import type { LocalRound, RoundProgress } from '../link/room/local-connection.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
-/** The options of a practice round. `chaos` enables the fault plan. */
+/** A practice round, before it starts. */
 export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
-  chaos: boolean
   /** The stars of the previous attempt with the same seed. */
   previousStars?: number | undefined
 }
@@ -49,11 +48,11 @@ function chooseSeat({ mission, stage = 'guided', position, nodes }: SoloChoice):
 
 /** Builds the round for a choice, with bots at all other seats. */
 export function createPracticeRound(choice: SoloChoice): Pick<LocalRound, 'mission' | 'seed' | 'settings' | 'steps'> {
-  const { mission, seed, chaos } = choice
+  const { mission, seed } = choice
   const seat = chooseSeat(choice)
   const { settings, steps } = setUpSoloRound(mission, choice, seat)
   if (mission.setup.giveHeadStart !== undefined) settings.turn ??= seat
-  return { mission, seed, settings, steps: chaos ? steps : [] }
+  return { mission, seed, settings, steps }
 }
 
 /** Returns the stars of a finished round, or null if it was ended early and so may not have reached its faults. */
@@ -62,10 +61,10 @@ export function starsOfWholeRound(solo: SoloGame): RoundResult['stars'] | null {
   return nowMs >= settings.durationMs ? solo.result().stars : null
 }
 
-/** Returns whether a round's stars count for its stage: it has the stage's start and faults, and no more automation. */
-export function countsForStage({ mission, stage = 'guided', level, position, chaos }: SoloChoice): boolean {
+/** Returns whether a round's stars count for its stage: it has the stage's start, and no more automation. */
+export function countsForStage({ mission, stage = 'guided', level, position }: SoloChoice): boolean {
   const preset = soloOptionsOfStage(mission, stage)
-  return chaos && position === preset.position && level <= preset.level
+  return position === preset.position && level <= preset.level
 }
 
 /** Starts a round in this page, or resumes one from `played`. */

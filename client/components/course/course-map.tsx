@@ -4,7 +4,7 @@ import type { CourseEntry } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseEntries } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { readFontScale } from '../../style/rem.ts'
-import { nextMission, missionsInCourse } from '../../model/course/progress.ts'
+import { nextMission } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
 import { texts } from '#text/course'
 import { useSize } from '../hooks/use-size.ts'
@@ -87,7 +87,7 @@ function MapTile({
   onChoose,
 }: CourseMapProps & { entry: CourseEntry; area: string }) {
   const status = getMissionStatus(entry, progress)
-  const number = missionsInCourse(courseEntries, progress.course).indexOf(entry) + 1
+  const number = courseEntries.indexOf(entry) + 1
   const { name, question } = missionHeading(entry.id)
   return (
     <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
@@ -102,7 +102,7 @@ function MapTile({
       <span class="course-stop-words">
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
-          {number > 0 && <i>{number}</i>}{' '}
+          <i>{number}</i>{' '}
           {minutesOf === undefined ? (
             STAGES.map(stage => (
               <span key={stage} class="course-stage">

@@ -9,12 +9,12 @@ export type MissionStatus = 'played' | 'next' | 'ahead'
 export const getMissionStatus = (entry: CourseEntry, progress: CourseProgress): MissionStatus =>
   progress.played.has(entry.id) ? 'played' : entry === nextMission(courseEntries, progress) ? 'next' : 'ahead'
 
-/** A mission's icon on a tile, or an empty tile if no mission is given. */
-export function MissionIcon({ entry, status }: { entry?: CourseEntry; status: MissionStatus }) {
+/** A mission's icon on a tile. */
+export function MissionIcon({ entry, status }: { entry: CourseEntry; status: MissionStatus }) {
   return (
     <svg class={`mission-mark is-${status}`} viewBox="-23 -23 46 46" aria-hidden="true">
-      <path d={entry?.icon.line} fill="none" stroke="currentColor" stroke-width="2.6" />
-      <path d={entry?.icon.solid} fill="currentColor" />
+      <path d={entry.icon.line} fill="none" stroke="currentColor" stroke-width="2.6" />
+      <path d={entry.icon.solid} fill="currentColor" />
     </svg>
   )
 }

@@ -1,18 +1,11 @@
-// Stores the selected course and the missions that were practised in this browser.
+// Stores the missions that were practised in this browser.
 
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { tryOr } from './safe-storage.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 
-const courseKey = 'netsplit-course'
 const practisedKey = 'netsplit-played'
-
-export const loadCourse = (): string | null => tryOr(() => localStorage.getItem(courseKey), null)
-
-export function saveCourse(course: string): void {
-  tryOr(() => localStorage.setItem(courseKey, course), undefined)
-}
 
 /** The most stars in each stage of a mission. A stage is absent until one of its rounds has been played to the end. */
 export type StageStars = { [S in Stage]?: RoundResult['stars'] }

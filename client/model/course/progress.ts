@@ -6,29 +6,16 @@ import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 import type { StageStars } from '../../link/storage/course.ts'
 
-export const COURSES = ['hour', 'weeks', 'term'] as const
-export type Course = (typeof COURSES)[number]
-
-/**
- * How many class sessions each course has. Each course is a prefix of the next. `weeks` is three weeks of three
- * sessions.
- */
-const CLASSES_MAX: Record<Course, number> = { hour: 1, weeks: 9, term: Infinity }
-
-/** The chosen course and the ids of the missions played so far. */
+/** The ids of the missions played so far. */
 export interface CourseProgress {
-  course: Course
   played: ReadonlySet<string>
   /** The most stars in a whole practice round, by mission id. Absent for a class, whose clusters differ. */
   bestStars?: ReadonlyMap<string, StageStars>
 }
 
-export const missionsInCourse = (entries: readonly CourseEntry[], course: Course): CourseEntry[] =>
-  entries.filter(entry => entry.classNumber <= CLASSES_MAX[course])
-
 /** Returns the course's first mission that has not been played, or null if all have. */
-export const nextMission = (entries: readonly CourseEntry[], { course, played }: CourseProgress): CourseEntry | null =>
-  missionsInCourse(entries, course).find(entry => !played.has(entry.id)) ?? null
+export const nextMission = (entries: readonly CourseEntry[], { played }: CourseProgress): CourseEntry | null =>
+  entries.find(entry => !played.has(entry.id)) ?? null
 
 /** Returns whether a round with these stars is good enough to move on to the next stage. */
 export const finishesStage = (stars: RoundResult['stars'] | null = null): boolean => stars !== null && stars >= 2

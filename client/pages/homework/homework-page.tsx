@@ -19,7 +19,7 @@ const AUTOSAVE_INTERVAL_MS = 5_000
 /** `/homework`: switches between the workspace and the round that is started from it. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
-  const choice: SoloChoice = { ...homeworkRoundOf(mission, exercise), mission, chaos: true }
+  const choice: SoloChoice = { ...homeworkRoundOf(mission, exercise), mission }
   const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
   const [isBriefing, setBriefing] = useState(false)
   const [hasPlayed, setPlayed] = useState(false)

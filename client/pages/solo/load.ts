@@ -2,7 +2,6 @@
 
 import { signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { selectedCourse } from '../../components/course/selected-course.ts'
 import { loadPractisedMissions } from '../../link/storage/course.ts'
 import { getTabItem } from '../../link/storage/tab-storage.ts'
 import { findCourseEntry, courseEntries } from '../../localized/course.ts'
@@ -24,7 +23,7 @@ export async function loadRoundModule(): Promise<void> {
 /** Returns the course progress stored in this browser. */
 export function localProgress(): CourseProgress {
   const bestStars = loadPractisedMissions()
-  return { course: selectedCourse.value, played: new Set(bestStars.keys()), bestStars }
+  return { played: new Set(bestStars.keys()), bestStars }
 }
 
 /** Loads the mission named in the URL, or else the next one in the course. Rejects if a file is missing. */

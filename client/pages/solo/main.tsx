@@ -14,3 +14,4 @@ mount(<SoloPage defaultMission={await loadInitialMission()} />)
 // Preload everything a round needs during setup, so that the page then works offline.
 loadRoundModule().catch(() => undefined)
 void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]))
+void preload(() => Promise.all([...document.fonts].map(font => font.load())))

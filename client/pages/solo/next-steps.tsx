@@ -5,7 +5,7 @@ import { Icon } from '../../components/icon.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { courseEntries } from '../../localized/course.ts'
 import { finishesStage, nextStage } from '../../model/course/progress.ts'
-import { presetOfStage } from '../../solo/choice-url.ts'
+import { listOptionalChallenges, presetOfStage } from '../../solo/choice-url.ts'
 import { starsOfWholeRound } from '../../solo/solo-game.ts'
 import type { SoloChoice, SoloGame } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
@@ -25,26 +25,20 @@ function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimar
   )
 }
 
-/** Returns what follows a round in its mission: the next stage, and then each start position that no stage uses. */
+/** Returns what follows a round in its mission: the next stage, and then each optional challenge. */
 function followingRound(played: SoloChoice): { label: string; choice: SoloChoice } | null {
   const { mission, seed, stage = 'guided' } = played
-  const positions = Object.entries(mission.setup.positions ?? {}).filter(([id]) =>
-    STAGES.every(other => mission.stages[other].position !== id),
-  )
-  const positionIndex = positions.findIndex(([id]) => id === played.position)
+  const challenges = listOptionalChallenges(mission)
+  const playedIndex = challenges.findIndex(({ preset }) => preset.position === played.position)
   const following = STAGES[STAGES.indexOf(stage) + 1]
-  if (positionIndex < 0 && following !== undefined)
+  if (playedIndex < 0 && following !== undefined)
     return {
       label: texts.nextStage({ name: stageTexts.names[following] }),
       choice: { ...presetOfStage(mission, following), seed },
     }
-  const next = positions[positionIndex + 1]
+  const next = challenges[playedIndex + 1]
   if (next === undefined) return null
-  const [position, { title, nodes, minutes }] = next
-  return {
-    label: texts.nextPosition({ title }),
-    choice: { ...presetOfStage(mission, 'guided'), seed, position, nodes, minutes },
-  }
+  return { label: texts.optionalChallenge(next), choice: { ...next.preset, seed } }
 }
 
 /** Offers to move on and to play a new round. Moving on is the main button once the round has finished its stage. */

@@ -6,7 +6,7 @@ import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
-import { Button } from '../../components/controls.tsx'
+import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { CourseMap } from '../../components/course/course-map.tsx'
 import { getMissionStatus, MissionIcon } from '../../components/course/mission-icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -15,11 +15,10 @@ import { courseEntries, findCourseEntry } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
 import { nextMission, nextStage } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
-import { isSeed, parseSoloChoice, presetOfStage, randomSeed } from '../../solo/choice-url.ts'
+import { listOptionalChallenges, parseSoloChoice, presetOfStage } from '../../solo/choice-url.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import { localProgress } from './load.ts'
-import { RolePicker, RoundOptions, selectedRole } from './round-options.tsx'
 import { Stars } from '../../components/stars.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -27,13 +26,11 @@ import './setup.css'
 
 /** Returns the round that the URL names, which is guided by default, or else the mission's next unfinished stage. */
 function initialChoice(mission: Mission, progress: CourseProgress): SoloChoice {
-  const requested = parseSoloChoice(location.search, { [mission.id]: mission })
-  const stage = requested.stage ?? (requested.mission === undefined ? nextStage(mission.id, progress) : 'guided')
-  const preset = presetOfStage(mission, stage)
-  return { ...preset, seed: randomSeed(), ...requested, ...(stage === 'challenge' && preset) }
+  const isLinked = new URLSearchParams(location.search).get('mission') === mission.id
+  return parseSoloChoice(location.search, mission, isLinked ? 'guided' : nextStage(mission.id, progress))
 }
 
-/** Returns the few words above the selected mission's name, which say where it stands in the player's course. */
+/** Returns the few words above the selected mission's name, which say where it stands in the course. */
 function describeStanding(entry: CourseEntry, progress: CourseProgress): string {
   const status = getMissionStatus(entry, progress)
   return texts.standing[status === 'next' && progress.played.size === 0 ? 'first' : status]
@@ -46,7 +43,8 @@ interface SelectedMissionProps {
 }
 
 /** The stages of the selected mission, each with its best stars. */
-function StagePicker({ choice: { mission, stage: selected }, progress, onSelectStage }: SelectedMissionProps) {
+function StagePicker({ choice: { mission, stage: current, position }, progress, onSelectStage }: SelectedMissionProps) {
+  const selected = STAGES.find(stage => stage === current && mission.stages[stage].position === position)
   return (
     <div class="solo-stages" role="radiogroup" aria-label={stageTexts.label}>
       {STAGES.map(stage => (
@@ -82,6 +80,51 @@ function SelectedMission(props: SelectedMissionProps) {
   )
 }
 
+interface PickerProps {
+  choice: SoloChoice
+  onChange: (change: Partial<SoloChoice>) => void
+}
+
+/** Selects the role to practise and describes it. Renders nothing in a challenge, or in a mission without roles. */
+function RolePicker({ choice: { mission, stage, role }, onChange }: PickerProps) {
+  const { roles } = mission.lesson
+  if (roles === undefined || role === undefined || stage === 'challenge') return null
+  return (
+    <div class="solo-role">
+      <b>{texts.role}</b>
+      <SegmentedControl
+        label={texts.role}
+        value={role}
+        onChange={next => onChange({ role: next })}
+        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+      />
+      <small>{roles[role]?.description}</small>
+    </div>
+  )
+}
+
+/** Selects an optional challenge in place of a stage. Renders nothing if the mission has none. */
+function OptionalChallengePicker({ choice, onChange }: PickerProps) {
+  const challenges = listOptionalChallenges(choice.mission)
+  if (challenges.length === 0) return null
+  return (
+    <fieldset class="solo-challenges">
+      <legend>{texts.optionalChallenges}</legend>
+      {challenges.map(({ title, preset }) => (
+        <label key={preset.position}>
+          <input
+            type="radio"
+            name="position"
+            checked={preset.position === choice.position}
+            onChange={() => onChange(preset)}
+          />
+          {title}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
 interface SoloSetupProps {
   defaultMission: Mission
   previousChoice: SoloChoice | null
@@ -90,12 +133,10 @@ interface SoloSetupProps {
   onStart: (choice: SoloChoice) => void
 }
 
-/** The mission map with the player's stars, one button to start, and the settings folded away. */
+/** The mission map with the player's stars, and one button to start. */
 export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart }: SoloSetupProps) {
   const progress = localProgress()
   const [choice, setChoice] = useState(() => previousChoice ?? initialChoice(defaultMission, progress))
-  const [seedText, setSeedText] = useState(String(choice.seed))
-  const [areOptionsOpen, setOptionsOpen] = useState(false)
   const requestedId = useRef(choice.mission.id)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const selectMission = async (id: string): Promise<void> => {
@@ -110,9 +151,7 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
   }, [])
   const start = (event: Event): void => {
     event.preventDefault()
-    const seed = Number(seedText)
-    if (isSeed(seed)) onStart({ ...choice, seed, role: selectedRole(choice) })
-    else setOptionsOpen(true)
+    onStart(choice)
   }
   return (
     <div class="solo">
@@ -153,12 +192,9 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
               />
             </ErrorBoundary>
           </section>
-          <section class="solo-options">
-            {choice.stage !== 'challenge' && <RolePicker choice={choice} onChange={role => change({ role })} />}
-            <details open={areOptionsOpen} onToggle={event => setOptionsOpen(event.currentTarget.open)}>
-              <summary>{texts.options}</summary>
-              <RoundOptions choice={choice} onChange={change} seedText={seedText} onSeedInput={setSeedText} />
-            </details>
+          <section class="solo-extras">
+            <RolePicker choice={choice} onChange={change} />
+            <OptionalChallengePicker choice={choice} onChange={change} />
             <MissionConceptCardLinks mission={choice.mission.id} />
           </section>
         </form>

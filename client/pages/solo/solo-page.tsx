@@ -19,7 +19,7 @@ type Screen =
 
 /** `mission` is the one that the URL names, if it names any. */
 function initialScreen(mission: Mission): Screen {
-  const solo = roundModule.value?.resumeRound(location.search, { [mission.id]: mission }) ?? null
+  const solo = roundModule.value?.resumeRound(location.search, mission) ?? null
   return solo === null ? { kind: 'choose' } : { kind: 'solo', solo }
 }
 

@@ -1,39 +1,40 @@
 import { expect, test } from 'vitest'
-import { parseSoloChoice, formatSoloChoice, presetOfStage } from '#client/solo/choice-url.ts'
-import type { SoloChoice } from '#client/solo/solo-game.ts'
+import { parseSoloChoice, formatSoloChoice, listOptionalChallenges, presetOfStage } from '#client/solo/choice-url.ts'
 import { missions } from '#shared/missions/index.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
 
-test.each(Object.values(missions).map(mission => [mission.id, mission] as const))(
-  "%s: a practice round's settings round-trip through the URL",
-  (_, mission) => {
-    const choice: SoloChoice = {
-      mission,
-      stage: 'unguided',
-      level: 'L1',
-      nodes: mission.setup.nodes.min,
-      minutes: 5,
-      seed: 4711,
-      chaos: false,
-    }
-    expect(parseSoloChoice(formatSoloChoice(choice), missions)).toEqual(choice)
-  },
-)
+const lease = missions['lease']!
+const replicatedLog = missions['replicated-log']!
+
+test.each(Object.values(missions))('$id: every stage and optional challenge round-trips through the URL', mission => {
+  const stages = STAGES.map(stage => presetOfStage(mission, stage))
+  const challenges = listOptionalChallenges(mission).map(({ preset }) => preset)
+  for (const preset of [...stages, ...challenges]) {
+    const choice = { ...preset, seed: 4711 }
+    expect(parseSoloChoice(formatSoloChoice(choice), mission)).toEqual(choice)
+  }
+})
 
 test('takes only the seed of a challenge from the URL', () =>
-  expect(parseSoloChoice('?mission=cap&stage=challenge&seed=7&level=L0&minutes=10&chaos=no', missions)).toEqual({
-    ...presetOfStage(missions['cap']!, 'challenge'),
+  expect(parseSoloChoice('?stage=challenge&seed=7&role=file', lease)).toEqual({
+    ...presetOfStage(lease, 'challenge'),
     seed: 7,
   }))
 
-test('omits missing and invalid parameters', () => {
-  expect(parseSoloChoice('?mission=heartbeat&seed=7', missions)).toEqual({ mission: missions['heartbeat'], seed: 7 })
-  expect(parseSoloChoice('?mission=none&level=L9&nodes=5&minutes=999&seed=0', missions)).toEqual({})
-  expect(parseSoloChoice('?mission=heartbeat&nodes=99', missions)).toEqual({ mission: missions['heartbeat'] })
+test('takes the stage, seed and role from a link of version 1.1, and ignores its options', () => {
+  const search = '?mission=lease&stage=unguided&level=L0&nodes=7&minutes=10&seed=7&chaos=no&hidden=yes&role=file'
+  expect(parseSoloChoice(search, lease)).toEqual({ ...presetOfStage(lease, 'unguided'), seed: 7, role: 'file' })
 })
 
-test('takes the size and duration from a start position, and ignores an unknown one', () => {
-  const choiceFor = (position: string) =>
-    parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, missions)
-  expect(choiceFor('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3 })
-  expect(choiceFor('toString')).toEqual({ mission: missions['replicated-log'], nodes: 3 })
+test('ignores invalid parameters', () => {
+  const { seed, ...preset } = parseSoloChoice('?stage=none&seed=0&role=none&position=toString', replicatedLog)
+  expect(preset).toEqual(presetOfStage(replicatedLog, 'guided'))
+  expect(seed).toBeGreaterThan(0)
+})
+
+test('the optional challenges are the start positions that no stage uses, each with its size and length', () => {
+  expect(listOptionalChallenges(replicatedLog).map(({ preset }) => preset)).toMatchObject([
+    { position: 'figure-7', nodes: 7, minutes: 3 },
+    { position: 'figure-8e', nodes: 5 },
+  ])
 })

@@ -1,8 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { missingFields } from '#client/model/student/missing-fields.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { formatSoloChoice } from '#client/solo/choice-url.ts'
-import { saveRound, resumeRound } from '#client/solo/saved-round.ts'
+import { saveRound, resumeRound, serializeRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
@@ -32,14 +32,13 @@ const choiceOf = (id: string, seed: number): SoloChoice => ({
   nodes: 5,
   minutes: 5,
   seed,
-  chaos: true,
 })
 
 async function reload(solo: SoloGame): Promise<SoloGame> {
   solo.link.pause(true)
   saveRound(solo)
   solo.game.close()
-  const next = resumeRound(formatSoloChoice(solo.choice), missions)!
+  const next = resumeRound(formatSoloChoice(solo.choice), solo.choice.mission)!
   await vi.advanceTimersByTimeAsync(0)
   next.link.pause(false)
   return next
@@ -117,14 +116,47 @@ test('does not resume for another URL, another version or damaged data', () => {
   const solo = startSolo(choice)
   solo.game.close()
   saveRound(solo)
-  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), missions)).toBeNull()
+  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), choice.mission)).toBeNull()
   stored = stored.slice(0, -20)
-  expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
+  expect(resumeRound(formatSoloChoice(choice), choice.mission)).toBeNull()
   saveRound({
     ...solo,
     partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, missionVersion: 1 } }),
   })
-  expect(resumeRound(formatSoloChoice(choice), missions)).toBeNull()
+  expect(resumeRound(formatSoloChoice(choice), choice.mission)).toBeNull()
+})
+
+describe('a round that version 1.1 saved', () => {
+  const choice: SoloChoice = { ...choiceOf('election', 1), level: 'L0', nodes: 3, minutes: 10 }
+
+  /** Saves a round with a bet under a query string with `flags`, and resumes it. */
+  async function saveAndResume(flags: string) {
+    const saved = startSolo(choice)
+    await vi.advanceTimersByTimeAsync(20_000)
+    saved.link.submit({ kind: 'bet', seat: 0, bet: 'term', values: [0], answer: 1, agoMs: 0 })
+    saved.game.close()
+    const search = `?mission=election&level=L0&nodes=3&minutes=10&seed=1&${flags}`
+    stored = `${search}\n${serializeRound(saved)}`
+    const resumed = resumeRound(search, choice.mission)
+    await vi.advanceTimersByTimeAsync(0)
+    resumed?.game.close()
+    return { saved, resumed }
+  }
+
+  test('resumes with its help level, size and length', async () => {
+    const { saved, resumed } = await saveAndResume('chaos=yes&hidden=no')
+    expect(resumed?.link.sim.world.settings).toEqual(saved.link.sim.world.settings)
+    expect(resumed?.link.sim.digest()).toBe(saved.link.sim.digest())
+  })
+
+  test('resumes without its bets', async () => {
+    const { resumed } = await saveAndResume('chaos=yes&hidden=no')
+    expect(resumed?.link.inputs.filter(({ kind }) => kind === 'bet')).toEqual([])
+  })
+
+  test.each(['chaos=no&hidden=no', 'chaos=yes&hidden=yes'])('starts again if it had %s', async flags => {
+    expect((await saveAndResume(flags)).resumed).toBeNull()
+  })
 })
 
 test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {

@@ -15,9 +15,7 @@ const app = setUpApp('position-alone')
 
 test('solo play seats the student at a chosen start position, which is in the URL and survives a reload', async () => {
   const page = await app.visit('/solo?mission=replicated-log')
-  await page.getByText('More options').click()
-  await page.getByLabel('Start from').selectOption('figure-7')
-  await page.getByText('You are F, one of 7 nodes.').waitFor()
+  await page.getByRole('radio', { name: 'Figure 7' }).check()
   await startSoloRound(page)
   await advanceToOption(page, 'grant-vote')
   expect(page.url()).toContain('position=figure-7')

@@ -17,7 +17,7 @@ describe.skipIf(isMissing('chromium'))('start positions in solo practice', () =>
     await startSoloRound(page)
     for (const [id, { title }] of unused.slice(0, 2)) {
       await chooseMenuItem(page, 'End the round')
-      const offer = page.getByRole('button', { name: `Now try: ${title}` })
+      const offer = page.getByRole('button', { name: `Optional challenge: ${title}` })
       const next = page.getByRole('button', { name: 'Continue' })
       await waitForDebrief(page)
       while (!(await offer.isVisible())) await next.click()

@@ -9,18 +9,9 @@ import { encodeRecording } from '#shared/recording/format.ts'
 export function savedSoloRound(mission: Mission, { header, entries }: Recording, untilMs: SimMs) {
   const {
     seed,
-    settings: { stage, level, nodes, durationMs, position },
+    settings: { stage, position },
   } = header
-  const search = formatSoloChoice({
-    mission,
-    seed,
-    stage,
-    level,
-    nodes,
-    minutes: durationMs / 60_000,
-    chaos: true,
-    position,
-  })
+  const search = formatSoloChoice({ mission, seed, stage, position })
   const text = encodeRecording({
     header,
     entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),

@@ -46,7 +46,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
   })
 
   test('plays a round offline, and opens its replay once online', async () => {
-    const page = await app.visit('/solo?mission=heartbeat&level=L1&seed=4711')
+    const page = await app.visit('/solo?mission=heartbeat&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     // The network can be idle between downloading the preloaded modules and importing them, so wait for the imports.
@@ -107,7 +107,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
   test('fits the list of missions on a phone', async () => {
     const page = await app.visit('/solo?mission=crdt')
     await page.setViewportSize({ width: 390, height: 844 })
-    await page.getByText('More options').click()
+    await page.getByText('Optional challenges').waitFor()
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   })
 })

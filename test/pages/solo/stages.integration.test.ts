@@ -27,6 +27,14 @@ async function endRound(tab: Tab): Promise<void> {
 describe('the stages of a mission', () => {
   const site = setUpSite()
 
+  test('give way to an optional challenge, which Start then opens', async () => {
+    const tab = await site.visit('/solo?mission=replicated-log')
+    await tab.click('radio', /Figure 7/)
+    expect(tab.all('.solo-stages .is-chosen')).toEqual([])
+    await tab.click('button', soloText.start)
+    await tab.waitForText(playText.youAre({ node: 'F' }))
+  })
+
   test('lead from the guided round to the challenge, whose goal is missed and then met', async () => {
     const { guided, unguided, challenge } = stageText.names
     const tab = await site.visit('/solo?mission=quorum-store&seed=1')

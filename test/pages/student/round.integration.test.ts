@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { TICK_MS } from '#server/demo/clock.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { texts as commonText } from '#text/common'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
@@ -105,6 +108,17 @@ describe('a student in a round', () => {
     await a.waitForText('You restart in')
     expect(a.all('.board-handle')).toEqual([])
     await story.runToElement(a, BOARD_SUMMARY, /You are a follower.*in term [1-9]/)
+  })
+
+  test('is offered no bet in a practice round, which has no debrief to settle it', async () => {
+    const story = await briefStory({ missionId: 'heartbeat', names: ['Ada'] })
+    const plan = missionLesson('heartbeat')
+    const practice = cuePositionsOf(plan).find(at => cueAt(plan, at)?.kind === 'round')!
+    await story.command({ kind: 'session', plan })
+    await story.command({ kind: 'session-go', ...practice })
+    await story.start()
+    for (let ms = 0; ms < QUIET_BEFORE_BET_MS + 3_000; ms += 1_000) await story.advance(1_000)
+    expect((await story.a.find('[data-card]')).dataset['card']).toBe('idle')
   })
 
   test('has a bet settled that survived a reload, and a retry interrupted by a question', async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
+import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { texts as playText } from '#text/play'
 import { texts as recapText } from '#text/recap'
 import { texts as replayText } from '#text/replay'
@@ -58,7 +59,7 @@ describe('a solo round', () => {
   })
 
   test('skips ahead to the next decision', async () => {
-    const tab = await startSoloRound(site, 'mission=heartbeat&level=L2&seed=4711')
+    const tab = await startSoloRound(site, 'mission=heartbeat&seed=4711')
     await tab.click('button', playText.pause)
     await tab.press('s')
     await tab.find('[data-option="suspect"]')
@@ -66,8 +67,19 @@ describe('a solo round', () => {
     expect(tab.all('.skip-ahead')).toEqual([])
   })
 
+  test('offers no bet while there is nothing to decide', async () => {
+    const mission = missions['exactly-once']!
+    // With this seed, the shop answers its last waiting client at 0:41, and then hears nothing for 25 s.
+    const { recording } = playWithStudents(mission, { seed: 6, seats: [0], durationMs: 120_000 })
+    const tab = await resumeSoloRound(site.newProfile(), recording, 41_000)
+    tab.isClockHeld = true
+    await tab.click('button', playText.resume, '.play-bar')
+    await tab.advance(QUIET_BEFORE_BET_MS + 3_000, 1_000)
+    expect((await tab.find('[data-card]')).dataset['card']).toBe('idle')
+  })
+
   test('is restored, paused, after a reload', async () => {
-    const tab = await startSoloRound(site, 'mission=heartbeat&level=L2&seed=4711')
+    const tab = await startSoloRound(site, 'mission=heartbeat&seed=4711')
     await tab.press('s')
     await chooseOption(tab, 'suspect')
     await tab.advance(500)

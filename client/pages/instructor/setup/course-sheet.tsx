@@ -2,8 +2,6 @@ import { useEffect, useState } from 'preact/hooks'
 import { MissionConceptCardLinks } from '../../../components/cards/card-links.tsx'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import { SelectedMissionSummary, CourseMap } from '../../../components/course/course-map.tsx'
-import { selectCourse, selectedCourse } from '../../../components/course/selected-course.ts'
-import { PresetCourses } from '../../../components/course/preset-courses.tsx'
 import { Button, Dialog } from '../../../components/index.ts'
 import { fetchRounds } from '../../../link/api/rounds.ts'
 import { findCourseEntry, courseEntries } from '../../../localized/course.ts'
@@ -33,7 +31,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
       setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.mission)),
     )
   }, [session])
-  const progress = { course: selectedCourse.value, played: new Set(played === 'unknown' ? [] : played) }
+  const progress = { played: new Set(played === 'unknown' ? [] : played) }
   const selectedEntry = findCourseEntry(pickedId ?? nextMission(courseEntries, progress)?.id ?? currentMissionId)
   if (selectedEntry === undefined) return null
   const plan = lessonOfClass(selectedEntry)
@@ -50,13 +48,6 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
           selectedId={selectedEntry.id}
           minutesOf={classMinutes}
           onChoose={({ id }) => setPickedId(id)}
-        />
-        <PresetCourses
-          progress={progress}
-          onSelect={course => {
-            selectCourse(course)
-            setPickedId(null)
-          }}
         />
         <div class="course-dock">
           <SelectedMissionSummary entry={selectedEntry} progress={progress} />

@@ -1,25 +1,16 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextMission, missionsInCourse } from '#client/model/course/progress.ts'
-import type { Course } from '#client/model/course/progress.ts'
-import { eightStops, fourteenStops } from './stop-fixtures.ts'
+import { classMinutes, nextMission } from '#client/model/course/progress.ts'
+import { fourteenStops } from './stop-fixtures.ts'
 
-test('an hour has one class, three weeks have nine, and a term has all', () => {
-  expect(missionsInCourse(fourteenStops, 'hour').map(classMinutes)).toEqual([60])
-  expect(missionsInCourse(fourteenStops, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
-  expect(missionsInCourse(fourteenStops, 'term')).toEqual(fourteenStops)
+test('the first class takes an hour, and the next ones 50 minutes', () => {
+  expect(fourteenStops.slice(0, 3).map(classMinutes)).toEqual([60, 50, 50])
 })
 
-test('omits a class without a mission and does not move later ones up', () => {
-  const stops = fourteenStops.filter(({ id }) => id !== 'lease')
-  expect(missionsInCourse(stops, 'weeks')).toEqual(eightStops)
-})
-
-test.each<[Course, string[], string | undefined]>([
-  ['term', [], 'quorum-store'],
-  ['term', ['quorum-store', 'heartbeat'], 'logical-clocks'],
-  ['term', ['election', 'no-longer-here'], 'quorum-store'],
-  ['weeks', ['quorum-store'], 'heartbeat'],
-  ['hour', ['quorum-store'], undefined],
-])('in the course %s, after %j, the next stop is %s', (course, played, next) => {
-  expect(nextMission(fourteenStops, { course, played: new Set(played) })?.id).toBe(next)
+test.each<[string[], string | undefined]>([
+  [[], 'quorum-store'],
+  [['quorum-store', 'heartbeat'], 'logical-clocks'],
+  [['election', 'no-longer-here'], 'quorum-store'],
+  [fourteenStops.map(({ id }) => id), undefined],
+])('after %j, the next mission is %s', (played, next) => {
+  expect(nextMission(fourteenStops, { played: new Set(played) })?.id).toBe(next)
 })

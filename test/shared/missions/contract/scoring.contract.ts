@@ -57,7 +57,7 @@ export function scoringContract(mission: Mission, rounds: RoundSet): void {
   test('homework is the round that the page starts, and gives a slow, faultless student the live result', () => {
     const { recording, watcher } = faultlessHomework(1)
     const { exercise, outcome, grade } = handIn(mission, recording)
-    const onPage = createPracticeRound({ ...homeworkRoundOf(mission, exercise), mission, chaos: true })
+    const onPage = createPracticeRound({ ...homeworkRoundOf(mission, exercise), mission })
     expect(outcome.recording.header.settings).toEqual(onPage.settings)
     expect(outcome.result).toMatchObject(watcher.studentScore(studentSeatOf(mission))!)
     expect(grade).toBe('excellent')

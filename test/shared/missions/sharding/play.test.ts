@@ -139,7 +139,6 @@ test('the student in solo practice starts with the most shards, in a cluster of 
       nodes,
       minutes: 2,
       seed: 1,
-      chaos: false,
     })
     const { self } = startCluster(nodes)
     const counts = settings.playedBy.map((_, seat) => self(seat).disk.shards.length)

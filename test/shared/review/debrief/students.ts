@@ -30,7 +30,6 @@ export interface StudentSetup {
   durationMs?: number
   /** The percentage of checks at which they take a random action, or `idle` for never acting. */
   mistakePercent?: number | 'idle'
-  beliefs?: Settings['beliefs']
   /** A start position, which sets the number of nodes and the fault plan. */
   position?: string
   /** The seat with the special role or the head start. By default the seed chooses it. */
@@ -92,7 +91,6 @@ export function playWithStudents(
     seats,
     durationMs = 300_000,
     mistakePercent = 0,
-    beliefs,
     position,
     turn,
     settings: givenSettings,
@@ -109,7 +107,7 @@ export function playWithStudents(
       durationMs,
       level,
       nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? 'student' : 'bot')),
-      beliefs,
+      {},
     ),
     ...(position === undefined ? {} : { position }),
     ...(turn === undefined ? {} : { turn }),
