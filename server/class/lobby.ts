@@ -27,6 +27,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Roles } from '#shared/sim/model/types.ts'
 import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
+import { slideWithoutNotes } from '#shared/lesson/markup/notes.ts'
 import type { ClassContext } from './context.ts'
 import type { RoundLoader } from './resources/round-loader.ts'
 
@@ -170,7 +171,8 @@ function toLobbySlide({ slide, sinceMs, isBlanked }: ActiveSlide): LobbySlide {
       assignList(trend.rounds, rounds, () => new LobbyTrendRound())
       result.trends.push(trend)
     }
-  } else if (slide.kind === 'result') {
+  } else if (slide.kind === 'text') assign<LobbySlide>(result, slideWithoutNotes(slide))
+  else if (slide.kind === 'result') {
     const { subject, ...others } = slide
     assign<LobbySlide>(result, {
       ...others,

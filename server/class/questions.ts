@@ -13,6 +13,7 @@ import { disclosureOf } from '#shared/classroom/questions/question.ts'
 import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/questions/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { questionWithoutNotes, withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { ChangeResult } from './record-store.ts'
@@ -149,8 +150,9 @@ export class Questions {
         atMs,
         seat: place.seat,
         n: question.n,
-        question: question.text,
-        answer,
+        // Students can download the recording.
+        question: withoutNotes(question.text),
+        answer: withoutNotes(answer),
         confidence: response.confidence,
       }),
       requestId,
@@ -192,18 +194,19 @@ export class Questions {
     this.#answers.clear()
     const { question } = this.#context.record
     if (question === undefined) return
+    const { options } = questionWithoutNotes(question)
     for (const [cluster, { entries }] of logged.entries()) {
       for (const entry of entries) {
         if (entry.t !== 'input' || entry.input.kind !== 'prediction' || entry.input.n !== question.n) continue
         const { seat, answer, confidence } = entry.input
-        this.#answers.set(`${cluster}.${seat}`, { option: question.options.indexOf(answer), confidence })
+        this.#answers.set(`${cluster}.${seat}`, { option: options.indexOf(withoutNotes(answer)), confidence })
       }
     }
   }
 
   /**
-   * Returns the current question as `viewer` may see it, or null if there is none. Only instructors see the tally and
-   * the right answer before they are disclosed.
+   * Returns the current question as `viewer` may see it, or null if there is none. Only instructors see its notes, and
+   * the tally and the right answer before they are disclosed.
    */
   viewFor(viewer: Viewer): QuestionView | null {
     return this.#countVotes()(viewer)
@@ -214,12 +217,14 @@ export class Questions {
     const { record, connections } = this.#context
     const { question } = record
     if (question === undefined) return () => null
-    const { n, text, options, open, first, puzzle, right = null } = question
+    const { n, open, first, puzzle } = question
+    const forClass = questionWithoutNotes(question)
     const nextDisclosure = disclosureOf(question)
     const current = { ...Object.fromEntries(this.#answers), ...question.answers }
     const answered = Object.keys(current).length
-    const tallies = { current: votesOf(current, options), first: votesOf(first ?? {}, options) }
+    const tallies = { current: votesOf(current, question.options), first: votesOf(first ?? {}, question.options) }
     return viewer => {
+      const { text, options, right = null } = viewer.role === 'instructor' ? question : forClass
       const disclosure = viewer.role === 'instructor' ? 'answer' : nextDisclosure
       const place = viewer.role === 'student' ? seatOf(record, viewer.id) : null
       const vote = (answers: Answers, votes: Votes): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({

@@ -8,6 +8,7 @@ import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
 import { countWinners } from '#shared/lesson/sessions/puzzle-step.ts'
+import { slideWithoutNotes } from '#shared/lesson/markup/notes.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
@@ -97,6 +98,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
         ? null
         : {
             ...record.shown,
+            slide: slideWithoutNotes(record.shown.slide),
             elapsedMs: session.recordStore.wallMs() - record.shown.sinceMs,
             submissionCount: record.shown.slide.kind === 'puzzle' ? countWinners(record) : submitted,
           },

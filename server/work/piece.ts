@@ -13,6 +13,7 @@ import type {
   OwnPiece,
   PieceWrite,
 } from '#shared/wire/work.ts'
+import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import type { HistoryRow, WorkHead, WorkRow } from '../store/work/types.ts'
 
 /** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
@@ -69,6 +70,9 @@ export function nextRow(piece: Piece): WorkRow {
   }
 }
 
+/** Returns a grade as its student may see it. */
+export const toOwnGrade = (grade: Grade | null): Grade | null => grade && { ...grade, line: withoutNotes(grade.line) }
+
 export function toOwnPieceSummary({
   item,
   revision,
@@ -78,7 +82,7 @@ export function toOwnPieceSummary({
   hasHistory,
   replaced,
 }: Piece): OwnPieceSummary {
-  const summary = { item, revision, hasDraft: draft !== null, handed, mark }
+  const summary = { item, revision, hasDraft: draft !== null, handed, mark: toOwnGrade(mark) }
   return hasHistory === true || replaced.length > 0 ? { ...summary, hasHistory: true } : summary
 }
 
@@ -89,7 +93,7 @@ export const toOwnPiece = (piece: Piece): OwnPiece => ({
 
 export function rowToOwnPieceSummary(row: WorkHead): OwnPieceSummary {
   const { last: _last, ...head } = headOf(row)
-  return head
+  return { ...head, mark: toOwnGrade(head.mark) }
 }
 
 /** Returns the fields that an instructor may see, or null if nothing has been submitted. */

@@ -40,6 +40,7 @@ import {
   mergePieces,
   parseContent,
   toEarlierVersion,
+  toOwnGrade,
   toSubmittedPiece,
   nextRow,
   toOwnPieceSummary,
@@ -121,6 +122,9 @@ type Reader = 'student' | 'instructor'
 
 const canRead = (reader: Reader, { submission }: EarlierVersion): boolean => reader === 'student' || submission !== null
 
+const asSeenBy = <Version extends EarlierVersion>(reader: Reader, version: Version): Version =>
+  reader === 'student' ? { ...version, grade: toOwnGrade(version.grade) } : version
+
 const STUDENT_QUOTA = { itemsMax: PIECES_MAX, bytesMax: STUDENT_BYTES_MAX }
 
 /** Converts the store's refusals over a student's quota to `WorkRefused`, and rethrows any other error. */
@@ -187,6 +191,7 @@ export class WorkService {
     return rows
       .map(({ ordinal, head }) => toEarlierVersion(ordinal, head))
       .filter(version => canRead(reader, version))
+      .map(version => asSeenBy(reader, version))
       .toSorted((a, b) => b.atMs - a.atMs || b.ordinal - a.ordinal)
   }
 
@@ -201,7 +206,7 @@ export class WorkService {
     const row = await this.#store.readHistory(code, student, itemKey(item), ordinal)
     const version = row && { ...toEarlierVersion(ordinal, row.head), content: parseContent(row.content) }
     if (version === null || !canRead(reader, version)) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
-    return version
+    return asSeenBy(reader, version)
   }
 
   /** Stores a student's draft or submission. On a conflict, returns the newer stored version instead. */

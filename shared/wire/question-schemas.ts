@@ -2,7 +2,14 @@
 
 import { z } from 'zod'
 import { EXPLANATION_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from './question.ts'
-import { singleLineTextSchema } from './single-line-text.ts'
+import { replaceControls, singleLineTextSchema } from './single-line-text.ts'
+
+/** Like `singleLineTextSchema`, but keeps line breaks and tabs, which code and notes need. */
+const multiLineTextSchema = (maxLength: number, minLength = 1) =>
+  z
+    .string()
+    .transform(text => text.replace(/[^\n\t]+/g, replaceControls).trim())
+    .pipe(z.string().min(minLength).max(maxLength))
 
 export const optionIndexSchema = z
   .int()
@@ -11,11 +18,11 @@ export const optionIndexSchema = z
 
 export const correctAnswerSchema = z.strictObject({
   option: optionIndexSchema,
-  why: singleLineTextSchema(EXPLANATION_LENGTH_MAX, 0),
+  why: multiLineTextSchema(EXPLANATION_LENGTH_MAX, 0),
 })
 
 export const questionFields = {
-  text: singleLineTextSchema(QUESTION_LENGTH_MAX),
+  text: multiLineTextSchema(QUESTION_LENGTH_MAX),
   options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
   right: correctAnswerSchema.exactOptional(),
 }

@@ -26,7 +26,9 @@ export interface QuestionView {
   /** The correct answer. Null if there is none or it has not been disclosed. */
   correctAnswer: CorrectAnswer | null
 }
-export const QUESTION_LENGTH_MAX = 160
+
+/** A question that is asked in a round is recorded, and a recording holds no longer text. */
+export const QUESTION_LENGTH_MAX = 400
 export const OPTION_LENGTH_MAX = 60
 export const OPTIONS_MAX = 5
 export const EXPLANATION_LENGTH_MAX = 400

@@ -1,6 +1,7 @@
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { texts } from '#text/vote'
 import { Icon } from '../icon.tsx'
+import { InstructorText } from '../slides/instructor-text.tsx'
 import './vote-result.css'
 
 export interface VoteResultProps {
@@ -35,9 +36,11 @@ export function VoteResult({ question, withConfidence = false, withoutExplanatio
       )}
       <ol aria-label={texts.result}>
         {question.options.map((label, option) => (
-          <li key={label} class={correctAnswer?.option === option ? 'is-right' : undefined}>
+          <li key={option} class={correctAnswer?.option === option ? 'is-right' : undefined}>
             <span>
-              <b>{label}</b>
+              <b>
+                <InstructorText text={label} />
+              </b>
               {correctAnswer?.option === option && (
                 <small class="vote-right">
                   <Icon name="check" /> {texts.right}
@@ -59,7 +62,7 @@ export function VoteResult({ question, withConfidence = false, withoutExplanatio
       </ol>
       {correctAnswer !== null && correctAnswer.why !== '' && !withoutExplanation && (
         <p class="vote-why">
-          <b>{texts.why}:</b> {correctAnswer.why}
+          <b>{texts.why}:</b> <InstructorText text={correctAnswer.why} />
         </p>
       )}
     </div>

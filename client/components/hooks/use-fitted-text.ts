@@ -7,7 +7,7 @@ const SEARCH_STEPS = 7
 /**
  * Sets the element's CSS property `--fit` to the largest scale up to 1 at which its content does not overflow, and
  * returns it. The element's font size must depend on that property, and its own size must not. Fits again when
- * `inputs` change, when the element is resized and when a font arrives.
+ * `inputs` change, when the element is resized and when a font or late content arrives.
  */
 export function useFittedText(ref: RefObject<HTMLElement | null>, inputs: readonly unknown[]): number {
   const [scale, setScale] = useState(1)
@@ -30,9 +30,12 @@ export function useFittedText(ref: RefObject<HTMLElement | null>, inputs: readon
     fit()
     const observer = new ResizeObserver(fit)
     observer.observe(element)
+    const contentObserver = new MutationObserver(fit)
+    contentObserver.observe(element, { childList: true, subtree: true })
     document.fonts.addEventListener('loadingdone', fit)
     return () => {
       observer.disconnect()
+      contentObserver.disconnect()
       document.fonts.removeEventListener('loadingdone', fit)
     }
   }, inputs)

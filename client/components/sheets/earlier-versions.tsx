@@ -10,6 +10,7 @@ import { Dialog } from '../dialog.tsx'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { Notice } from '../notice.tsx'
+import { InstructorText } from '../slides/instructor-text.tsx'
 import { FilledSheet } from './filled-sheet.tsx'
 
 interface EarlierVersionsProps {
@@ -91,7 +92,11 @@ function VersionContent({
   const parsed = parseSheetWork(content)
   return (
     <>
-      {grade !== null && grade.line !== '' && <q dir="auto">{grade.line}</q>}
+      {grade !== null && grade.line !== '' && (
+        <q dir="auto">
+          <InstructorText text={grade.line} />
+        </q>
+      )}
       {parsed.ok ? <FilledSheet work={parsed.work} /> : <Notice kind="error">{parsed.error}</Notice>}
     </>
   )

@@ -5,6 +5,7 @@ import { VoteResult } from '../../components/class/vote-result.tsx'
 import { useFittedText } from '../../components/hooks/use-fitted-text.ts'
 import { texts } from '#text/projector'
 import { voteKeysOf } from '../../model/vote-keys.ts'
+import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import './poll.css'
 
 interface ProjectorPollProps {
@@ -19,7 +20,10 @@ export function PollOptions({ options }: Pick<QuestionView, 'options'>) {
     <ol class="projector-options">
       {options.map((option, index) => (
         <li key={option}>
-          <b class="mono">{voteKeysOf(options)[index]}</b> <span>{option}</span>
+          <b class="mono">{voteKeysOf(options)[index]}</b>{' '}
+          <span>
+            <InstructorText text={option} />
+          </span>
         </li>
       ))}
     </ol>
@@ -37,7 +41,9 @@ export function ProjectorPoll({ question, header, card = null }: ProjectorPollPr
       <div class="projector-asking-parts" ref={parts}>
         {card !== null && <div class="projector-asking-card">{card}</div>}
         <section class={tally === null ? undefined : 'has-result'}>
-          <h1>{question.text}</h1>
+          <h1>
+            <InstructorText text={question.text} />
+          </h1>
           {tally === null ? (
             <PollOptions options={question.options} />
           ) : (

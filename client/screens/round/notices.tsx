@@ -5,6 +5,7 @@ import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { LobbyView } from '../../link/room/connection.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
+import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { texts } from '#text/play'
 
 /**
@@ -54,7 +55,7 @@ export function Announcement({ game }: { game: StudentSession }) {
           <Icon name="people" />
           <span>
             <small>{texts.instructorMessage}</small>
-            {announcement.value.text}
+            <InstructorText text={announcement.value.text} />
           </span>
           <button
             type="button"

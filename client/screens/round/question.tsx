@@ -7,6 +7,7 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { shortcutOf } from '../../model/read-key.ts'
 import { optionOfKey, voteKeysOf } from '../../model/vote-keys.ts'
+import { InstructorText } from '../../components/slides/instructor-text.tsx'
 
 /** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const
@@ -57,7 +58,9 @@ function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
             {keys[index]}
           </span>
           <span class="key-words">
-            <b>{option}</b>
+            <b>
+              <InstructorText text={option} />
+            </b>
             {chosen === index && <small>{texts.yourAnswer}</small>}
           </span>
         </button>
@@ -101,7 +104,9 @@ export function QuestionSheet({
       <p class="question-kicker" aria-live="polite">
         {open && firstVote !== null ? <b>{texts.questionAgain}</b> : texts.questionTitle}
       </p>
-      <h2>{question.text}</h2>
+      <h2>
+        <InstructorText text={question.text} />
+      </h2>
       {question.tally !== null && resultModule !== null ? (
         <resultModule.VoteResult question={question} />
       ) : !open ? (

@@ -5,6 +5,7 @@ import type { SeatLocation } from '#shared/classroom/seats.ts'
 import { removeStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { StoreError } from '../../store/types.ts'
 import { applyChange } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
@@ -138,7 +139,7 @@ export function sendInstructorMessage(
   student: string | null,
   text: string,
 ): ServerError | null {
-  const notice = { text, kind: 'info' } as const
+  const notice = { text: withoutNotes(text), kind: 'info' } as const
   if (student === null) {
     if (context.connectedIds.size === 0) return { code: 'no-students-connected' }
     context.connections.notifyStudents(notice)

@@ -30,7 +30,7 @@ export interface ResultSlide {
   frame?: number
 }
 
-/** A slide that the instructor wrote. Pages must treat `markdown` as hostile. */
+/** A slide that the instructor wrote. Its title may be empty. Pages must treat both texts as hostile. */
 export interface TextSlide {
   kind: 'text'
   title: string

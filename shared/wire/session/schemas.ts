@@ -59,14 +59,19 @@ const slide = z.discriminatedUnion('kind', [
 ]) satisfies z.ZodType<Slide>
 
 const late = { late: z.enum(LATE_CUE_POLICIES).exactOptional() }
-const text = variant('text').extend({
-  title: singleLineTextSchema(SLIDE_TITLE_LENGTH_MAX),
-  markdown: z
-    .string()
-    .max(SLIDE_MARKDOWN_LENGTH_MAX)
-    .transform(markdown => markdown.replace(/(?![\n\t])\p{Cc}/gu, '')),
-  ...late,
-})
+const text = variant('text')
+  .extend({
+    title: singleLineTextSchema(SLIDE_TITLE_LENGTH_MAX, 0),
+    markdown: z
+      .string()
+      .max(SLIDE_MARKDOWN_LENGTH_MAX)
+      .transform(markdown => markdown.replace(/(?![\n\t])\p{Cc}/gu, '')),
+    ...late,
+  })
+  .superRefine(({ title, markdown }, context) => {
+    if (title === '' && markdown.trim() === '')
+      context.addIssue({ code: 'too_small', path: ['title'], origin: 'string', minimum: 1 })
+  })
 const question = variant('question')
   .extend({ ...questionFields, ...late })
   .superRefine(({ options, right }, context) => {

@@ -45,8 +45,8 @@ test.each([
   ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
   ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2, item 1: "kind" must be one of: card, sheet,'],
   [
-    'a slide without a title',
-    withStep({ cues: [slide, { ...slide, title: ' ' }] }),
+    'an empty slide',
+    withStep({ cues: [slide, { ...slide, title: ' ', markdown: '' }] }),
     'item 2: "title" must not be empty.',
   ],
   ['one option', withStep({ cues: [{ ...question, options: ['Yes'] }] }), '"options" must have at least 2 entries.'],

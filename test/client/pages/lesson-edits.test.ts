@@ -7,8 +7,9 @@ import {
   originsOf,
   planOfDraft,
   removeSelected,
-  withoutEmptyOptions,
+  splitAllDecks,
 } from '#client/pages/instructor/session/plans/edits.ts'
+import { canBeAsked, withoutEmptyOptions } from '#client/pages/instructor/lesson/material/question-draft.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 
 const slide = { kind: 'text', title: 'Welcome', markdown: '' } as const
@@ -34,6 +35,17 @@ describe('the draft of a lesson', () => {
       minutes: 5,
       cues: [{ kind: 'puzzle', puzzle: 'gc-pause' }],
     }))
+
+  test('continues a deck in a new step when its own is full, and keeps the cues that follow', () => {
+    const markdown = '# Part\n---\n'.repeat(70)
+    const draft = splitAllDecks(addCue(draftAt(0), { kind: 'text', title: '', markdown }))
+    const { steps } = planOfDraft(draft)
+    expect(steps.slice(1, 3).map(({ cues }) => cues.length)).toEqual([60, 10])
+    expect(steps.toSpliced(1, 2)).toEqual(firstLesson.steps)
+  })
+
+  test('refuses options that differ only in their comments', () =>
+    expect(canBeAsked({ kind: 'question', text: '?', options: ['A', 'A <!-- right -->'] })).toBe(false))
 
   test('does not move the first entry up', () => expect(moveSelected(draftAt(0), -1)).toEqual(draftAt(0)))
 

@@ -24,6 +24,7 @@ const HOSTILE_MARKDOWN = {
   forms: '<form action="//example.org"><input name="password"></form>\n\n- [x] done',
   styles: '<style>*{display:none}</style> <p style="position:fixed">a</p>\n\n```x" class="button\na\n```',
   requests: '![a](https://example.org/a.png) ![b](data:image/svg+xml,a) <iframe src="//example.org"></iframe>',
+  formulas: String.raw`$\href{javascript:alert(1)}{a}$ $\includegraphics{/a.png}$ $\def\a{xx}\a$ $\ref{a}$ $\x</var><a>$`,
   quotes: '>'.repeat(1_500),
   lists: `${'- '.repeat(300)}a`,
   emphasis: `${'*'.repeat(700)}a${'*'.repeat(700)}`,
@@ -55,6 +56,43 @@ describe('the instructor’s own material', () => {
     expect(await student.getByRole('link', { name: 'the reading' }).getAttribute('rel')).toBe('noopener noreferrer')
   })
 
+  test('renders maths in slides and options, and loads its library only then', async () => {
+    const { student, projector, show } = await openClassWithScreens()
+    const requests: string[] = []
+    student.on('request', request => requests.push(request.url()))
+    const hasLoadedLibrary = (): boolean => requests.some(url => url.includes('/formula-'))
+    await show({ kind: 'text', title: 'Prices', markdown: '$5 and $10, or `$a$`' })
+    await student.getByText('$5 and $10, or $a$').waitFor()
+    expect(hasLoadedLibrary()).toBe(false)
+    await show({ kind: 'text', title: 'Majority', markdown: String.raw`Is $\lfloor N/2 \rfloor + 1$ enough?` })
+    for (const screen of [projector, student]) await screen.locator('math', { hasText: '⌊' }).waitFor()
+    expect(hasLoadedLibrary()).toBe(true)
+    await show({ kind: 'question', text: 'How many?', options: [String.raw`$\frac{N}{2}$`, 'All'] })
+    for (const screen of [projector, student]) await screen.locator('math mfrac').waitFor()
+  })
+
+  test('keeps a long line of code on one line, on the projector and on a phone', async () => {
+    const { student, projector, show } = await openClassWithScreens()
+    await student.setViewportSize({ width: 320, height: 568 })
+    const code = `~~~\n${'|-- put x -->   '.repeat(6)}|\n~~~`
+    for (const cue of [
+      { kind: 'text', title: 'Slide', markdown: code },
+      { kind: 'question', text: `Safe?\n${code}`, options: ['Yes', 'No'] },
+    ] as const) {
+      await show(cue)
+      const selector = cue.kind === 'text' ? '.text-slide pre code' : ':is(.question, .projector-asking) pre code'
+      const measure = (screen: typeof student) =>
+        screen.locator(selector).evaluate(element => {
+          const range = new Range()
+          range.selectNodeContents(element)
+          const lineCount = new Set([...range.getClientRects()].map(({ top }) => top)).size
+          return { lineCount, isInWindow: range.getBoundingClientRect().right <= innerWidth }
+        })
+      await expect.poll(() => measure(projector)).toEqual({ lineCount: 1, isInWindow: true })
+      expect(await measure(student)).toMatchObject({ lineCount: 1 })
+    }
+  })
+
   test('renders hostile Markdown as a few inert elements without attributes', async () => {
     const { student, show } = await openClassWithScreens()
     for (const [name, markdown] of Object.entries(HOSTILE_MARKDOWN)) {
@@ -66,7 +104,7 @@ describe('the instructor’s own material', () => {
         .locator('*')
         .evaluateAll(all => all.map(element => [element.localName, ...element.getAttributeNames()].join(' ')))
       expect(
-        elements.filter(element => !['p', 'ul', 'li', 'pre', 'code'].includes(element)),
+        elements.filter(element => !['p', 'ul', 'li', 'pre style tabindex', 'code'].includes(element)),
         name,
       ).toEqual([])
       expect(elements.length, name).toBeLessThan(10)
@@ -99,7 +137,7 @@ describe('the instructor’s own material', () => {
     }
     expect(await findLayoutProblems(student)).toEqual([])
     const options = [1, 2, 3, 4, 5].map(n => `${n} ${words(58)}`)
-    await show({ kind: 'question', text: words(160), options, right: { option: 0, why: words(400) } })
+    await show({ kind: 'question', text: words(400), options, right: { option: 0, why: words(400) } })
     await expect.poll(() => isInWindow('.projector-options li')).toBe(true)
     await expectOk(instructor.command({ kind: 'vote-again' }))
     await expectOk(instructor.command({ kind: 'close-question', disclosure: 'answer' }))

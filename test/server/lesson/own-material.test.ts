@@ -23,13 +23,14 @@ const lessonOf = (...cues: Cue[]): SessionPlan => ({
 })
 
 async function startLesson(...cues: Cue[]) {
-  const server = await startTestServer({ store: memoryStore() })
+  const store = memoryStore()
+  const server = await startTestServer({ store })
   onTestFinished(() => server.stop())
   const { opened, instructor, students } = await createTestClass(server.url, 1)
   const send = (command: Parameters<typeof instructor.command>[0]) => expectOk(instructor.command(command))
   await send({ kind: 'session', plan: lessonOf(...cues) })
   const running = () => instructor.all('session').at(-1)?.running
-  return { ...opened, url: server.url, instructor, student: students[0]!, send, running }
+  return { ...opened, url: server.url, store, instructor, student: students[0]!, send, running }
 }
 
 describe('a lesson with own material', () => {
@@ -67,6 +68,45 @@ describe('a lesson with own material', () => {
     const back = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect((await back.first('session')).running?.plan).toEqual(plan)
     expect((await back.first('question')).question).toMatchObject({ open: true, correctAnswer: right })
+  })
+})
+
+describe('notes and comments', () => {
+  const annotated = {
+    text: 'Enough?\nNote: SECRET',
+    options: ['Yes <!-- SECRET -->', 'No'],
+    right: { option: 0, why: 'They overlap.\n???\nSECRET' },
+  }
+
+  test.each<Cue>([slide('Enough? <!-- SECRET -->', 'Note: SECRET'), { kind: 'question', ...annotated }])(
+    'in a cue of kind $kind are sent to the instructor alone',
+    async cue => {
+      const { url, code, secret, student, send, running } = await startLesson(cue)
+      if (cue.kind === 'question') {
+        await send({ kind: 'close-question', disclosure: 'answer' })
+        await student.first('question', message => message.question?.disclosure === 'answer')
+      }
+      await until('the slide', () => student.lobby.shown?.title?.includes('Enough?'))
+      const projected = await httpRequest(url, `/api/projector/${code}`, { keys: [secret] })
+      expect(projected.text).toContain('Enough?')
+      expect(JSON.stringify([student.all('question'), student.lobby, projected.body])).not.toContain('SECRET')
+      expect(running()?.plan).toEqual(lessonOf(cue))
+    },
+  )
+
+  test('stay out of the recording of a round', async () => {
+    const { code, store, student, send } = await startLesson(round)
+    await send({ kind: 'start', chaos: true })
+    await send({ kind: 'ask', ...annotated })
+    student.room.send('answer', { seq: 1, question: 1, option: 0, confidence: null })
+    await student.first('question', message => message.question?.ownAnswer?.option === 0)
+    expect(JSON.stringify(await store.read(code))).toContain('"question":"Enough?","answer":"Yes"')
+  })
+
+  test('stay out of a message to the students', async () => {
+    const { student, send } = await startLesson(round)
+    await send({ kind: 'message', student: null, text: 'Look up <!-- SECRET -->' })
+    expect(await student.first('notice', notice => 'text' in notice)).toMatchObject({ text: 'Look up' })
   })
 })
 

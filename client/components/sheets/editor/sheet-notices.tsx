@@ -3,6 +3,7 @@ import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import { texts } from '#text/sheet'
 import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
+import { InstructorText } from '../../slides/instructor-text.tsx'
 
 /** Shows the student's grade and the instructor's comment. */
 export function OwnGrade({ head: { mark, handed } }: { head: OwnPieceSummary }) {
@@ -11,7 +12,11 @@ export function OwnGrade({ head: { mark, handed } }: { head: OwnPieceSummary }) 
     <p class="ws-mark">
       {texts.grade.title} <b>{texts.grade.levels[mark.level]}</b>
       {mark.of !== handed?.n && <span class="quiet"> ({texts.grade.earlier})</span>}
-      {mark.line !== '' && <q dir="auto">{mark.line}</q>}
+      {mark.line !== '' && (
+        <q dir="auto">
+          <InstructorText text={mark.line} />
+        </q>
+      )}
     </p>
   )
 }

@@ -7,6 +7,8 @@ import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
+import { textsOf } from '#shared/lesson/markup/notes.ts'
+import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { texts as resultText } from '#text/results'
 import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Button } from '../../../components/index.ts'
@@ -30,6 +32,8 @@ import { useDescribedQuestion } from '../session/puzzle.ts'
 import { formatStepTimeLeft } from '../session/strip.tsx'
 import { describeFaultPlan } from '../setup/setup.tsx'
 import type { SessionProps } from '../state/session.ts'
+import { PrivateNotes, QuestionNotes } from '../lesson/material/private-notes.tsx'
+import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import { projectedStory } from './played-round.ts'
 import type { PlayedRound, ProjectedStory } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
@@ -80,6 +84,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const story = projectedStory(played)
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
+  const cue = running && cueAt(running.plan, running.at)
   const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
   const pausedVote = isAnswerDue && played && pausedVoteOf(played.mission)
   const skipButton = skip !== null && (
@@ -95,6 +100,8 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           {skipButton}
         </div>
       )}
+      {question !== null && <QuestionNotes question={question} />}
+      {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
       {isStory && (
         <div>
           {story !== null && <StoryNotes {...story} />}
@@ -155,7 +162,9 @@ function Note({ title, text }: { title: string; text: string }) {
   return (
     <div class="note">
       <h2 class="frame-label">{title}</h2>
-      <p>{text}</p>
+      <p>
+        <InstructorText text={text} />
+      </p>
     </div>
   )
 }

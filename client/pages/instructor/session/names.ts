@@ -19,6 +19,7 @@ import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
 import type { ScriptId } from '#shared/lesson/sessions/scripts.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts } from '#text/session'
@@ -70,6 +71,9 @@ export function runningStepName(running: RunningSession, index: number, lobby: {
   return number === null ? texts.steps.play : `${texts.steps.play} ${number}`
 }
 
+/** Returns the first line of an instructor's text, without notes. */
+export const headlineOf = (text: string): string => withoutNotes(text).split('\n', 1).join('')
+
 export function cueName(plan: SessionPlan, cue: Cue): string {
   switch (cue.kind) {
     case 'card':
@@ -86,9 +90,9 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
     case 'result':
       return texts.results[cue.part]
     case 'text':
-      return cue.title || texts.cues.text
+      return headlineOf(cue.title) || texts.cues.text
     case 'question':
-      return cue.text || texts.cues.question
+      return headlineOf(cue.text) || texts.cues.question
     default:
       return texts.cues[cue.kind]
   }

@@ -5,6 +5,7 @@ import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '#text/lesson-controls'
 import { texts } from '#text/vote'
 import type { InstructorSession } from '../../state/session.ts'
+import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
 import type { CorrectAnswer } from './correct-answer-field.tsx'
 import { currentAdvice, VoteStatus } from './vote-state.tsx'
@@ -30,7 +31,9 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   const buttonKind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')
   return (
     <div class="ask-sheet">
-      <p class="ask-text">{question.text}</p>
+      <p class="ask-text">
+        <InstructorText text={question.text} />
+      </p>
       <VoteStatus question={question} />
       <SyncedCorrectAnswer session={session} question={question} />
       <div class="instructor-row ask-keys">

@@ -2,6 +2,7 @@ import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import type { VoteAdvice } from '#shared/lesson/questions/advice.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'
+import { QuestionNotes } from '../material/private-notes.tsx'
 import { texts as direct } from '#text/lesson-controls'
 import { texts } from '#text/vote'
 import './poll.css'
@@ -29,6 +30,7 @@ export function VoteStatus({ question }: { question: QuestionView }) {
             : isAdviceDue(question) && question.correctAnswer === null && texts.advice.unmarked}
         </b>
       </p>
+      <QuestionNotes question={question} />
     </>
   )
 }

@@ -11,9 +11,13 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/session'
 import { cueName, currentGuidance, describeLateChanges, missionName, planNameAndLength, stepName } from '../names.ts'
 import { pausedVoteOf } from '../paused-vote.ts'
-import { Markdown } from '../../../../components/slides/markdown.tsx'
+import { InlineMarkdown, loadFormulaRenderer, Markdown } from '../../../../components/slides/markdown.tsx'
 import { texts as voteTexts } from '#text/vote'
+import { texts as controlTexts } from '#text/lesson-controls'
 import { isChallengeCue, ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
+import { notesIn, slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
+import { FORMULA } from '#shared/lesson/markup/formulas.ts'
+import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { voteKeysOf } from '../../../../model/vote-keys.ts'
 import './lesson-notes.css'
 
@@ -21,6 +25,11 @@ import './lesson-notes.css'
 export async function printLessonNotes(plan: SessionPlan): Promise<void> {
   const { missionId } = plan.mission
   await waitForMission(missionId)
+  const written = [
+    ...ownMaterialOf(plan).flatMap(textsOf),
+    ...plan.steps.flatMap(({ say = '', students = '' }) => [say, students]),
+  ]
+  if (written.some(text => FORMULA.test(text))) await loadFormulaRenderer()
   const container = document.querySelector('.lesson-notes') ?? document.createElement('article')
   container.className = 'lesson-notes'
   document.body.append(container)
@@ -74,12 +83,22 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
       )}
       <p>{texts.notes.keys}</p>
       {ownMaterialOf(plan).map((cue, index) => (
-        <section key={index}>
-          <h2>{cueName(plan, cue)}</h2>
-          {cue.kind === 'text' ? <Markdown source={cue.markdown} /> : <Answers {...cue} />}
-        </section>
+        <Material key={index} cue={cue} />
       ))}
     </>
+  )
+}
+
+function Material({ cue }: { cue: TextSlide | QuestionCue }) {
+  const notes = notesIn(textsOf(cue))
+  return (
+    <section>
+      <h2>
+        <InlineMarkdown source={cue.kind === 'text' ? cue.title || texts.cues.text : cue.text} />
+      </h2>
+      {cue.kind === 'text' ? <Markdown source={slideWithoutNotes(cue).markdown} /> : <Answers {...cue} />}
+      {notes !== '' && <Markdown source={`**${controlTexts.material.notes}**\n\n${notes}`} />}
+    </section>
   )
 }
 
@@ -89,13 +108,14 @@ function Answers({ options, right }: QuestionCue) {
       <ol>
         {options.map((option, index) => (
           <li key={option} style={{ listStyleType: `'${voteKeysOf(options)[index]}. '` }}>
-            {option}
+            <InlineMarkdown source={option} />
           </li>
         ))}
       </ol>
       {right !== undefined && (
         <p>
-          <b>{voteTexts.right}:</b> {options[right.option]}. {right.why}
+          <b>{voteTexts.right}:</b> <InlineMarkdown source={options[right.option] ?? ''} />.{' '}
+          <InlineMarkdown source={right.why} />
         </p>
       )}
     </div>
@@ -119,10 +139,18 @@ function StepRows({ plan, step }: { plan: SessionPlan; step: number }) {
               </>
             )}
             <td>
-              <b>{cueName(plan, cue)}</b>
-              {cue.kind !== 'card' && cue.kind !== 'text' && <small>{students}</small>}
+              <b>
+                <InlineMarkdown source={cueName(plan, cue)} />
+              </b>
+              {cue.kind !== 'card' && cue.kind !== 'text' && (
+                <small>
+                  <InlineMarkdown source={students} />
+                </small>
+              )}
             </td>
-            <td>{frameTexts.quote({ sentence: talkingPoints })}</td>
+            <td>
+              <InlineMarkdown source={frameTexts.quote({ sentence: talkingPoints })} />
+            </td>
           </tr>
         )
       })}

@@ -1,14 +1,25 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { CUE_KINDS, SESSION_FAULTS, STEPS_MAX } from '#shared/classroom/session/plan.ts'
-import type { SessionMission, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
+import type {
+  Cue,
+  CuePosition,
+  QuestionCue,
+  SessionMission,
+  SessionPlan,
+  SessionStep,
+} from '#shared/classroom/session/plan.ts'
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/session/slides.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { cueAt, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
+import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
 import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
+import { splitDeck } from '#shared/lesson/markup/deck.ts'
+import type { Deck } from '#shared/lesson/markup/deck.ts'
+import { textsOf } from '#shared/lesson/markup/notes.ts'
+import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { AddressNotice } from '../../../../components/class/address-notice.tsx'
 import { Button, CopyableLink } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
@@ -24,6 +35,9 @@ import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { InstructorSession } from '../../state/session.ts'
 import { cueName, missionName, planName, stepName } from '../names.ts'
+import { useUnusable } from '../../lesson/material/unusable.tsx'
+import { canBeAsked } from '../../lesson/material/question-draft.ts'
+import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import {
   addCue,
   addStep,
@@ -33,6 +47,8 @@ import {
   originsOf,
   planOfDraft,
   removeSelected,
+  replaceWithDeck,
+  splitAllDecks,
   withStartPosition,
   withSteps,
 } from './edits.ts'
@@ -64,7 +80,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
       running !== null && isRunning(plan) ? running.at : { step: 0, cue: 0 },
     )
   const [draft, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
-  /** The draft before the latest change, if that change removed something. */
+  /** The draft before the latest change, if that change removed or split something. */
   const [undoDraft, setUndoDraft] = useState<LessonDraft | null>(null)
   const [feedback, setFeedback] = useState<{ text: string } | { link: string } | null>(null)
   const { base, plan } = draft
@@ -77,6 +93,11 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     change(removeSelected(draft))
     setUndoDraft(draft)
   }
+  const split = ({ slides, hadSettings }: Deck): void => {
+    change(replaceWithDeck(draft, slides))
+    setUndoDraft(draft)
+    setFeedback({ text: t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length }) })
+  }
   const discard = (): void => {
     discardDraft(base)
     setDraft(draftOf(base))
@@ -85,11 +106,16 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
   }
   /** Passes the valid lesson to `act`, or else selects the first error and describes it. */
   const withPlan = (act: (valid: SessionPlan) => unknown) => (): void => {
-    const parsed = parseSessionPlan(JSON.stringify(planOfDraft(draft)))
-    if (parsed.ok) return void act(parsed.plan)
-    const { step, cue } = parsed.error
-    if (step !== undefined) setDraft({ ...draft, selected: { step, cue } })
-    setFeedback({ text: describeError(plan, parsed.error) })
+    const finished = splitAllDecks(draft)
+    const refuse = (text: string, { step, cue }: Partial<CuePosition>): void => {
+      if (step !== undefined) setDraft({ ...finished, selected: { step, cue } })
+      setFeedback({ text })
+    }
+    const incomplete = findIncompleteQuestion(finished.plan)
+    if (incomplete !== undefined) return refuse(controlTexts.poll.needs, incomplete)
+    const parsed = parseSessionPlan(JSON.stringify(planOfDraft(finished)))
+    if (parsed.ok) act(parsed.plan)
+    else refuse(describeError(finished.plan, parsed.error), parsed.error)
   }
   const save = (valid: SessionPlan): void => {
     const titled = withFreeTitle(valid, base)
@@ -103,7 +129,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     const titled = withFreeTitle(valid, base)
     const isAccepted = await session.command(
       isRunning(base)
-        ? { kind: 'session-edit', plan: titled, origins: originsOf(draft) }
+        ? { kind: 'session-edit', plan: titled, origins: originsOf(splitAllDecks(draft)) }
         : { kind: 'session', plan: titled },
     )
     if (!isAccepted) return setFeedback({ text: session.notice.peek() ?? '' })
@@ -129,7 +155,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
       </div>
       <div class="plan-columns">
         <Outline draft={draft} onChange={setDraft} />
-        <SelectedEntry draft={draft} onChange={change} onRemove={remove} />
+        <SelectedEntry draft={draft} onChange={change} onRemove={remove} onSplit={split} />
       </div>
       <footer>
         <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
@@ -166,11 +192,17 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
   )
 }
 
-/** Describes an error without the field names of the file, if it is in a slide or question. */
+const findIncompleteQuestion = (plan: SessionPlan): CuePosition | undefined =>
+  cuePositionsOf(plan).find(position => {
+    const cue = cueAt(plan, position)
+    return cue?.kind === 'question' && !canBeAsked(cue)
+  })
+
+/** Describes an error without the field names of the file, if it is in a slide. */
 function describeError(plan: SessionPlan, error: SessionPlanError): string {
   const kind = cueAt(plan, { step: error.step ?? -1, cue: error.cue ?? -1 })?.kind
   if (kind === 'text') return t.invalidSlide({ max: SLIDE_MARKDOWN_LENGTH_MAX })
-  return kind === 'question' ? controlTexts.poll.needs : formatSessionPlanError(error)
+  return formatSessionPlanError(error)
 }
 
 interface DraftProps {
@@ -231,8 +263,10 @@ function Outline({ draft, onChange }: DraftProps) {
           {cues.map((cue, index) => (
             <label key={index}>
               {radio(step, index)}
-              {cueName(plan, cue)}
-              {isOwnMaterial(cue) && <Icon name={cue.kind === 'text' ? 'book' : 'help'} />}
+              <div>
+                <InstructorText text={cueName(plan, cue)} />
+              </div>
+              {isOwnMaterial(cue) && <MaterialIcon cue={cue} />}
             </label>
           ))}
         </div>
@@ -241,8 +275,21 @@ function Outline({ draft, onChange }: DraftProps) {
   )
 }
 
+/** Marks the instructor's own slides and questions, and flags those with something that cannot be used. */
+function MaterialIcon({ cue }: { cue: TextSlide | QuestionCue }) {
+  const isTooLong = cue.kind === 'text' && cue.markdown.length > SLIDE_MARKDOWN_LENGTH_MAX
+  const unusable = useUnusable(isTooLong ? [] : textsOf(cue))
+  if (isTooLong || unusable.length > 0) return <b class="plan-flag">{t.check}</b>
+  return <Icon name={cue.kind === 'text' ? 'book' : 'help'} />
+}
+
 /** The fields of the selected step or cue. */
-function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove(): void }) {
+function SelectedEntry({
+  draft,
+  onChange,
+  onRemove,
+  onSplit,
+}: DraftProps & { onRemove(): void; onSplit(deck: Deck): void }) {
   const { plan } = draft
   const { step: stepIndex, cue: cueIndex = -1 } = draft.selected
   const step = plan.steps[stepIndex]
@@ -251,12 +298,17 @@ function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove():
   const cueCount = originsOf(draft).length
   // The author of a new slide or question can type at once.
   useLayoutEffect(() => {
-    const field = section.current?.querySelector<HTMLInputElement>('.plan-material input')
+    const field = section.current?.querySelector<HTMLInputElement | HTMLTextAreaElement>('.material .field')
     if (field?.value === '') field.focus()
   }, [cueCount])
   if (step === undefined) return null
   const heading = cue === undefined ? t.step({ n: stepIndex + 1 }) : texts.cues[cue.kind]
   const changeStep = (next: SessionStep): void => onChange(withSteps(draft, plan.steps.with(stepIndex, next)))
+  const changeCue = (next: Cue, maySplit = false): void => {
+    const deck = maySplit && next.kind === 'text' ? splitDeck(next) : null
+    if (deck === null) changeStep({ ...step, cues: step.cues.with(cueIndex, next) })
+    else onSplit(deck)
+  }
   const changeMission = (mission: SessionMission): void => {
     // Start positions belong to a mission, so clear them when the mission changes.
     const steps =
@@ -278,12 +330,7 @@ function SelectedEntry({ draft, onChange, onRemove }: DraftProps & { onRemove():
       {cue === undefined ? (
         <StepFields plan={plan} step={step} stepIndex={stepIndex} onChange={changeStep} />
       ) : (
-        <CueFields
-          key={`${stepIndex} ${cueIndex}`}
-          cue={cue}
-          missionId={plan.mission.missionId}
-          onChange={next => changeStep({ ...step, cues: step.cues.with(cueIndex, next) })}
-        />
+        <CueFields key={`${stepIndex} ${cueIndex}`} cue={cue} missionId={plan.mission.missionId} onChange={changeCue} />
       )}
       {(cue === undefined || !isOwnMaterial(cue)) && (
         <>

@@ -1,11 +1,14 @@
 // Immutable edits to the draft of a lesson. Each returns the new draft, in which the affected entry is selected.
 
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
-import type { Cue, CueOrigins, QuestionCue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
-import { isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
+import { CUES_MAX, STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import type { Cue, CueOrigins, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
+import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
 import { LESSON_PUZZLES, PUZZLE_MINUTES } from '#shared/lesson/sessions/puzzle-step.ts'
+import type { TextSlide } from '#shared/classroom/session/slides.ts'
+import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { DraftCue, LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
+import { EMPTY_QUESTION, withoutEmptyOptions } from '../../lesson/material/question-draft.ts'
 
 export const SHEET_MINUTES_DEFAULT = 7
 const PUZZLE_DEFAULT = 'stale-read'
@@ -25,13 +28,6 @@ export function planOfDraft({ plan }: LessonDraft): SessionPlan {
   const finish = ({ origin: _origin, ...cue }: DraftCue): Cue =>
     cue.kind === 'question' ? withoutEmptyOptions(cue) : cue
   return { ...plan, steps: plan.steps.map(step => ({ ...step, cues: step.cues.map(finish) })) }
-}
-
-/** Drops the options that were left empty. The right answer follows its option. */
-export function withoutEmptyOptions({ right, ...question }: QuestionCue): QuestionCue {
-  const options = question.options.filter(option => option.trim() !== '')
-  const option = options.indexOf(question.options[right?.option ?? -1] ?? '')
-  return { ...question, options, ...(right && option >= 0 && { right: { ...right, option } }) }
 }
 
 export const withSteps = (
@@ -72,6 +68,41 @@ export function addCue(draft: LessonDraft, added: Cue): LessonDraft {
   if (current === undefined || (needsStep && steps.length < STEPS_MAX)) return addStep(draft, added)
   const changed = withCues(current, current.cues.toSpliced(cue + 1, 0, added))
   return withSteps(draft, steps.with(step, changed), { step, cue: cue + 1 })
+}
+
+const isEmpty = ({ title, markdown }: TextSlide): boolean => title === '' && markdown === ''
+
+/**
+ * Replaces the selected slide with those of a deck, and selects the first, or else an empty last one. Cues for which
+ * the step has no room go into new steps.
+ */
+export function replaceWithDeck(draft: LessonDraft, [first, ...others]: readonly TextSlide[]): LessonDraft {
+  const { steps } = draft.plan
+  const { step, cue = -1 } = draft.selected
+  const current = steps[step]
+  if (current === undefined || first === undefined) return draft
+  const cues = current.cues.toSpliced(cue, 1, { ...current.cues[cue], ...first }, ...others)
+  const filled = [withCues(current, cues.splice(0, CUES_MAX))]
+  while (cues.length > 0) filled.push(withCues({ kind: 'concepts', minutes: 0, cues: [] }, cues.splice(0, CUES_MAX)))
+  const index = others.some(isEmpty) ? cue + others.length : cue
+  const selected = { step: step + Math.floor(index / CUES_MAX), cue: index % CUES_MAX }
+  return withSteps(draft, steps.toSpliced(step, 1, ...filled), selected)
+}
+
+/** Splits the slides that still have a separator, such as those of a file. */
+export function splitAllDecks(draft: LessonDraft): LessonDraft {
+  let result = draft
+  // From the end, so that the positions that are still to come do not shift.
+  for (const selected of cuePositionsOf(draft.plan).toReversed()) {
+    const cue = cueAt(draft.plan, selected)
+    const slides = cue?.kind === 'text' ? splitDeck(cue)?.slides : undefined
+    if (slides !== undefined)
+      result = replaceWithDeck(
+        { ...result, selected },
+        slides.filter(slide => !isEmpty(slide)),
+      )
+  }
+  return result
 }
 
 /** Removes the selected step or cue. A step is removed with its last cue. */
@@ -116,7 +147,7 @@ export function newCue(kind: Cue['kind'], missionId = ''): Cue {
     case 'text':
       return { kind, title: '', markdown: '' }
     case 'question':
-      return { kind, text: '', options: ['', ''] }
+      return EMPTY_QUESTION
     case 'card':
       return { kind, card: 'definition' }
     case 'sheet':

@@ -14,9 +14,10 @@ import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts } from '#text/session'
 import { builtInGuidance, conceptCardName, missionName, sheetName } from '../names.ts'
+import { QuestionEditor } from '../../lesson/material/question-editor.tsx'
 import { withStartPosition } from './edits.ts'
 import { TextField, MinutesField, SelectField } from './fields.tsx'
-import { QuestionFields, SlideFields } from './material-fields.tsx'
+import { SlideFields } from './slide-fields.tsx'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
 
@@ -62,12 +63,20 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
 }
 
 /** Edits one cue of a plan for the mission `missionId`. */
-export function CueFields({ cue, missionId, onChange }: { cue: Cue; missionId: string; onChange(cue: Cue): void }) {
+export function CueFields({
+  cue,
+  missionId,
+  onChange,
+}: {
+  cue: Cue
+  missionId: string
+  onChange(cue: Cue, maySplit?: boolean): void
+}) {
   const { late = 'keep', ...baseCue } = cue
   return (
     <div class="plan-row">
       {cue.kind === 'text' && <SlideFields slide={cue} onChange={onChange} />}
-      {cue.kind === 'question' && <QuestionFields question={cue} onChange={onChange} />}
+      {cue.kind === 'question' && <QuestionEditor question={cue} onChange={onChange} />}
       {cue.kind === 'card' && (
         <SelectField
           label={t.card}

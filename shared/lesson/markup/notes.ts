@@ -1,0 +1,51 @@
+// An instructor's text is stored as it was written. The server takes the notes out whenever it sends the text to a
+// student or the projector view, so this also holds for what earlier versions stored.
+
+import type { Question } from '../../classroom/questions/question.ts'
+import type { Slide, TextSlide } from '../../classroom/session/slides.ts'
+import { scanMarkup, textOfComment, trimLines } from './syntax.ts'
+
+type WrittenQuestion = Pick<Question, 'text' | 'options' | 'right'>
+
+/** Notes are the comments, and all that follows `???` or `Note:` on its slide. Settings are in neither part. */
+function splitNotes(text: string): { visible: string; notes: string } {
+  let visible = ''
+  let notes = ''
+  let isInNotes = false
+  for (const { kind, source } of scanMarkup(text)) {
+    if (kind === 'setting') continue
+    if (kind === 'separator') isInNotes = false
+    if (kind === 'notesMarker') isInNotes = true
+    else if (kind === 'comment') notes += `${textOfComment(source)}\n\n`
+    else if (isInNotes) notes += source
+    else visible += source
+  }
+  return { visible: trimLines(visible), notes: notes.trim() }
+}
+
+/** Returns what the class may see of a text. */
+export const withoutNotes = (text: string): string => splitNotes(text).visible
+
+/** The text of a slide follows its title, so even its first line can begin the notes. */
+const bodyOf = ({ markdown }: TextSlide): string => `\n${markdown}`
+
+/** Returns what the class may see of a slide. */
+export const slideWithoutNotes = <S extends Slide>(slide: S): S =>
+  slide.kind === 'text' ? { ...slide, title: withoutNotes(slide.title), markdown: withoutNotes(bodyOf(slide)) } : slide
+
+/** Returns the texts of a question without their notes. The right answer is still among them. */
+export const questionWithoutNotes = ({ text, options, right }: WrittenQuestion): WrittenQuestion => ({
+  text: withoutNotes(text),
+  options: options.map(withoutNotes),
+  ...(right && { right: { ...right, why: withoutNotes(right.why) } }),
+})
+
+/** Returns all texts of a slide or question. */
+export const textsOf = (material: TextSlide | WrittenQuestion): string[] =>
+  'markdown' in material
+    ? [material.title, bodyOf(material)]
+    : [material.text, ...material.options, material.right?.why ?? '']
+
+/** Returns the notes in some texts as Markdown, or '' if there are none. */
+export const notesIn = (texts: readonly string[]): string =>
+  texts.flatMap(text => splitNotes(text).notes || []).join('\n\n')

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest'
+import { splitDeck } from '#shared/lesson/markup/deck.ts'
+import { FORMULA } from '#shared/lesson/markup/formulas.ts'
+import { notesIn, withoutNotes } from '#shared/lesson/markup/notes.ts'
+
+describe('notes', () => {
+  test.each([
+    'Enough? <!-- yes -->',
+    'Enough?\n\n<!--\nyes\n-->',
+    'Enough? <!-- yes',
+    'Enough?\n???\nyes',
+    'Enough?\nNote: yes',
+    'Enough?\n  notes:\nyes',
+    'Enough?\n<aside class="notes">yes</aside>',
+    'Enough?\n\n[//]: # yes',
+    '<!-- _class: lead -->\nEnough? <!-- yes -->',
+  ])('are taken out of %j', text => expect([withoutNotes(text), notesIn([text])]).toEqual(['Enough?', 'yes']))
+
+  test.each([
+    '```html\n<!-- a -->\nNote: b\n???\n```',
+    '- ~~~\n  <!-- a -->\n  ~~~',
+    '````\n```\n<!-- a -->\n````',
+    'Type `<!-- a -->`',
+    'Note: five nodes',
+    '???',
+    'Really???\nSee the note: below',
+  ])('are not found in %j', text => expect(withoutNotes(text)).toBe(text))
+
+  test.each(['```\na\n<!-- yes -->', 'a ` b\n<!-- yes --> `', '```a``` b\n<!-- yes -->\n```\nc\n```'])(
+    'are not exposed by the stray backticks in %j',
+    text => expect(withoutNotes(text)).not.toContain('yes'),
+  )
+
+  test('end at the separator, in a slide that was stored unsplit', () =>
+    expect(withoutNotes('One\n???\nyes\n---\nTwo')).toBe('One\n---\nTwo'))
+})
+
+describe('splitDeck', () => {
+  const split = (markdown: string, title = '') => splitDeck({ kind: 'text', title, markdown })
+
+  test.each([
+    ['Marp', '---\nmarp: true\nstyle: |\n  h1 { color: red }\n---\n\n<!-- _class: lead -->\n# One\na\n\n---\n\nb'],
+    ['remark', 'layout: true\n---\nclass: center\nname: one\n\n# One\na\n---\nb'],
+    ['reveal.js', '<!-- .slide: data-background="red" -->\n## One\n\na\n\n---\n\nb\n'],
+  ])('makes slides of a deck of %s, but none of its settings', (_dialect, deck) =>
+    expect(split(deck)).toMatchObject({
+      slides: [
+        { title: 'One', markdown: 'a' },
+        { title: '', markdown: 'b' },
+      ],
+      hadSettings: true,
+    }),
+  )
+
+  test('does not take a first slide for front matter', () =>
+    expect(split('---\n# One\n---\n# Two')?.slides.map(({ title }) => title)).toEqual(['One', 'Two']))
+
+  test('keeps a title that was typed', () =>
+    expect(split('# One\n---\nb', 'Mine')?.slides[0]).toMatchObject({ title: 'Mine', markdown: '# One' }))
+
+  test('keeps a comment whole that begins in a heading', () =>
+    expect(split('# One <!-- a\nb -->\n---\nc')?.slides[0]).toMatchObject({ title: 'One', markdown: '<!-- a\nb -->' }))
+
+  test.each(['```yaml\n---\n```', '```yaml\n---\n', '    a\n    ---', '<!--\n---\n-->', 'a | b\n--- | ---'])(
+    'does not split %j',
+    text => expect(split(text)).toBeNull(),
+  )
+})
+
+describe('a formula', () => {
+  test.each(['$2f + 1$', '$$\na\n$$', '\\(a\\)', '\\[ a \\]'])('is found in %j', formula =>
+    expect(FORMULA.exec(`For $5, take ${formula}.`)?.[0]).toBe(formula),
+  )
+
+  test.each(['$5 and $10', '$5-$10', '4 $, 40 $', '5$, 10$', 'See \\[1\\]'])('is not found in %j', text =>
+    expect(text).not.toMatch(FORMULA),
+  )
+})
