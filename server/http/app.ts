@@ -16,6 +16,7 @@ import type { ProxyTrust } from '../infra/proxies.ts'
 import { ClassAccess } from './class-access.ts'
 import { GuessLimit, TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
+import { lessonRoutes } from './lessons.ts'
 import { recordingRoutes } from './recordings.ts'
 import { sendError } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
@@ -32,7 +33,7 @@ import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { hasInstructorKey, isOpenClassKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
-/** Maximum size of a JSON request body. The routes for students' submitted work have their own limit. */
+/** Maximum size of a JSON request body. The routes for lessons and for students' work have their own limits. */
 const BODY_BYTES_MAX = 4_096
 /**
  * Maximum number of classes created from one network in five minutes. A school creates a few and a script thousands.
@@ -128,6 +129,7 @@ export function createApp(settings: AppOptions): Express {
   recordingRoutes(router, dependencies)
   roundRoutes(router, dependencies, settings.backfill)
   resultUploadRoute(router, dependencies)
+  lessonRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)
   workRoutes(router, dependencies, replays)

@@ -54,11 +54,11 @@ export function createStore(
   let closing: Promise<void> | null = null
   return {
     ...passThrough(groups),
-    // `saveFacts` and `putWork` need no conversion. They are overridden so that their size counts towards the limit on
-    // pending bytes.
+    // These need no conversion. They are overridden so that their size counts towards the limit on pending bytes.
     saveFacts: async (recordingId, facts) =>
       groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
+    saveLesson: async (...args) => groups.submit({ name: 'saveLesson', args }, args[1].body.length),
 
     createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, processId) =>
       groups.submit({

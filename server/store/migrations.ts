@@ -70,6 +70,11 @@ const migrations: readonly Migration[] = [
   `CREATE TABLE results (
      recording_id TEXT PRIMARY KEY REFERENCES recordings ON DELETE CASCADE, is_scored INTEGER NOT NULL, body TEXT NOT NULL
    ) STRICT;`,
+  // The lesson that was saved last has the highest `ordinal` of its class.
+  `CREATE TABLE lessons (
+     class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, title TEXT NOT NULL, ordinal INTEGER NOT NULL,
+     body TEXT NOT NULL, PRIMARY KEY (class_id, title)
+   ) STRICT;`,
 ]
 
 /**

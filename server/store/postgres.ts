@@ -214,6 +214,7 @@ function classToLock(call: StoreCall): string | null {
     case 'deleteClass':
     case 'append':
     case 'lastSeq':
+    case 'saveLesson':
     case 'putWork':
     case 'trimWork':
       return call.args[0]

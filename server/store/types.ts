@@ -252,6 +252,22 @@ export interface ResultStore {
   listClassesLackingResults(): Promise<string[]>
 }
 
+/**
+ * The store's calls for the lessons that instructors save. They are no part of the class's body, which is rewritten on
+ * every change, but are erased with it. The writes take no epoch, because no server holds lessons in memory.
+ */
+export interface LessonStore {
+  /**
+   * Stores a lesson in place of any with the same title. Resolves to false and stores nothing if the class has
+   * `countMax` others. Rejects with 'unknown-class', also if the class is in the bin or its body was erased.
+   */
+  saveLesson(classId: string, lesson: { title: string; body: string }, countMax: number): Promise<boolean>
+  /** Returns the bodies of a class's lessons, the one that was saved last first. */
+  listLessons(classId: string): Promise<string[]>
+  /** Does nothing if there is no such lesson. */
+  removeLesson(classId: string, title: string): Promise<void>
+}
+
 /** A class as an operator sees it. Times are Unix ms. */
 export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedAtMs'> {
   readonly classId: string
@@ -295,7 +311,7 @@ export interface OperatorStore {
  * `findOwner`, `listOwned` and `ping` are exempt from that order: they may overtake other calls. Text outside JSON that
  * contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
-export interface Store extends RetentionStore, WorkStore, ResultStore, OperatorStore {
+export interface Store extends RetentionStore, WorkStore, ResultStore, LessonStore, OperatorStore {
   /**
    * Creates an open class with epoch 1, owned by `processId` if given. Rejects with 'class-taken' if a class with this
    * id exists, even a closed one.

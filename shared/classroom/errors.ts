@@ -133,6 +133,7 @@ export type ServerError =
   // Session plans
   | { code: 'no-session-plan' }
   | { code: 'step-not-found' }
+  | { code: 'too-many-lessons'; max: number }
   | { code: 'content-not-found' }
   | { code: 'mission-has-no-leader' }
   // Puzzles

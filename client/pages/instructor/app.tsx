@@ -32,6 +32,7 @@ import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl, currentClass } from './state/class-secret.ts'
+import { LessonExports } from './session/export-lesson.tsx'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
@@ -262,6 +263,7 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
         <p>{texts.link.workGoesOn}</p>
       </header>
       <OpenAnotherClassButton kind="primary" />
+      <LessonExports session={session} />
     </LazyHome>
   )
 }

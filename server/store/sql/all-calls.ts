@@ -3,6 +3,7 @@ import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
 import type { ClassOwner, KeyGuard, RawRecord } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
+import { lessonCalls } from './lessons.ts'
 import { operatorCalls } from './operator.ts'
 import { resultCalls } from './results.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
@@ -84,12 +85,16 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   *rewrite(classId, ownerEpoch, body, records) {
     yield* requireOwner(classId, ownerEpoch)
     yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', body, classId)
-    if (body === 'null') yield* queryAll('DELETE FROM work WHERE class_id = ?', classId)
+    if (body === 'null') {
+      yield* queryAll('DELETE FROM work WHERE class_id = ?', classId)
+      yield* queryAll('DELETE FROM lessons WHERE class_id = ?', classId)
+    }
     yield {
       text: 'UPDATE records SET body = ? WHERE class_id = ? AND seq = ?',
       runs: records.map(record => [record.body, classId, record.seq]),
     }
   },
+  ...lessonCalls,
   ...operatorCalls,
   ...resultCalls,
   ...retentionCalls,

@@ -138,6 +138,8 @@ export interface RunningSession {
   seen: { round: number; isPlaying: boolean }
 }
 
+/** Maximum number of lessons that are saved with one class. */
+export const SAVED_LESSONS_MAX = 50
 export const STEPS_MAX = 16
 export const CUES_MAX = 60
 export const STEP_MINUTES_MAX = 120

@@ -1,13 +1,6 @@
-import { expect, test, vi } from 'vitest'
-import {
-  deleteSessionPlan,
-  saveSessionPlan,
-  loadSessionPlans,
-  encodeSessionFragment,
-  readSessionFile,
-  decodeSessionFragment,
-  withFreeTitle,
-} from '#client/link/storage/session-plans.ts'
+import { deflateRawSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { readSessionFile, decodeSessionFragment } from '#client/link/storage/session-plans.ts'
 import { formatSessionPlanError } from '#client/pages/instructor/session/plans/format-error.ts'
 import { CUES_MAX } from '#shared/classroom/session/plan.ts'
 import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
@@ -20,12 +13,15 @@ const withStep = (step: object): string =>
 const slide = { kind: 'text', title: 'Long', markdown: 'ñ'.repeat(1_500) }
 const question = { kind: 'question', text: 'Safe?', options: ['Yes', 'No'] }
 
-test('a plan round-trips through a file and a link', async () => {
+test('a plan round-trips through a file', async () => {
   for (const plan of [lesson, firstLesson, ...missionLessons, { ...lesson, title: 'Año “2”' }]) {
     expect(await readSessionFile(new Blob([`\uFEFF${encodeSessionPlan(plan)}`]))).toEqual({ ok: true, plan })
-    expect(await decodeSessionFragment((await encodeSessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
   }
-  expect(await decodeSessionFragment((await encodeSessionFragment(lesson))?.slice(0, -9) ?? '')).toBeNull()
+})
+
+test('rejects a link that was cut off', async () => {
+  const fragment = `#session=${deflateRawSync(JSON.stringify(lesson)).toString('base64url')}`
+  expect(await decodeSessionFragment(fragment.slice(0, -9))).toBeNull()
 })
 
 test('reads a plan whose steps name a script, as earlier versions wrote them', () =>
@@ -71,22 +67,4 @@ test.each([
 ])('rejects %s with an explanation', (_what, text, expected) => {
   const result = parseSessionPlan(text)
   expect(result.ok || formatSessionPlanError(result.error)).toContain(expected)
-})
-
-test('numbers a title that another saved plan has', () => {
-  const saved = { ...lesson, title: 'Monday' }
-  const edited = { ...firstLesson, title: 'Monday' }
-  vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(saved) })
-  expect([firstLesson, saved].map(base => withFreeTitle(edited, base).title)).toEqual(['Monday 2', 'Monday'])
-})
-
-test('stores plans by title and preserves one that this version cannot read', () => {
-  let text = '{"format":"netsplit-session/2"}'
-  vi.stubGlobal('localStorage', { getItem: () => text, setItem: (_key: string, next: string) => (text = next) })
-  for (const title of ['Monday', 'Friday', 'Monday']) expect(saveSessionPlan({ ...lesson, title })).toBe(true)
-  expect(loadSessionPlans().map(({ title }) => title)).toEqual(['Monday', 'Friday'])
-  for (const plan of loadSessionPlans()) deleteSessionPlan(plan)
-  expect(text).toBe('{"format":"netsplit-session/2"}')
-  vi.stubGlobal('localStorage', undefined)
-  expect([saveSessionPlan(lesson), loadSessionPlans()]).toEqual([false, []])
 })

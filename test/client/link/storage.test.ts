@@ -1,3 +1,4 @@
+import { deflateRawSync } from 'node:zlib'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -23,7 +24,7 @@ import { handOverRecording, loadHandedOverRecording } from '#client/link/storage
 import { listPreviousStudents, switchStudent } from '#client/link/storage/identities.ts'
 import { discardDraft, lessonDrafts, storeDraft } from '#client/link/storage/lesson-drafts.ts'
 import type { LessonDraft } from '#client/link/storage/lesson-drafts.ts'
-import { decodeFragment, encodeFragment } from '#client/link/storage/packed-fragment.ts'
+import { decodeFragment } from '#client/link/storage/packed-fragment.ts'
 import { loadSeat, saveSeat } from '#client/link/storage/seats.ts'
 import { deleteClassWork, deleteStudentWork } from '#client/link/storage/student-data.ts'
 import { recoverSeat } from '#client/link/api/recover-seat.ts'
@@ -274,8 +275,8 @@ describe('a refused seat', () => {
 })
 
 test('a fragment that decompresses to more than 64 KiB is invalid', async () => {
-  const decode = async (length: number) =>
-    decodeFragment('#plan=', (await encodeFragment('#plan=', 'a'.repeat(length)))!)
+  const decode = (length: number) =>
+    decodeFragment('#plan=', `#plan=${deflateRawSync('a'.repeat(length)).toString('base64url')}`)
   expect([(await decode(65_536))?.length, await decode(65_537)]).toEqual([65_536, null])
 })
 

@@ -7,7 +7,7 @@ import { openSessionPlans } from '../instructor/steps.ts'
 describe.skipIf(isMissing('chromium'))('a session plan', () => {
   const app = setUpApp('session-plan')
 
-  test('is edited, shared by link and run by keyboard on one screen, and an invalid file is rejected', async () => {
+  test('is edited, shared as a file and run by keyboard on one screen, and an invalid file is rejected', async () => {
     const [mine, theirs] = [await openClassAt(app.served.url), await openClassAt(app.served.url)]
     const page = await app.visit(`/instructor#${mine.code}.${mine.secret}`)
     await openSessionPlans(page)
@@ -25,16 +25,19 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
     await page.getByRole('textbox', { name: 'Say' }).fill('Good morning.')
     await page.getByRole('radio', { name: 'Quorums' }).check()
     await page.getByRole('button', { name: 'Move up: Quorums' }).click()
-    await page.getByRole('button', { name: 'Save for later' }).click()
-    await page.getByRole('button', { name: 'Make a link' }).click()
-    const { hash } = new URL(await page.getByRole('textbox', { name: 'Link to this lesson' }).inputValue())
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.getByText('Saved with this class').waitFor()
+    const download = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Export a file' }).click()
     await page.getByRole('button', { name: 'All lessons' }).click()
     await page.getByRole('button', { name: 'Delete: Tuesday, 55 minutes' }).waitFor()
 
-    const other = await app.visit(`/instructor${hash}`)
-    await other.waitForURL(({ hash: now }) => now === '')
-    await other.getByText('Your link includes a lesson').waitFor()
-    await other.goto(`${app.served.url}/instructor#${theirs.code}.${theirs.secret}`)
+    const other = await app.visit(`/instructor#${theirs.code}.${theirs.secret}`)
+    await openSessionPlans(other)
+    await other
+      .getByRole('dialog')
+      .locator('input[type=file]')
+      .setInputFiles(await (await download).path())
     await other.getByRole('button', { name: 'Start: Tuesday, 55 minutes' }).click()
     await other.getByText('Good morning.').waitFor()
     await other.locator('[data-card=illusions]').waitFor()

@@ -5,6 +5,7 @@ import { readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import * as api from '#client/link/api/work.ts'
+import { fetchLessons, postLesson } from '#client/link/api/lessons.ts'
 import { codeBlocks, documentAt } from '../../docs/documents.ts'
 import { isMissing, postgresFolder } from '../../needs.ts'
 import {
@@ -26,6 +27,7 @@ import { netsplit } from './run.ts'
 import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 
 type StoreKind = 'SQLite' | 'PostgreSQL'
 interface Place {
@@ -88,74 +90,81 @@ describe.for([
   ['SQLite', 'PostgreSQL'],
   ['PostgreSQL', 'SQLite'],
 ] as const)('a backup of %s, restored into %s', ([from, to]) => {
-  test.skipIf(!hasPostgres)('has equal classes, work, grades and recordings, and its round continues', async () => {
-    const source = await emptyPlace(from)
-    const first = await serve(source)
-    expect(first.out()).toContain('It is new and empty.')
-    const { instructor: access, students } = await createClassWithStudents(first.url, 2)
-    const other = await openClassAt(first.url, 'Łódź 王')
-    for (const student of students) {
-      const writer = api.createPieceWriter(student, ITEM, 0)
-      await unwrap(writer.submit(makeWorksheet(`It’s “fine”, ${student.id}`)))
-      await unwrap(writer.save(makeWorksheet('a later draft')))
-      await unwrap(
-        api.gradeSubmission(access, { student: student.id, item: ITEM }, { of: 1, level: 'excellent', line: 'Good' }),
+  test.skipIf(!hasPostgres)(
+    'has equal classes, lessons, work, grades and recordings, and its round continues',
+    async () => {
+      const source = await emptyPlace(from)
+      const first = await serve(source)
+      expect(first.out()).toContain('It is new and empty.')
+      const { instructor: access, students } = await createClassWithStudents(first.url, 2)
+      const other = await openClassAt(first.url, 'Łódź 王')
+      for (const student of students) {
+        const writer = api.createPieceWriter(student, ITEM, 0)
+        await unwrap(writer.submit(makeWorksheet(`It’s “fine”, ${student.id}`)))
+        await unwrap(writer.save(makeWorksheet('a later draft')))
+        await unwrap(
+          api.gradeSubmission(access, { student: student.id, item: ITEM }, { of: 1, level: 'excellent', line: 'Good' }),
+        )
+      }
+      await unwrap(postLesson(access, { ...firstLesson, title: 'Monday' }))
+      const asInstructor = { role: 'instructor', secret: access.key } as const
+      const instructor = await joinAt(first.url, access.code, asInstructor)
+      await joinAt(first.url, access.code, { role: 'student', name: '', token: students[0]!.key })
+      await startRound(instructor, 3)
+      await expectOk(instructor.command({ kind: 'end' }))
+      const { recordings } = await instructor.first('recordings', body => body.recordings.length > 0)
+      const readAll = async () => ({
+        other: await (await get(`/api/classes/${other.code}`)).json(),
+        results: await (await get(`/api/classes/${access.code}/seatings`, access.key)).json(),
+        lessons: await unwrap(fetchLessons(access)),
+        pieces: (await unwrap(api.fetchClassWork(access))).pieces,
+        submissions: await Promise.all(
+          students.map(({ id }) => unwrap(api.fetchSubmission(access, { student: id, item: ITEM }))),
+        ),
+        drafts: await Promise.all(students.map(student => unwrap(api.fetchOwnPiece(student, ITEM)))),
+        recordings: await Promise.all(recordings.map(async ({ id }) => (await get(`/api/recordings/${id}`)).text())),
+      })
+      instructor.clearReceived()
+      await startRound(instructor, 3, false, { level: 'L3' })
+      await until('some facts', () => factsOf(instructor, 0).length > 10)
+      const before = await readAll()
+      expect(before.pieces).toMatchObject([{ grade: { level: 'excellent' } }, { grade: { level: 'excellent' } }])
+      expect(before.results).toMatchObject({ rounds: [{ clusters: [{ metrics: { level: 'L0' } }] }] })
+      expect(parseRecording(before.recordings[0]!).ok).toBe(true)
+      const factsBefore = factsOf(instructor, 0)
+
+      expect((await run(source, 'backup saved')).out).toContain('2 classes, 2 submissions and 2 recordings')
+      expect((await run(source, 'restore saved --replace')).err).toContain('a server is using it')
+      expect([instructor.closed, instructor.lobby.phase, instructor.lobby.paused]).toEqual([null, 'round', false])
+
+      const target = await emptyPlace(to)
+      expect(await run(target, 'restore saved')).toMatchObject({ status: 0, err: '' })
+      await first.kill()
+      const second = await serve(target)
+      expect(second.out()).toContain('It holds 2 classes.')
+      expect(second.out()).toContain(to === 'SQLite' ? target.NETSPLIT_DATA : 'the PostgreSQL database postgres on /')
+      expect(second.out()).not.toContain(encodeURIComponent(PASSWORD))
+      expect(await readAll()).toEqual(before)
+      const resumed = await joinAt(second.url, access.code, asInstructor)
+      expect(resumed.lobby).toMatchObject({ phase: 'round', round: 2, paused: true })
+      await until('the facts', () => factsOf(resumed, 0).length >= factsBefore.length)
+      expect(factsOf(resumed, 0).slice(0, factsBefore.length)).toEqual(factsBefore)
+      const restoredCount = factsOf(resumed, 0).length
+      await expectOk(resumed.command({ kind: 'resume' }))
+      await until('the round to continue', () => factsOf(resumed, 0).length > restoredCount)
+      resumed.clearReceived()
+      await expectOk(resumed.command({ kind: 'end' }))
+      const ended = await resumed.first('recordings', body =>
+        body.recordings.some(({ id }) => id !== recordings[0]!.id),
       )
-    }
-    const asInstructor = { role: 'instructor', secret: access.key } as const
-    const instructor = await joinAt(first.url, access.code, asInstructor)
-    await joinAt(first.url, access.code, { role: 'student', name: '', token: students[0]!.key })
-    await startRound(instructor, 3)
-    await expectOk(instructor.command({ kind: 'end' }))
-    const { recordings } = await instructor.first('recordings', body => body.recordings.length > 0)
-    const readAll = async () => ({
-      other: await (await get(`/api/classes/${other.code}`)).json(),
-      results: await (await get(`/api/classes/${access.code}/seatings`, access.key)).json(),
-      pieces: (await unwrap(api.fetchClassWork(access))).pieces,
-      submissions: await Promise.all(
-        students.map(({ id }) => unwrap(api.fetchSubmission(access, { student: id, item: ITEM }))),
-      ),
-      drafts: await Promise.all(students.map(student => unwrap(api.fetchOwnPiece(student, ITEM)))),
-      recordings: await Promise.all(recordings.map(async ({ id }) => (await get(`/api/recordings/${id}`)).text())),
-    })
-    instructor.clearReceived()
-    await startRound(instructor, 3, false, { level: 'L3' })
-    await until('some facts', () => factsOf(instructor, 0).length > 10)
-    const before = await readAll()
-    expect(before.pieces).toMatchObject([{ grade: { level: 'excellent' } }, { grade: { level: 'excellent' } }])
-    expect(before.results).toMatchObject({ rounds: [{ clusters: [{ metrics: { level: 'L0' } }] }] })
-    expect(parseRecording(before.recordings[0]!).ok).toBe(true)
-    const factsBefore = factsOf(instructor, 0)
-
-    expect((await run(source, 'backup saved')).out).toContain('2 classes, 2 submissions and 2 recordings')
-    expect((await run(source, 'restore saved --replace')).err).toContain('a server is using it')
-    expect([instructor.closed, instructor.lobby.phase, instructor.lobby.paused]).toEqual([null, 'round', false])
-
-    const target = await emptyPlace(to)
-    expect(await run(target, 'restore saved')).toMatchObject({ status: 0, err: '' })
-    await first.kill()
-    const second = await serve(target)
-    expect(second.out()).toContain('It holds 2 classes.')
-    expect(second.out()).toContain(to === 'SQLite' ? target.NETSPLIT_DATA : 'the PostgreSQL database postgres on /')
-    expect(second.out()).not.toContain(encodeURIComponent(PASSWORD))
-    expect(await readAll()).toEqual(before)
-    const resumed = await joinAt(second.url, access.code, asInstructor)
-    expect(resumed.lobby).toMatchObject({ phase: 'round', round: 2, paused: true })
-    await until('the facts', () => factsOf(resumed, 0).length >= factsBefore.length)
-    expect(factsOf(resumed, 0).slice(0, factsBefore.length)).toEqual(factsBefore)
-    const restoredCount = factsOf(resumed, 0).length
-    await expectOk(resumed.command({ kind: 'resume' }))
-    await until('the round to continue', () => factsOf(resumed, 0).length > restoredCount)
-    resumed.clearReceived()
-    await expectOk(resumed.command({ kind: 'end' }))
-    const ended = await resumed.first('recordings', body => body.recordings.some(({ id }) => id !== recordings[0]!.id))
-    const read = parseRecording(await (await get(`/api/recordings/${ended.recordings.at(-1)!.id}`)).text())
-    expect(read.ok && replay(read.recording, read.damage)).toMatchObject({
-      damage: null,
-      digestOk: true,
-      closed: true,
-    })
-  })
+      const read = parseRecording(await (await get(`/api/recordings/${ended.recordings.at(-1)!.id}`)).text())
+      expect(read.ok && replay(read.recording, read.damage)).toMatchObject({
+        damage: null,
+        digestOk: true,
+        closed: true,
+      })
+    },
+  )
 })
 
 describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a server on %s', kind => {

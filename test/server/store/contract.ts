@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
 import { isolationContract } from './isolation-contract.ts'
 import { operatorContract } from './operator-contract.ts'
+import { lessonContract } from './lesson-contract.ts'
 import { resultContract } from './result-contract.ts'
 import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
@@ -444,6 +445,7 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
       },
     )
 
+    lessonContract(contractTest, () => store)
     resultContract(contractTest, () => store)
     retentionContract(contractTest, () => store)
     workContract(contractTest, () => store)

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import * as api from '#client/link/api/work.ts'
+import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, textOf } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
@@ -49,6 +50,17 @@ describe('earlier submissions', () => {
       { content: makeWorksheet('first'), grade: { level: 'not-yet' } },
     ]
     expect([await readHistory(ada), await readHistory(instructor, ada.id)]).toMatchObject([expected, expected])
+  })
+
+  test('a comment in the feedback is sent only to the instructor', async () => {
+    const { instructor, ada } = await createClass()
+    const grade = { of: 1, level: 'target', line: 'Good <!-- copied? -->' } as const
+    await write(ada, 'submit', 'first')
+    await unwrap(api.gradeSubmission(instructor, { student: ada.id, item: ITEM }, grade))
+    await write(ada, 'submit', 'second')
+    for (const reply of [fetchOwnWork(ada), api.fetchOwnPiece(ada, ITEM), readHistory(ada)])
+      expect(JSON.stringify(await reply)).toContain('"line":"Good"')
+    expect(await readHistory(instructor, ada.id)).toMatchObject([{ grade }])
   })
 
   test('a classmate cannot read them', async () => {

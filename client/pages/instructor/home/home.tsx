@@ -21,7 +21,7 @@ import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { NextButton } from '../frame/bottom-bar.tsx'
 import { openPoll } from '../lesson/poll/open-poll.ts'
-import { chooseActivity, ownVersionOf, useSavedPlans } from '../lobby/activity.ts'
+import { chooseActivity, ownVersionOf } from '../lobby/activity.ts'
 import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planName, runningStepName } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
@@ -31,6 +31,7 @@ import { MistakeTable } from './mistake-table.tsx'
 import { PastLessons } from './past-lessons.tsx'
 import { WorkSummary } from './work-summary.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { useSavedLessons } from '../session/saved-lessons.ts'
 import './home.css'
 
 const POLL_INTERVAL_MS = 30_000
@@ -118,7 +119,7 @@ const leaveHome = (): void => void (requestedPage.value = 'class')
 function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonly PastLesson[] | null }) {
   const running = session.runningPlan.value
   const entry = lessons && nextInCourse(courseEntries, lessons)
-  useSavedPlans(session)
+  useSavedLessons(session)
   const plan = entry && ownVersionOf(lessonOfClass(entry))
   if (running !== null)
     return (

@@ -11,9 +11,10 @@ import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps } from '../state/session.ts'
-import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf, useSavedPlans } from './activity.ts'
+import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
 import { StageField } from '../setup/stage-field.tsx'
+import { useSavedLessons } from '../session/saved-lessons.ts'
 import { texts as stageTexts } from '#text/stages'
 
 const texts = instructorTexts.activities
@@ -21,7 +22,7 @@ const texts = instructorTexts.activities
 /** Offers the first lesson, a mission's lesson or a single round, and the mission. */
 export function ActivityPanel({ session, lobby }: SessionProps) {
   const titleId = useId()
-  useSavedPlans(session)
+  useSavedLessons(session)
   const plan = chosenPlan(lobby)
   const chooseMission = (missionId: string): void => {
     if (chosenActivity(lobby) === 'first') chooseActivity('mission')

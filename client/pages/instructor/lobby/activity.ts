@@ -1,14 +1,13 @@
 // What the instructor has chosen to run, before it starts. The server learns of a lesson only when it begins.
 
 import { signal } from '@preact/signals'
-import { useLayoutEffect } from 'preact/hooks'
 import type { CuePosition, SessionFaults, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { loadSessionPlans } from '../../../link/storage/session-plans.ts'
+import { savedLessons } from '../session/saved-lessons.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]
@@ -16,17 +15,12 @@ export type Activity = (typeof ACTIVITIES)[number]
 const choice = signal<Activity | null>(null)
 /** Null leaves a lesson its own faults. */
 const lessonFaults = signal<SessionFaults | null>(null)
-const savedPlans = signal<readonly SessionPlan[]>([])
-
-/** Loads the saved lessons for `ownVersionOf`, and again after each dialog, which may have saved one. */
-export function useSavedPlans(session: InstructorSession): void {
-  useLayoutEffect(() => void (savedPlans.value = loadSessionPlans()), [session.sheet.value])
-}
 
 /** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
 export const ownVersionOf = (plan: SessionPlan): SessionPlan =>
-  savedPlans.value.find(({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId) ??
-  plan
+  savedLessons.value.find(
+    ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
+  ) ?? plan
 
 const withFaults = (plan: SessionPlan, faults: SessionFaults): SessionPlan => ({
   ...plan,

@@ -12,25 +12,20 @@ import type {
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/session/slides.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
-import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
-import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { Deck } from '#shared/lesson/markup/deck.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
-import { AddressNotice } from '../../../../components/class/address-notice.tsx'
-import { Button, CopyableLink } from '../../../../components/index.ts'
+import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
+import { Button } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
 import { Menu } from '../../../../components/menu.tsx'
-import { getPublicUrl } from '../../../../link/api/origins.ts'
 import { discardDraft, findDraft, storeDraft } from '../../../../link/storage/lesson-drafts.ts'
 import type { LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
-import { saveFile } from '../../../../link/storage/save-file.ts'
-import { encodeSessionFragment, saveSessionPlan, withFreeTitle } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
-import { planFileName } from '../../../../model/faults/upcoming-steps.ts'
 import { texts as controlTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { InstructorSession } from '../../state/session.ts'
@@ -38,6 +33,8 @@ import { cueName, missionName, planName, stepName } from '../names.ts'
 import { useUnusable } from '../../lesson/material/unusable.tsx'
 import { canBeAsked } from '../../lesson/material/question-draft.ts'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
+import { saveLesson } from '../saved-lessons.ts'
+import { exportLesson } from '../export-lesson.tsx'
 import {
   addCue,
   addStep,
@@ -67,8 +64,8 @@ interface SessionPlanEditorProps {
 }
 
 /**
- * Edits a lesson. Every change is stored as a draft. Before the lesson is saved, shared or started, it passes the same
- * validation as a file.
+ * Edits a lesson. Every change is stored as a draft. Before the lesson is saved, exported or started, it passes the
+ * same validation as a file.
  */
 export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: SessionPlanEditorProps) {
   const running = session.runningPlan.value
@@ -82,12 +79,12 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
   const [draft, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
   /** The draft before the latest change, if that change removed or split something. */
   const [undoDraft, setUndoDraft] = useState<LessonDraft | null>(null)
-  const [feedback, setFeedback] = useState<{ text: string } | { link: string } | null>(null)
+  const [feedback, setFeedback] = useState<string | null>(null)
   const { base, plan } = draft
   const change = (next: LessonDraft): void => {
     setDraft(next)
     setUndoDraft(null)
-    setFeedback(storeDraft(next) ? null : { text: t.notSaved })
+    setFeedback(storeDraft(next) ? null : t.noDraft)
   }
   const remove = (): void => {
     change(removeSelected(draft))
@@ -96,7 +93,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
   const split = ({ slides, hadSettings }: Deck): void => {
     change(replaceWithDeck(draft, slides))
     setUndoDraft(draft)
-    setFeedback({ text: t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length }) })
+    setFeedback(t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length }))
   }
   const discard = (): void => {
     discardDraft(base)
@@ -109,7 +106,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     const finished = splitAllDecks(draft)
     const refuse = (text: string, { step, cue }: Partial<CuePosition>): void => {
       if (step !== undefined) setDraft({ ...finished, selected: { step, cue } })
-      setFeedback({ text })
+      setFeedback(text)
     }
     const incomplete = findIncompleteQuestion(finished.plan)
     if (incomplete !== undefined) return refuse(controlTexts.poll.needs, incomplete)
@@ -117,30 +114,31 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     if (parsed.ok) act(parsed.plan)
     else refuse(describeError(finished.plan, parsed.error), parsed.error)
   }
-  const save = (valid: SessionPlan): void => {
-    const titled = withFreeTitle(valid, base)
-    if (!saveSessionPlan(titled)) return setFeedback({ text: t.notSaved })
+  const save = async (valid: SessionPlan): Promise<void> => {
+    const storedBefore = findDraft(base)?.plan ?? plan
+    const saved = await saveLesson(session, valid, base)
+    if (!saved.ok) return setFeedback(t.notSaved({ why: saved.reason }))
+    const latest = findDraft(base)?.plan ?? plan
     discardDraft(base)
-    setDraft({ ...draftOf(titled), selected: draft.selected })
+    // What was typed while the server answered is a draft of the saved lesson.
+    if (!isDeepEqual(latest, storedBefore)) return change({ ...draft, base: saved.value, plan: latest })
+    setDraft({ ...draftOf(saved.value), selected: draft.selected })
     setUndoDraft(null)
-    setFeedback({ text: t.saved })
+    setFeedback(t.saved)
   }
+  /** Starts or updates the lesson, even if its edits cannot be saved. They then stay a draft. */
   const run = async (valid: SessionPlan): Promise<void> => {
-    const titled = withFreeTitle(valid, base)
+    const saved = findDraft(base) === undefined ? null : await saveLesson(session, valid, base)
+    const titled = saved?.ok === true ? saved.value : valid
     const isAccepted = await session.command(
       isRunning(base)
         ? { kind: 'session-edit', plan: titled, origins: originsOf(splitAllDecks(draft)) }
         : { kind: 'session', plan: titled },
     )
-    if (!isAccepted) return setFeedback({ text: session.notice.peek() ?? '' })
-    if (findDraft(base) !== undefined) save(titled)
+    if (!isAccepted) return setFeedback(session.notice.peek())
+    if (saved?.ok === false) session.showNotice(t.notSaved({ why: saved.reason }))
+    else discardDraft(base)
     onDone()
-  }
-  const download = (valid: SessionPlan): void =>
-    saveFile(planFileName(planName(valid), 'lesson'), [encodeSessionPlan(valid)], 'application/json')
-  const share = async (valid: SessionPlan): Promise<void> => {
-    const fragment = await encodeSessionFragment(valid)
-    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${getPublicUrl()}/instructor${fragment}` })
   }
   return (
     <div class="plan-editor">
@@ -158,19 +156,14 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
         <SelectedEntry draft={draft} onChange={change} onRemove={remove} onSplit={split} />
       </div>
       <footer>
-        <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
-        {feedback !== null && 'link' in feedback && <CopyableLink label={t.linkLabel} url={feedback.link} />}
-        {feedback !== null && 'link' in feedback && <AddressNotice use="later" />}
+        <p role="status">{feedback}</p>
         <div class="instructor-row">
           <Button kind="primary" icon="play" onClick={withPlan(run)}>
             {isRunning(base) ? t.apply : t.start}
           </Button>
           {!isRunning(base) && <Button onClick={withPlan(save)}>{t.save}</Button>}
-          <Button icon="save" onClick={withPlan(download)}>
+          <Button kind="quiet" icon="save" onClick={withPlan(exportLesson)}>
             {t.file}
-          </Button>
-          <Button kind="quiet" icon="share" onClick={withPlan(share)}>
-            {t.link}
           </Button>
           <Button kind="quiet" icon="left" onClick={onBack}>
             {t.back}

@@ -2,18 +2,11 @@ import { useEffect, useState } from 'preact/hooks'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { Slide } from '#shared/classroom/session/slides.ts'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
-import {
-  deleteSessionPlan,
-  loadSessionPlans,
-  readSessionFile,
-  saveSessionPlan,
-  decodeSessionFragment,
-} from '../../../../link/storage/session-plans.ts'
+import { readSessionFile, decodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { lessonDrafts } from '../../../../link/storage/lesson-drafts.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { texts as directTexts } from '#text/lesson-controls'
@@ -22,6 +15,7 @@ import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
 import { editedLesson } from '../edit-link.tsx'
 import { conceptCardName, planName, planNameAndLength, sheetName } from '../names.ts'
+import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
 import { SessionPlanEditor } from './editor.tsx'
 import { formatSessionPlanError } from './format-error.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
@@ -33,9 +27,8 @@ const t = texts.choose
 export function PlansSheet({ session, lobby }: SessionProps) {
   const edited = editedLesson.value
   const setEdited = (plan: SessionPlan | null): void => void (editedLesson.value = plan)
-  const [imported, setImported] = useState<SessionPlan | null>(null)
   const [error, setError] = useState<string | null>(null)
-  const [savedPlans, setSavedPlans] = useState(loadSessionPlans)
+  const savedPlans = savedLessons.value
   const [deleted, setDeleted] = useState<SessionPlan | null>(null)
   const running = session.runningPlan.value
   const close = (): void => {
@@ -48,27 +41,35 @@ export function PlansSheet({ session, lobby }: SessionProps) {
     close()
   }
   const start = (plan: SessionPlan): void => void command({ kind: 'session', plan })
-  const handleImport = (result: SessionParseResult | null, source: string, unreadableText: string): void => {
-    if (result?.ok === true) setImported(result.plan)
-    setError(
-      result?.ok === true
-        ? null
-        : `${source}: ${result === null ? unreadableText : formatSessionPlanError(result.error)}`,
-    )
+  const save = async (plan: SessionPlan): Promise<void> => {
+    const result = await saveLesson(session, plan)
+    setError(result.ok ? null : result.reason)
   }
+  const remove = async (plan: SessionPlan): Promise<void> => {
+    const result = await removeLesson(session, plan)
+    setError(result.ok ? null : result.reason)
+    if (result.ok) setDeleted(plan)
+  }
+  const importFile = async (file: File): Promise<void> => {
+    const result = await readSessionFile(file)
+    if (result?.ok === true) return save(result.plan)
+    setError(`${file.name}: ${result === null ? texts.wrong.unreadable : formatSessionPlanError(result.error)}`)
+  }
+  /** Anyone can send a link, so its lesson opens in the editor and is saved only on request. */
+  const openLink = async (hash: string): Promise<void> => {
+    const result = await decodeSessionFragment(hash)
+    if (result?.ok === true) return setEdited(result.plan)
+    setError(`${t.fromLink}: ${result === null ? texts.wrong.brokenLink : formatSessionPlanError(result.error)}`)
+  }
+  useSavedLessons(session)
   useEffect(() => {
     const hash = linkedSessionFragment.peek()
     clearLinkedSessionFragment()
-    if (hash !== null)
-      void decodeSessionFragment(hash).then(result => handleImport(result, t.fromLink, texts.wrong.brokenLink))
+    if (hash !== null) void openLink(hash)
   }, [])
   const renderRow = (plan: SessionPlan, onRemove?: () => void) => (
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
   )
-  const leaveEditor = (): void => {
-    setEdited(null)
-    setSavedPlans(loadSessionPlans())
-  }
   return (
     <Dialog
       name="plans"
@@ -78,7 +79,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
       onClose={close}
     >
       {edited !== null ? (
-        <SessionPlanEditor session={session} initialPlan={edited} onDone={close} onBack={leaveEditor} />
+        <SessionPlanEditor session={session} initialPlan={edited} onDone={close} onBack={() => setEdited(null)} />
       ) : (
         <div class="session-plans">
           <FilePicker
@@ -86,17 +87,10 @@ export function PlansSheet({ session, lobby }: SessionProps) {
             kind="button button-plain"
             icon="open"
             accept=".json,application/json"
-            onFile={file =>
-              void readSessionFile(file).then(result => handleImport(result, file.name, texts.wrong.unreadable))
-            }
+            onFile={file => void importFile(file)}
           />
           {error !== null && <Notice kind="error">{error}</Notice>}
-          {imported !== null && (
-            <>
-              <h3>{t.brought}</h3>
-              <ul>{renderRow(imported)}</ul>
-            </>
-          )}
+          {savedLessonsError.value !== null && <Notice kind="info">{savedLessonsError.value}</Notice>}
           {running !== null && (
             <div class="instructor-row">
               <b>{t.running({ title: planNameAndLength(running.plan) })}</b>
@@ -116,24 +110,11 @@ export function PlansSheet({ session, lobby }: SessionProps) {
                 <Button onClick={() => setEdited(base)}>{t.resume}</Button>
               </li>
             ))}
-            {savedPlans.map(plan =>
-              renderRow(plan, () => {
-                deleteSessionPlan(plan)
-                setDeleted(plan)
-                setSavedPlans(loadSessionPlans())
-              }),
-            )}
+            {savedPlans.map(plan => renderRow(plan, () => void remove(plan)))}
           </ul>
-          {savedPlans.length > 0 && <p class="quiet">{t.onlyHere}</p>}
           {deleted !== null && !savedPlans.some(({ title }) => title === deleted.title) && (
             <div>
-              <Button
-                icon="undo"
-                onClick={() => {
-                  saveSessionPlan(deleted)
-                  setSavedPlans(loadSessionPlans())
-                }}
-              >
+              <Button icon="undo" onClick={() => void save(deleted)}>
                 {t.restore({ title: planName(deleted) })}
               </Button>
             </div>

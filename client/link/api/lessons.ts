@@ -1,0 +1,16 @@
+// Requests for the lessons that are saved with a class. They need an instructor's key.
+
+import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import { fetchClassJson } from './access.ts'
+import type { ClassAccess } from './access.ts'
+import type { ApiResult } from './http.ts'
+
+/** Fetches the lessons, newest first, each as the text of a lesson file. */
+export const fetchLessons = (access: ClassAccess): Promise<ApiResult<string[]>> => fetchClassJson(access, '/lessons')
+
+/** Saves a lesson in place of any with the same title. */
+export const postLesson = (access: ClassAccess, plan: SessionPlan): Promise<ApiResult<null>> =>
+  fetchClassJson(access, '/lessons', { method: 'POST', body: plan })
+
+export const deleteLesson = (access: ClassAccess, title: string): Promise<ApiResult<null>> =>
+  fetchClassJson(access, `/lessons?${new URLSearchParams({ title })}`, { method: 'DELETE' })
