@@ -1,6 +1,8 @@
+import type { ComponentChild } from 'preact'
+
 export interface TallyChartProps {
   label: string
-  options: readonly { label: string; count: number; note: string | null; own: boolean }[]
+  options: readonly { label: ComponentChild; count: number; note: string | null; own: boolean }[]
 }
 
 /** A bar chart of the answers to a question, with counts. The viewer's own choice is highlighted. */

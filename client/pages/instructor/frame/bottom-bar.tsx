@@ -11,6 +11,7 @@ import type { NavAction } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 
 /** One sentence for the instructor to say or ask, or a note on what to do. */
 export interface Prompt {
@@ -38,7 +39,7 @@ export function BottomBar({ session, lobby, prompt, action, back = null, preview
         {prompt !== null && prompt.text !== '' && (
           <>
             <span class="frame-label">{texts.prompt[prompt.kind]}</span>{' '}
-            {prompt.kind === 'note' ? prompt.text : texts.quote({ sentence: prompt.text })}
+            <InstructorText text={prompt.kind === 'note' ? prompt.text : texts.quote({ sentence: prompt.text })} />
           </>
         )}
       </p>

@@ -11,7 +11,7 @@ import type { BottomBarProps } from '../frame/bottom-bar.tsx'
 import { askQuestion } from '../lesson/poll/poll-form.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
 import { currentRunbookState, describeEntryStatus } from '../lesson/runbook-panel.tsx'
-import { currentGuidance } from '../session/names.ts'
+import { currentGuidance, headlineOf } from '../session/names.ts'
 import { nextPollAction } from '../session/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { subscribeToTicks } from '../state/session.ts'
@@ -43,7 +43,10 @@ function choosePrompt({ session, lobby }: SessionProps, askedTexts: Set<string>)
   if (question !== null) {
     askedTexts.add(question.text)
     if (question.text === plannedQuestion) markPausedVoteAsked(lobby)
-    return { prompt: { kind: 'ask', text: question.text }, action: nextPollAction(session, question, pause) }
+    return {
+      prompt: { kind: 'ask', text: headlineOf(question.text) },
+      action: nextPollAction(session, question, pause),
+    }
   }
   if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
   const { entry, questionAgeMs, findCause } = currentRunbookState(session, lobby)

@@ -2,6 +2,7 @@ import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
+import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import { texts as all } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -81,12 +82,14 @@ export function MomentsDialog({
               <button type="button" class="moment-go" onClick={() => onSeek(atMs)}>
                 <time class="mono">{formatClock(atMs)}</time>
               </button>{' '}
-              <b>{question}</b>
+              <b>
+                <InstructorText text={question} />
+              </b>
             </p>
             <TallyChart
               label={question}
               options={answers.map(({ answer, count, confidencePercent }) => ({
-                label: answer,
+                label: <InstructorText text={answer} />,
                 count,
                 note: confidencePercent === null ? null : texts.sure({ percent: confidencePercent }),
                 own: false,
