@@ -7,7 +7,7 @@ import DOMPurify from 'dompurify'
 import { Marked } from 'marked'
 import type { Token, TokenizerAndRendererExtension } from 'marked'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { DISPLAY_FORMULA, FORMULA } from '#shared/lesson/markup/formulas.ts'
+import { DISPLAY_FORMULA, FORMULA, parseFormula } from '#shared/lesson/markup/formulas.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { scanMarkup } from '#shared/lesson/markup/syntax.ts'
 import { tryOr } from '../../link/storage/safe-storage.ts'
@@ -107,8 +107,9 @@ function toElements(source: string, isInline: boolean): DocumentFragment | null 
 
 function renderInto(container: HTMLElement, source: string, isInline: boolean): void {
   container.replaceChildren(toElements(source, isInline) ?? source)
+  const isInButton = container.closest('button') !== null
   for (const link of container.querySelectorAll('a')) {
-    const isUsable = link.getAttribute('href') && container.closest('button') === null
+    const isUsable = link.getAttribute('href') && !isInButton
     // A new tab, so that this one keeps the student's seat.
     if (isUsable) Object.assign(link, { target: '_blank', rel: 'noopener noreferrer' })
     else link.replaceWith(...link.childNodes)
@@ -122,7 +123,11 @@ function renderInto(container: HTMLElement, source: string, isInline: boolean): 
   for (const placeholder of container.querySelectorAll('var')) {
     const render = formulaRenderer.peek()
     if (render === null) void loadFormulaRenderer()
-    placeholder.replaceWith(render?.(placeholder.textContent) ?? placeholder.textContent)
+    const written = placeholder.textContent
+    const formula = render?.(written)
+    // A button's name does not include MathML.
+    if (isInButton) formula?.querySelector('math')?.setAttribute('aria-label', parseFormula(written).tex)
+    placeholder.replaceWith(formula ?? written)
   }
 }
 

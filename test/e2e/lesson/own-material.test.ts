@@ -24,7 +24,7 @@ const HOSTILE_MARKDOWN = {
   forms: '<form action="//example.org"><input name="password"></form>\n\n- [x] done',
   styles: '<style>*{display:none}</style> <p style="position:fixed">a</p>\n\n```x" class="button\na\n```',
   requests: '![a](https://example.org/a.png) ![b](data:image/svg+xml,a) <iframe src="//example.org"></iframe>',
-  formulas: String.raw`$\href{javascript:alert(1)}{a}$ $\includegraphics{/a.png}$ $\def\a{xx}\a$ $\ref{a}$ $\x</var><a>$`,
+  formulas: String.raw`$\href{javascript:alert(1)}{a}$ $\includegraphics{/a.png}$ $\def\a{x}\a$ $\ref{a}$ $\x</var><a>$`,
   quotes: '>'.repeat(1_500),
   lists: `${'- '.repeat(300)}a`,
   emphasis: `${'*'.repeat(700)}a${'*'.repeat(700)}`,
@@ -69,6 +69,7 @@ describe('the instructor’s own material', () => {
     expect(hasLoadedLibrary()).toBe(true)
     await show({ kind: 'question', text: 'How many?', options: [String.raw`$\frac{N}{2}$`, 'All'] })
     for (const screen of [projector, student]) await screen.locator('math mfrac').waitFor()
+    await student.getByRole('button', { name: 'frac{N}{2}' }).waitFor()
   })
 
   test('keeps a long line of code on one line, on the projector and on a phone', async () => {
@@ -93,7 +94,7 @@ describe('the instructor’s own material', () => {
     }
   })
 
-  test('renders hostile Markdown as a few inert elements without attributes', async () => {
+  test('renders hostile Markdown as a few inert elements without attributes of its choice', async () => {
     const { student, show } = await openClassWithScreens()
     for (const [name, markdown] of Object.entries(HOSTILE_MARKDOWN)) {
       const title = `<b>${name}</b>`
@@ -102,7 +103,9 @@ describe('the instructor’s own material', () => {
       await body.waitFor()
       const elements = await body
         .locator('*')
-        .evaluateAll(all => all.map(element => [element.localName, ...element.getAttributeNames()].join(' ')))
+        .evaluateAll(all =>
+          all.map(element => [element.localName, ...element.getAttributeNames().toSorted()].join(' ')),
+        )
       expect(
         elements.filter(element => !['p', 'ul', 'li', 'pre style tabindex', 'code'].includes(element)),
         name,

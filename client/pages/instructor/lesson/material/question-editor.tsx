@@ -9,6 +9,7 @@ import { CorrectAnswerField } from '../poll/correct-answer-field.tsx'
 import { PrivateNotes } from './private-notes.tsx'
 import { withoutEmptyOptions } from './question-draft.ts'
 import { UnusableList } from './unusable.tsx'
+import { MarkupField } from './markup-field.tsx'
 import './material.css'
 
 const t = texts.poll
@@ -29,8 +30,7 @@ export function QuestionEditor({ question, nodes = [], onChange }: QuestionEdito
       <div>
         <label>
           <span>{t.question}</span>
-          <textarea
-            class="field"
+          <MarkupField
             rows={2}
             value={question.text}
             maxLength={QUESTION_LENGTH_MAX}

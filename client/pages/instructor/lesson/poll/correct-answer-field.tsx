@@ -1,5 +1,6 @@
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '#text/vote'
+import { MarkupField } from '../material/markup-field.tsx'
 
 /** The index of the correct option (null if there is none) and its explanation. */
 export interface CorrectAnswer {
@@ -42,8 +43,7 @@ export function CorrectAnswerField({ options, answer, onChange }: CorrectAnswerF
       {answer.option !== null && (
         <label>
           <span>{texts.why}</span>
-          <textarea
-            class="field"
+          <MarkupField
             rows={2}
             value={answer.why}
             maxLength={EXPLANATION_LENGTH_MAX}

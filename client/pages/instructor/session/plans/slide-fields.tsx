@@ -6,6 +6,7 @@ import { SlideBox } from '../../../../components/slides/slide.tsx'
 import { FittedTextSlide } from '../../../../components/slides/text-slide.tsx'
 import { PrivateNotes } from '../../lesson/material/private-notes.tsx'
 import { UnusableList } from '../../lesson/material/unusable.tsx'
+import { MarkupField } from '../../lesson/material/markup-field.tsx'
 import { texts } from '#text/session'
 import { TextField } from './fields.tsx'
 
@@ -39,8 +40,7 @@ export function SlideFields({ slide, onChange }: SlideFieldsProps) {
         />
         <label>
           <span>{t.markdown}</span>
-          <textarea
-            class="field"
+          <MarkupField
             rows={10}
             value={slide.markdown}
             placeholder={t.markdownExample}
