@@ -19,8 +19,6 @@ import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 const WIDE_WINDOW = '(min-width: 60em)'
 /** The picture waits until nobody has typed for this long, so that it never slows down a student who is joining. */
 const PICTURE_DELAY_MS = 1_000
-/** The form that opens a class lists the others too. */
-const RECENT_CLASSES_MAX = 3
 
 /** Loads the picture, which brings the simulation and Phaser with it, after the rest of the page. */
 export function DeferredPicture() {
@@ -67,7 +65,7 @@ export function LanguageButtons() {
  */
 export function JoinPage({ code }: { code: string }) {
   const [isInstructor, setIsInstructor] = useState(false)
-  const classes = isInstructor ? [] : loadSavedClasses().slice(0, RECENT_CLASSES_MAX)
+  const classes = isInstructor ? [] : loadSavedClasses()
   return (
     <div class="join">
       <main>

@@ -22,6 +22,18 @@ describe('opening a class', () => {
     await (await view.profile.visit(`/instructor#${code}`)).find('.instructor-lobby')
   })
 
+  test('adds it to the earlier classes on the start page, however many there are', async () => {
+    const profile = site.newProfile()
+    const earlier = [...'ABCDEFGHJKLM'].map(letter => ({ code: letter.repeat(6), secret: 'key', title: letter }))
+    profile.localStorage.setItem('netsplit-host-classes', JSON.stringify(earlier))
+    const view = await profile.visit('/instructor')
+    await view.click('button', texts.open.button)
+    await view.find('.instructor-lobby')
+    const start = await profile.visit('/')
+    await start.waitForText(joinText.returnTo)
+    expect(start.texts('a[href*="/instructor#"]')).toEqual([texts.open.defaultName, ...earlier.map(it => it.title)])
+  })
+
   test('removes the key of a link from the address bar, and still has it after a reload', async () => {
     const { code, openView } = await openClass(site)
     const view = await openView()
