@@ -3,6 +3,16 @@ const SLICE_MS = 15
 /** For a page that only waits for the result. A browser rests 4 ms between slices, so longer ones finish sooner. */
 export const LONG_SLICE_MS = 45
 
+/** A hidden tab may run only one timer a minute, but gets messages at once. The projector view may wait for it. */
+function yieldToEventLoop(): Promise<unknown> {
+  return new Promise(resolve => {
+    if (typeof document === 'undefined' || !document.hidden) return void setTimeout(resolve, 0)
+    const { port1, port2 } = new MessageChannel()
+    port1.onmessage = () => resolve(port1.close())
+    port2.postMessage(null)
+  })
+}
+
 /** Runs a generator to completion, yielding to the event loop every `sliceMs`. Rejects if `signal` aborts. */
 export async function runInSlices<Y, R>(
   steps: Generator<Y, R, void>,
@@ -20,9 +30,7 @@ export async function runInSlices<Y, R>(
         break
       }
     }
-    await new Promise(resolve => {
-      setTimeout(resolve, 0)
-    })
+    await yieldToEventLoop()
     signal.throwIfAborted()
   }
 }

@@ -56,6 +56,7 @@ export function lobbyFields({
         : record.session !== undefined && isPracticeNext(record.session),
     isUncounted: !isCounted(record, roundNumberOf(record, record.round)),
     isBetweenLessons: isBetweenLessons(record),
+    isProjectorBlank: record.isProjectorBlank === true,
     missionId: record.setup.missionId,
     stage: record.setup.stage ?? '',
     level: record.setup.level,
@@ -163,8 +164,8 @@ function childFor<Source extends object, Child extends object>(
   return child
 }
 
-function toLobbySlide({ slide, sinceMs, isBlanked }: ActiveSlide): LobbySlide {
-  const result = new LobbySlide({ sinceMs, isBlanked, kind: slide.kind })
+function toLobbySlide({ slide, sinceMs }: ActiveSlide): LobbySlide {
+  const result = new LobbySlide({ sinceMs, kind: slide.kind })
   if (slide.kind === 'mistakes') {
     for (const { code, missionId, rounds } of slide.trends) {
       const trend = new LobbyTrend({ code, missionId })

@@ -93,6 +93,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(record.shown?.slide.kind === 'home' && {
       homework: exercisesDue(record.exercises ?? [], session.recordStore.wallMs()),
     }),
+    ...(record.isProjectorBlank && { isBlank: true }),
     activeSlide:
       record.shown === undefined
         ? null

@@ -79,6 +79,8 @@ export interface ClassRecord {
    * or a round clears it.
    */
   shown?: ActiveSlide
+  /** Set while the projector view is blank. The students' pages and all timers go on. */
+  isProjectorBlank?: true
   /** The session plan that the class follows. */
   session?: RunningSession
   /** Whether one browser may take several seats. */

@@ -45,7 +45,6 @@ export const LobbyTrend = schema(
 export const LobbySlide = schema(
   {
     sinceMs: t.float64(),
-    isBlanked: t.boolean(),
     kind: t.string(),
     card: t.string().optional(),
     sheet: t.string().optional(),
@@ -85,6 +84,7 @@ export const Lobby = schema(
     /** Whether an instructor has left the latest round out of the results. */
     isUncounted: t.boolean(),
     isBetweenLessons: t.boolean(),
+    isProjectorBlank: t.boolean(),
     missionId: t.string(),
     /** Empty if the round has no stage. */
     stage: t.string(),

@@ -358,6 +358,8 @@ export interface ProjectorView {
   homework?: readonly Exercise[]
   /** The current slide, how long it has been shown and how many submitted its worksheet or broke its puzzle. */
   activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
+  /** Set while the instructor has blanked the view. */
+  isBlank?: true
 }
 export interface ProjectorCluster {
   name: string

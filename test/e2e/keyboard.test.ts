@@ -226,7 +226,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     const readTime = (): Promise<string | null> => page.locator('.stage-clock').textContent()
     const before = await readTime()
     // The next event may be less than a tenth of a second away.
-    await expect.poll(() => page.keyboard.press('ArrowRight').then(readTime)).not.toBe(before)
+    await expect.poll(() => page.keyboard.press('s').then(readTime)).not.toBe(before)
     await page.keyboard.press(' ')
     await page.getByText('All clusters are paused.').waitFor({ state: 'hidden' })
     await page.keyboard.press('r')

@@ -3,6 +3,8 @@
  * over a `BroadcastChannel`.
  */
 
+import { openTabChannel } from './tab-channel.ts'
+
 export interface ClassStatus {
   /** What needs the student's attention now, if anything. */
   attention: 'question' | 'round' | null
@@ -15,24 +17,10 @@ export interface ClassStatus {
 /** `ask` announces a new subscriber. Null means that the class's tab has closed. */
 type ChannelMessage = ClassStatus | null | 'ask'
 
-/** Returns null if the browser lacks or forbids `BroadcastChannel`. */
-function openChannel(
-  code: string,
-  onMessage: (message: ChannelMessage) => void,
-): { post(message: ChannelMessage): void; close(): void } | null {
-  try {
-    const channel = new BroadcastChannel(`netsplit-class-${code}`)
-    channel.addEventListener('message', ({ data }: MessageEvent<ChannelMessage>) => onMessage(data))
-    return { post: channel.postMessage.bind(channel), close: () => channel.close() }
-  } catch {
-    return null
-  }
-}
-
 /** Creates the publisher for the class's tab. It resends the latest status to each new subscriber. */
 export function createClassPublisher(code: string): { publish(status: ClassStatus | null): void; close(): void } {
   let latest: ClassStatus | null = null
-  const channel = openChannel(code, message => {
+  const channel = openTabChannel<ChannelMessage>(`class-${code}`, message => {
     if (message === 'ask' && latest !== null) channel?.post(latest)
   })
   return {
@@ -49,7 +37,7 @@ export function createClassPublisher(code: string): { publish(status: ClassStatu
  * tab closes, and is never called if there is no such tab.
  */
 export function subscribeToClass(code: string, onStatus: (status: ClassStatus | null) => void): () => void {
-  const channel = openChannel(code, message => {
+  const channel = openTabChannel<ChannelMessage>(`class-${code}`, message => {
     if (message !== 'ask') onStatus(message)
   })
   channel?.post('ask')

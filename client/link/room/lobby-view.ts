@@ -39,6 +39,7 @@ export interface LobbyView {
   isUncounted?: boolean
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
+  isProjectorBlank?: boolean
   missionId: string
   stage?: Stage | undefined
   level: Level
@@ -90,6 +91,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     isPractice: state.isPractice,
     isUncounted: state.isUncounted,
     isBetweenLessons: state.isBetweenLessons,
+    isProjectorBlank: state.isProjectorBlank,
     missionId: state.missionId,
     clusterSize: state.clusterSize,
     minutes: state.minutes,
@@ -132,7 +134,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
 }
 
 function toActiveSlide(state: LobbySlide): ActiveSlide {
-  const { sinceMs, isBlanked, kind } = state
+  const { sinceMs, kind } = state
   const fields = {
     kind,
     card: state.card,
@@ -158,7 +160,7 @@ function toActiveSlide(state: LobbySlide): ActiveSlide {
   }
   // The server has set exactly the fields of a valid slide.
   const slide = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Slide
-  return { slide, sinceMs, isBlanked }
+  return { slide, sinceMs }
 }
 
 /** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */

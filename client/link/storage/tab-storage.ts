@@ -11,7 +11,6 @@ type TabStorageKey =
   | 'session-link'
   | 'one-screen'
   | 'paused-vote'
-  | 'projector-slide'
   | 'somebody-else'
   | 'typing-row'
 

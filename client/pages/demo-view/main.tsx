@@ -102,6 +102,12 @@ function limitFrameRate(): void {
 function isolate(storedItems: Map<string, string>): void {
   Object.defineProperty(window, 'localStorage', { value: createMemoryStorage(storedItems) })
   Object.defineProperty(window, 'sessionStorage', { value: createMemoryStorage(new Map()) })
+  // All demo classes have the same code, so a demo in another tab would get this projector's key presses.
+  window.BroadcastChannel = class extends BroadcastChannel {
+    constructor(name: string) {
+      super(`${name}-${parent.performance.timeOrigin}`)
+    }
+  }
   const fetchFromNetwork = fetch.bind(window)
   window.fetch = (input, init) =>
     typeof input === 'string' && isAsset(input) ? fetchFromNetwork(input, init) : fetchFromDemoClass(input)

@@ -14,9 +14,9 @@ import { BetweenRoundsPage } from './between-rounds/page.tsx'
 import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/close-class.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
-import { isOneScreenMode, toggleOneScreenMode } from './session/navigation.ts'
-import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
-import { readKey } from '../../model/read-key.ts'
+import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/projector-menu.tsx'
+import { useKeyActions } from '../../keys/bindings.ts'
+import { acceptRelayedPresses } from '../../keys/relay.ts'
 import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
@@ -78,6 +78,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     setSession(newSession)
     return () => newSession.close()
   }, [])
+  useEffect(() => acceptRelayedPresses(code), [])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value
@@ -120,18 +121,14 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   )
 }
 
-/** Renders the page for the class's phase. W replaces it with the projector view, and W or Escape restores it. */
+/** Renders the page for the class's phase, or the projector view if the instructor has only one screen. */
 function PhasePage(props: SessionProps) {
   const { session, lobby } = props
   useWakeLock(lobby.phase === 'round')
   const showsHome = useShowsHome(props)
   const isOneScreen = isOneScreenMode.value
   const oneScreen = useLoaded(() => (isOneScreen ? import('./session/one-screen.tsx') : undefined), [isOneScreen])
-  useShortcutKeys(event => {
-    const key = readKey(event).toLowerCase()
-    if (showsHome || event.target instanceof HTMLSelectElement) return
-    if (key === 'w' || (key === 'escape' && isOneScreen)) toggleOneScreenMode()
-  })
+  useKeyActions(showsHome ? {} : { oneScreen: toggleOneScreenMode, blank: () => toggleBlank(props) })
   if (showsHome) return <LazyHome {...props} />
   if (isOneScreen) return oneScreen && <oneScreen.OneScreenView {...props} />
   if (lobby.phase === 'round') return <RoundView key={lobby.round} {...props} />

@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks'
 import type { ResultSlide } from '#shared/classroom/session/slides.ts'
 import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -6,29 +5,16 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { useStoryFrames } from '../../components/hooks/use-class-debrief.ts'
-import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
-import { tryOr } from '../../link/storage/safe-storage.ts'
-import { getTabItem, setTabItem } from '../../link/storage/tab-storage.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import { readKey } from '../../model/read-key.ts'
-import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../model/result-slides.ts'
+import { frameIndexOf, resultSlide } from '../../model/result-slides.ts'
 import { texts } from '#text/projector'
 import { ProjectorCause } from './cause.tsx'
 import { describeBrokenAssumption, ResultChart } from './chart.tsx'
 import { Screen } from './screen.tsx'
 import { ProjectorStory } from './story.tsx'
 import { ChallengeResults } from './challenge-results.tsx'
-
-/** Presentation remotes send Page Up and Page Down. */
-const KEY_DIRECTIONS: { readonly [key: string]: 1 | -1 } = {
-  ' ': 1,
-  ArrowRight: 1,
-  PageDown: 1,
-  ArrowLeft: -1,
-  PageUp: -1,
-}
 
 interface PositionClosingProps {
   view: ProjectorView
@@ -66,24 +52,6 @@ function PositionClosing({ view, mission, position: { title, closing }, isAnswer
   )
 }
 
-/** A slide to which the projector's own keys have led. `origin` identifies the instructor's slide at that time. */
-interface OwnSlide {
-  origin: string
-  slide: ResultSlide
-}
-
-/** Holds the slide that the projector's own keys chose, across reloads, until the instructor shows another. */
-function useOwnSlide({ code, round, activeSlide }: ProjectorView): [ResultSlide | null, (slide: ResultSlide) => void] {
-  const origin = [code, round, activeSlide?.sinceMs].join()
-  // Only this page writes an item with the same origin, so its type is trusted.
-  const [own, setOwn] = useState(() => tryOr(() => JSON.parse(getTabItem('projector-slide') ?? '') as OwnSlide, null))
-  const choose = (slide: ResultSlide): void => {
-    setOwn({ origin, slide })
-    setTabItem('projector-slide', JSON.stringify({ origin, slide }))
-  }
-  return [own?.origin === origin ? own.slide : null, choose]
-}
-
 /** Returns the slide that a vote allows in place of `slide`. Only its disclosure shows the answer or the story. */
 function slideDuring(vote: ProjectorView['question'], slide: ResultSlide): ResultSlide {
   if (vote === null) return slide
@@ -95,30 +63,19 @@ interface ProjectorDebriefProps {
   /** Its question, if any, is the vote on the cause. */
   view: ProjectorView
   recordingIds: readonly string[]
-  /** The slide selected in the instructor view. The projector's own keys continue from there. */
+  /** The slide selected in the instructor view. */
   slide: ResultSlide | null
   cause: ChosenCause | 'pending' | null
-  hasKeys: boolean
 }
 
 /** The projector view after a round: the chart, the question about the cause, its answer, and the story. */
-export function ProjectorDebrief({ view, recordingIds, slide: selected, cause, hasKeys }: ProjectorDebriefProps) {
+export function ProjectorDebrief({ view, recordingIds, slide: selected, cause }: ProjectorDebriefProps) {
   const { question } = view
   const mission = getMissionIfLoaded(view.mission) ?? undefined
   const position = findStartPosition(mission, view.position)
-  const [ownSlide, setOwnSlide] = useOwnSlide(view)
-  const slide = slideDuring(question, ownSlide ?? selected ?? resultSlide('chart'))
+  const slide = slideDuring(question, selected ?? resultSlide('chart'))
   const { part } = slide
   const frames = useStoryFrames(mission, { ids: recordingIds, shortlist: view.shortlist }, slide.subject)
-  useShortcutKeys(event => {
-    const direction = KEY_DIRECTIONS[readKey(event)]
-    if (!hasKeys || direction === undefined || (question !== null && question.disclosure !== 'answer')) return
-    event.preventDefault()
-    const next =
-      adjacentFrame(slide, direction, frames === 'pending' ? 0 : frames.length) ??
-      adjacentPart(slide, direction, position !== undefined || cause !== null)
-    if (next !== null) setOwnSlide(next)
-  })
 
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])

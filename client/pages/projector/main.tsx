@@ -3,6 +3,8 @@ import './projector.css'
 import { connectProjector } from '../../link/room/projector-connection.ts'
 import { texts } from '#text/projector'
 import { ProjectorPage, ProjectorNotice } from './projector.tsx'
+import { ProjectorKeys } from './keys.tsx'
+import { listenForKeys } from '../../keys/bindings.ts'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
@@ -15,12 +17,14 @@ document.title = texts.pageTitle
 const key = findUrlKey()
 reloadOnNewCredential()
 startPollingOrigins()
+listenForKeys()
 mount(
   key === null ? (
     <ProjectorNotice title={texts.noKey} note={texts.noKeyNote} />
   ) : (
     <>
-      <ProjectorPage link={connectProjector({ code: key.code, key: key.secret })} hasKeys />
+      <ProjectorPage link={connectProjector({ code: key.code, key: key.secret })} />
+      <ProjectorKeys code={key.code} />
       <aside class="projector-sign-out">
         <SignOutButton kind="button button-plain" />
       </aside>

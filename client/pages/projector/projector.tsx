@@ -27,8 +27,6 @@ import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-
 import { texts as stageTexts } from '#text/stages'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-const BLANK = { kind: 'blank' } as const
-
 /** Full-screen notice with an optional hint. */
 export function ProjectorNotice({ title, note = null }: { title: string; note?: string | null }) {
   return (
@@ -40,17 +38,11 @@ export function ProjectorNotice({ title, note = null }: { title: string; note?: 
   )
 }
 
-interface ProjectorPageProps {
-  link: ProjectorConnection
-  /** Whether keys step through the results. Not where the view is a part of another page, which has its own keys. */
-  hasKeys?: boolean
-}
-
 /**
  * Root of the projector view. Shows what the whole room may see, without student names, and follows the class's phase
  * automatically.
  */
-export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
+export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   const view = link.view.value
   const state = link.state.value
   useWakeLock(view?.phase === 'round')
@@ -74,7 +66,7 @@ export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
   return (
     <>
       <ErrorBoundary resetKey={[view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()}>
-        <PhaseView key={`${view.round} ${view.mission}`} view={view} link={link} hasKeys={hasKeys} />
+        <PhaseView key={`${view.round} ${view.mission}`} view={view} link={link} />
       </ErrorBoundary>
       {state !== 'live' && (
         <p class="projector-lost" role="status">
@@ -86,9 +78,9 @@ export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
 }
 
 /** Shows the current question or slide, or else the screen of the class's phase. */
-function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { view: ProjectorView }) {
+function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnection }) {
   const { phase, question } = view
-  const slide = view.activeSlide?.isBlanked === true ? BLANK : (view.activeSlide?.slide ?? null)
+  const slide = view.activeSlide?.slide ?? null
   const isAboutRound = slide === null || slide.kind === 'result'
   // The cause and the story are computed as soon as the round ends, while the class looks at the chart.
   const recordingIds = view.clusters.flatMap(({ recording }) => recording ?? [])
@@ -102,12 +94,8 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
       ? recordingIds.length > 0 && slide?.kind === 'result' && slide.part === 'cause'
       : cause !== null && isVoteOn(cause.slide, question))
 
-  if (question?.puzzle !== undefined)
-    return slide?.kind === 'blank' ? (
-      <ProjectorSlide slide={slide} view={view} link={link} />
-    ) : (
-      <LazyPuzzle view={view} puzzleId={question.puzzle.id} />
-    )
+  if (view.isBlank === true) return <ProjectorSlide slide={{ kind: 'blank' }} view={view} link={link} />
+  if (question?.puzzle !== undefined) return <LazyPuzzle view={view} puzzleId={question.puzzle.id} />
   if (question !== null && !(isCauseVote && isAboutRound))
     return (
       <ProjectorPoll
@@ -125,7 +113,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
-  return <ProjectorDebrief view={view} recordingIds={recordingIds} slide={slide} cause={cause} hasKeys={hasKeys} />
+  return <ProjectorDebrief view={view} recordingIds={recordingIds} slide={slide} cause={cause} />
 }
 
 function LazyPuzzle(props: { view: ProjectorView; puzzleId: string }) {

@@ -75,7 +75,7 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
     case 'show':
       return showSlide(record, command.slide, moment.nowMs)
     case 'blank':
-      return blankProjector(record, command.on, moment.nowMs)
+      return blankProjector(record, command.on)
     case 'session':
       return beginSession(record, command.plan, moment)
     case 'session-edit':

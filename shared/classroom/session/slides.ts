@@ -62,14 +62,10 @@ export type Slide =
   | ResultSlide
   | TextSlide
 
-/**
- * The current slide, shown since `sinceMs` (Unix ms on the server's clock). `isBlanked` blanks only the projector view:
- * the slide stays on student pages and its timer keeps running.
- */
+/** The current slide, shown since `sinceMs` (Unix ms on the server's clock). */
 export interface ActiveSlide {
   slide: Slide
   sinceMs: number
-  isBlanked: boolean
 }
 
 export const SUMMARY_SENTENCE_COUNT = 5

@@ -96,6 +96,16 @@ export const roundCueAt = (plan: SessionPlan, position: CuePosition | undefined)
   return cue?.kind === 'round' ? cue : undefined
 }
 
+/** Returns the positions after (1) or before (-1) the current one, without the results of unplayed rounds. */
+export function presentableCuesFrom(running: RunningSession, direction: 1 | -1): CuePosition[] {
+  const { plan, at } = running
+  return cuePositionsFrom(running, at, direction).filter(position => {
+    if (cueAt(plan, position)?.kind !== 'result') return true
+    const round = cuePositionsFrom({ plan, shortened: [] }, position, -1).find(earlier => roundCueAt(plan, earlier))
+    return round === undefined || wasPlayed(running, round)
+  })
+}
+
 /** Returns the plan's rounds before `position`, in order, without practice rounds. */
 export const roundsBefore = (plan: SessionPlan, position: CuePosition): RoundCue[] =>
   cuePositionsFrom({ plan, shortened: [] }, position, -1)

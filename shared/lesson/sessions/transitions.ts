@@ -64,21 +64,18 @@ const UNKNOWN_ID: ServerError = { code: 'content-not-found' }
 /** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
 
-/** Shows a slide between rounds. Null clears it. */
+/** Shows a slide between rounds, and ends any blanking. Null clears it. */
 export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
-  const { shown: _before, ...rest } = record
+  const { shown: _before, isProjectorBlank: _blank, ...rest } = record
   if (slide === null) return acceptChange(rest)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   if (findUnknownId(slide) !== null) return rejectChange(UNKNOWN_ID)
-  return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } })
+  return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs } })
 }
 
 /** Blanks or restores the projector view. */
-export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number): ClassChange {
-  const { shown: activeSlide } = record
-  if (activeSlide === undefined || activeSlide.slide.kind === 'blank')
-    return showSlide(record, isOn ? { kind: 'blank' } : null, nowMs)
-  return acceptChange({ ...record, shown: { ...activeSlide, isBlanked: isOn } })
+export function blankProjector({ isProjectorBlank: _before, ...record }: ClassRecord, isOn: boolean): ClassChange {
+  return acceptChange(isOn ? { ...record, isProjectorBlank: true } : record)
 }
 
 /**

@@ -8,7 +8,7 @@ export type SessionCommand =
    * class's phase.
    */
   | { kind: 'show'; slide: Slide | null }
-  /** Blanks or restores the projector view, between rounds. */
+  /** Blanks or restores the projector view. */
   | { kind: 'blank'; on: boolean }
   /**
    * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the

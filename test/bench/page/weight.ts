@@ -85,7 +85,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   await student.page.locator('.recap canvas, .debrief-headline').waitFor()
   const studentFiles = await student.close()
   await projector.page.locator('.projector-chart').waitFor()
-  await projector.page.keyboard.press('ArrowRight')
+  await expectOk(instructor.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } }))
   await projector.page.locator('.projector-cause, .projector-no-cause').waitFor()
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)

@@ -63,7 +63,7 @@ export function debriefView(mission: Mission, clusters: readonly PlayedCluster[]
 }
 
 export const showing = (slide: Slide): Pick<ProjectorView, 'activeSlide'> => ({
-  activeSlide: { slide, sinceMs: 0, isBlanked: false, elapsedMs: 0, submissionCount: null },
+  activeSlide: { slide, sinceMs: 0, elapsedMs: 0, submissionCount: null },
 })
 
 /** Opens the projector view on a finished round. `show` changes its state and waits for a selector. */

@@ -64,14 +64,11 @@ export async function stepThroughStory(page: Page, projector: Page, nextLabel?: 
   }
 }
 
-/** In the lobby, chooses a single round of a mission and its source of faults. Leaves Advanced off. */
-export async function chooseSingleRound(page: Page, missionId: string, faultSource = 'Only you'): Promise<void> {
+/** In the lobby, chooses a single round of a mission without planned faults. */
+export async function chooseSingleRound(page: Page, missionId: string): Promise<void> {
   await page.getByRole('radio', { name: /^Single round/ }).check()
   await page.getByRole('combobox', { name: 'Mission' }).selectOption(missionId)
-  const drawer = await showAdvanced(page)
-  await drawer.getByRole('radio', { name: faultSource }).click()
-  await drawer.getByRole('radio', { name: faultSource, checked: true }).waitFor()
-  await hideAdvanced(page)
+  await page.getByRole('checkbox', { name: 'Only you' }).check()
 }
 
 /** Opens the dialog with the session plans, outside a round. */

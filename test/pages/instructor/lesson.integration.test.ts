@@ -6,6 +6,7 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as cardIndex } from '#text/lesson/card-index'
+import { texts as reflectionText } from '#text/lesson/sheets/reflection'
 import { texts as heartbeatText } from '#text/missions/heartbeat'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
@@ -92,6 +93,27 @@ describe('a lesson', () => {
     await projector.waitForText(projectorText.chart.harder)
     await view.find('.frame-prompt', script['compare-stages'])
     await view.find('.frame-next', 'CAP')
+  })
+
+  test('can be skipped step by step, which leaves out the results of the skipped rounds', async () => {
+    const view = await (await openClass(site, 1)).openView()
+    await pressSpaceFor(view, next.puzzle)
+    // Step 6 is the debrief of round 1, and step 9 begins with the chart of round 2.
+    for (const n of [2, 3, 4, 5, 7, 8, 9, 10, 11, 12]) {
+      await view.find('.frame-step', frameText.stepOf({ n, count: 12 }))
+      if (n === 9) await view.find('.preview [data-card=cap]')
+      await view.click('button', next.skipStep)
+    }
+    await view.click('button', frameText.end.label)
+    await view.find('.instructor-lobby')
+  })
+
+  test('shows the instructor what a worksheet asks', async () => {
+    const { command, openView } = await openClass(site)
+    await command({ kind: 'show', slide: { kind: 'sheet', sheet: 'reflection', minutes: 5, question: 2 } })
+    const view = await openView()
+    await view.find('.sheet-notes')
+    expect(view.texts('.sheet-notes p')).toEqual([reflectionText.task, reflectionText.questions.notice])
   })
 
   test('of a single round leads through a second vote and two stories to the next round', async () => {

@@ -107,9 +107,7 @@ describe("the instructor's lobby", () => {
 
   test('keeps the first lesson and removes its faults if only the instructor injects any', async () => {
     const { view, startedPlan } = await openLobby()
-    await setAdvanced(view)
-    await view.click('radio', texts.setup.who.none)
-    await setAdvanced(view, false)
+    await view.click('checkbox', texts.setup.ownFaults)
     await pressSpaceFor(view, sessionText.next.puzzle)
     expect(await startedPlan()).toMatchObject({ ready: 'first', mission: { faults: 'none' } })
   })

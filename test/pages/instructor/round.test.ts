@@ -128,7 +128,7 @@ describe('the instructor view during a round', () => {
     const { view, instructor } = await openPausedRound(site, 1)
     const time = () => view.texts('.stage-clock').join()
     await showSection(view, 'faults')
-    for (const step of [() => view.click('button', bar.step), () => view.press('{ArrowRight}')]) {
+    for (const step of [() => view.click('button', bar.step), () => view.press('s')]) {
       const before = time()
       await step()
       await expect.poll(time).not.toBe(before)
@@ -181,7 +181,7 @@ describe('the instructor view during a round', () => {
     await view.findControl('button', new RegExp(`^Plover.*${resultText.safety.violated({ violations: 1 })}`))
   })
 
-  test('offers Ask in place of a second Pause, and leaves the vote to the bottom bar', async () => {
+  test('offers Ask, and leaves the vote to the bottom bar', async () => {
     const { view } = await openPausedRound(site, 1)
     await view.findControl('button', new RegExp(bar.resume))
     for (const name of [voteText.key, controlText.poll.send]) await view.click('button', name)
@@ -190,6 +190,16 @@ describe('the instructor view during a round', () => {
   })
 
   describe('as time passes', { tags: 'slow' }, () => {
+    test('keeps the top bar as it is when a question is due, and lets the instructor skip the vote', async () => {
+      const { view, command } = await openPausedRound(site, 5, 'quorum-store')
+      const buttons = view.texts('.topbar button')
+      await command({ kind: 'resume' })
+      await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
+      expect(view.texts('.topbar button')).toEqual(buttons)
+      await view.click('button', sessionText.next.skipVote)
+      await view.waitForNone('.frame-next', controlText.poll.button)
+    })
+
     test('asks a question that is due, closes the vote and resumes with Space alone', async () => {
       const { view, instructor, students, command } = await openPausedRound(site, 5, 'quorum-store')
       await command({ kind: 'resume' })

@@ -71,7 +71,6 @@ describe('the projector view', () => {
       await command({ kind: 'ask', text: 'Who?', options, right: { option: 0, why: 'Too early.' } })
       await student.click('button', options[0]!)
       await projector.waitForText(projectorText.answeredOf({ answered: 1, total: 1 }))
-      await projector.press(' ')
       await student.click('button', debriefText.inClass.showDebrief)
       await student.find('.debrief-screen')
       await student.click('button', debriefText.inClass.showQuestion)
@@ -84,7 +83,7 @@ describe('the projector view', () => {
 
       await command({ kind: 'close-question', disclosure: 'answer' })
       await projector.waitForText('✗')
-      await projector.press(' ')
+      await command({ kind: 'show', slide: { kind: 'result', part: 'story' } })
       await projector.find('.projector-story', projectorText.cause.sources.bots)
     })
 

@@ -85,18 +85,4 @@ describe('the story on the projector', () => {
     await view.press('{ArrowLeft}')
     expect(await stepThroughStory(view, view, texts.cues.terms)).toContain('what-if')
   })
-
-  test("obeys the projector's own keys, and stays at its step after a reload", async () => {
-    const { code, secret } = await endRoundWithViolation()
-    const projector = await site.visit(`/projector#${code}.${secret}`)
-    for (const screen of ['.projector-chart', '.is-question', '.is-answer', '.projector-story']) {
-      await projector.find(screen)
-      await projector.press(' ')
-    }
-    await projector.findByLabelText(/^Step 2 of/)
-    await projector.reload()
-    await projector.findByLabelText(/^Step 2 of/)
-    await projector.press('{PageUp}')
-    await projector.findByLabelText(/^Step 1 of/)
-  })
 })

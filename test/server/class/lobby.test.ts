@@ -96,8 +96,8 @@ describe('the child schemas', () => {
       { kind: 'result', part: 'chart' },
       { kind: 'mistakes', trends: [] },
     ]
-    for (const [index, slide] of [...Object.values(SLIDES), ...variants].entries()) {
-      const shown = { slide, sinceMs: 1_800_000_000_001, isBlanked: index % 2 === 0 }
+    for (const slide of [...Object.values(SLIDES), ...variants]) {
+      const shown = { slide, sinceMs: 1_800_000_000_001 }
       expect(write({ ...base, shown }).view.shown).toStrictEqual(shown)
       expect(write({ ...base, shown }).patchBytes).toBe(0)
     }

@@ -6,7 +6,6 @@ import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
 import { openPoll } from '../lesson/poll/open-poll.ts'
 import { ProjectorConceptCards } from '../lesson/projector-cards.tsx'
-import { isBlanked, toggleBlank, toggleOneScreenMode } from '../session/navigation.ts'
 import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
@@ -48,12 +47,6 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
         <SessionPlansButton session={session} />
         <Button kind="quiet" icon="help" opensDialog onClick={() => openPoll(session)}>
           {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
-        </Button>
-        <Button kind="quiet" pressed={isBlanked(lobby)} onClick={() => toggleBlank(props)}>
-          <kbd>B</kbd> {sessionTexts.presenter.blank}
-        </Button>
-        <Button kind="quiet" title={sessionTexts.presenter.oneScreenHint} onClick={toggleOneScreenMode}>
-          <kbd>W</kbd> {sessionTexts.presenter.oneScreen}
         </Button>
       </div>
       <div class={`advanced-section drawer-${section}`} role="group" aria-label={texts.sections[section]} tabIndex={0}>

@@ -1,5 +1,6 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
+import type { Slide } from '#shared/classroom/session/slides.ts'
 import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
 import type { CauseSlide } from '#shared/review/debrief/cause/slide.ts'
 import type { StoryFrame } from '#shared/review/story/class-stories.ts'
@@ -11,6 +12,7 @@ import { textsOf } from '#shared/lesson/markup/notes.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { texts as resultText } from '#text/results'
 import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -30,6 +32,7 @@ import type { Navigation } from '../session/navigation.ts'
 import { pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { useDescribedQuestion } from '../session/puzzle.ts'
 import { formatStepTimeLeft } from '../session/strip.tsx'
+import { OwnFaultsField } from '../setup/own-faults-field.tsx'
 import { describeFaultPlan } from '../setup/setup.tsx'
 import type { SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/private-notes.tsx'
@@ -114,6 +117,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           {skipButton}
         </div>
       )}
+      {lobby.shown?.slide.kind === 'sheet' && <LazySheetNotes {...lobby.shown.slide} />}
       {slideKind === 'puzzle' && running !== null && (
         <Note title={sessionTexts.steps.puzzle} text={formatStepTimeLeft(session, running)} />
       )}
@@ -151,11 +155,18 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       {lobby.phase === 'briefing' && slideKind === undefined && (
         <>
           <Note title={texts.faults} text={describeFaultPlan(session, lobby)} />
+          <OwnFaultsField session={session} lobby={lobby} />
           <RunbookList session={session} />
         </>
       )}
     </>
   )
+}
+
+/** Loads the worksheets only when one is shown. */
+function LazySheetNotes(slide: Extract<Slide, { kind: 'sheet' }>) {
+  const module = useLoaded(() => import('./sheet-notes.tsx'), [])
+  return module && <module.SheetNotes {...slide} />
 }
 
 function Note({ title, text }: { title: string; text: string }) {

@@ -24,7 +24,7 @@ import './between-rounds.css'
 
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   const props = { session, lobby }
-  const { next, back, skip, played } = useNavigation(props)
+  const { next, back, skip, skipStep, played } = useNavigation(props)
   const [selection, setSelection] = useState<number | null>(null)
   const isDebrief = lobby.phase === 'debrief'
   const selected = isDebrief ? selection : null
@@ -46,6 +46,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
       prompt={tryOrReport(() => currentPrompt(props, projectedStory(played))) ?? null}
       action={next}
       back={back}
+      skipStep={skipStep}
     >
       <main class="frame-columns between-rounds">
         <h1 class="sr-only">{isDebrief ? texts.debriefTitle({ round: lobby.roundNumber }) : texts.briefingTitle}</h1>
@@ -64,7 +65,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         <section class="on-projector" aria-label={texts.onProjector}>
           <header>
             <p class="frame-label" role="status">
-              {lobby.shown?.isBlanked === true ? texts.isBlanked : texts.onProjector}
+              {lobby.isProjectorBlank === true ? texts.isBlanked : texts.onProjector}
             </p>
             <ErrorBoundary>
               <PageLink {...props} played={played} selected={selected} />

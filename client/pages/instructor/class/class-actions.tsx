@@ -69,7 +69,6 @@ function ClassActions({ session, lobby }: SessionProps) {
 export function ClassSection(props: SessionProps) {
   return (
     <div class="instructor-row">
-      <ProjectorLink session={props.session} kind="quiet" />
       <ClassActions {...props} />
     </div>
   )

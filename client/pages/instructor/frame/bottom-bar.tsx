@@ -1,11 +1,10 @@
-import { useLayoutEffect } from 'preact/hooks'
 import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { behindMs, elapsedMinutes, LATE_THRESHOLD_MS } from '#shared/lesson/sessions/clock.ts'
 import { cuePositionsFrom } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
-import { readKey } from '../../../model/read-key.ts'
+import { useKeyActions } from '../../../keys/bindings.ts'
+import type { KeyAction } from '../../../keys/key-map.ts'
 import { texts } from '#text/instructor-frame'
-import { isHandledElsewhere } from '../round/shortcuts.ts'
 import { runningStepName } from '../session/names.ts'
 import type { NavAction } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
@@ -21,20 +20,38 @@ export interface Prompt {
 
 export interface BottomBarProps extends SessionProps {
   prompt: Prompt | null
-  /** The page's only yellow button, which Space presses. */
+  /** The page's only yellow button, which takes the step that is due. */
   action: NavAction
   back?: NavAction | null
+  /** Leaves the current step of the lesson. */
+  skipStep?: NavAction | null
+  /** Leaves out the vote that is due or running in a round. */
+  skipVote?: NavAction
   /** The session plan that is chosen but not yet running, whose steps are then counted. */
   previewedPlan?: SessionPlan | null
 }
 
 /** Shows the current step, one sentence to say and the next action. */
-export function BottomBar({ session, lobby, prompt, action, back = null, previewedPlan = null }: BottomBarProps) {
+export function BottomBar({
+  session,
+  lobby,
+  prompt,
+  action,
+  back = null,
+  skipStep,
+  skipVote,
+  previewedPlan = null,
+}: BottomBarProps) {
   return (
     <footer class="frame-bottom">
       <ErrorBoundary>
         <CurrentStep session={session} lobby={lobby} previewedPlan={previewedPlan} />
       </ErrorBoundary>
+      {skipStep && (
+        <Button label={skipStep.label} title={skipStep.label} onClick={skipStep.run}>
+          {texts.skip}
+        </Button>
+      )}
       <p class="frame-prompt">
         {prompt !== null && prompt.text !== '' && (
           <>
@@ -48,35 +65,25 @@ export function BottomBar({ session, lobby, prompt, action, back = null, preview
           {back.label}
         </Button>
       )}
+      {skipVote && (
+        <Button kind="quiet" onClick={skipVote.run}>
+          {skipVote.label}
+        </Button>
+      )}
       <NextButton action={action} />
     </footer>
   )
 }
 
-/** The page's only yellow button. Binds Space to it. */
-export function NextButton({ action }: { action: NavAction }) {
-  useSpaceKey(action)
+/** The page's only yellow button. Binds the keys of `keyAction` to it. */
+export function NextButton({ action, keyAction = 'next' }: { action: NavAction; keyAction?: KeyAction }) {
+  useKeyActions({ [keyAction]: action.run })
   return (
     <button type="button" class="button button-primary frame-next" aria-keyshortcuts="Space" onClick={action.run}>
       <span>{action.label}</span>
       <kbd aria-hidden="true">{texts.space}</kbd>
     </button>
   )
-}
-
-/** Runs `action` when Space is pressed, unless a dialog or the focused control needs the key. */
-export function useSpaceKey(action: NavAction): void {
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      // Space does nothing to a radio button that is already checked.
-      const isOnCheckedRadio = event.target instanceof Element && event.target.matches('main [type=radio]:checked')
-      if (readKey(event) !== ' ' || (isHandledElsewhere(event) && !isOnCheckedRadio)) return
-      event.preventDefault()
-      if (!event.repeat) action.run()
-    }
-    addEventListener('keydown', onKeyDown, true)
-    return () => removeEventListener('keydown', onKeyDown, true)
-  }, [action])
 }
 
 interface StepDescription {

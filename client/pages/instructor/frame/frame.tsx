@@ -8,13 +8,14 @@ import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
 import { BottomBar } from './bottom-bar.tsx'
 import type { BottomBarProps } from './bottom-bar.tsx'
+import { ProjectorMenu } from './projector-menu.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './frame.css'
 
 interface FrameProps extends BottomBarProps {
   /** Replaces the mission, class code and number of students on the left of the top bar. */
   topLeft?: ComponentChildren
-  /** Shown to the left of the Advanced switch. */
+  /** Shown to the left of the Projector menu. */
   topRight?: ComponentChildren
   /** The contents of the drawer, which are mounted only while Advanced is on. A round has no drawer. */
   advanced?: ComponentChildren
@@ -22,7 +23,7 @@ interface FrameProps extends BottomBarProps {
   children: ComponentChildren
 }
 
-/** Surrounds the page of a phase with the bars, and binds Space to `action`. */
+/** Surrounds the page of a phase with the bars, and binds the keys for the next step to `action`. */
 export function InstructorFrame({ topLeft, topRight, advanced, children, ...bottomBar }: FrameProps) {
   const { session, lobby } = bottomBar
   return (
@@ -34,6 +35,7 @@ export function InstructorFrame({ topLeft, topRight, advanced, children, ...bott
         right={
           <>
             <ErrorBoundary>{topRight}</ErrorBoundary>
+            <ProjectorMenu session={session} lobby={lobby} />
             <AdvancedSwitch />
           </>
         }

@@ -143,7 +143,7 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
       {entry === undefined && (
         <>
           <Heading label={texts.next} title={texts.complete} note={texts.completeNote} />
-          <NextButton action={{ label: texts.choose, run: chooseLesson }} />
+          <NextButton keyAction="startLesson" action={{ label: texts.choose, run: chooseLesson }} />
         </>
       )}
       {entry && plan && (
@@ -153,7 +153,10 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
             title={plan.title ?? missionHeading(entry.id).name}
             note={texts.about({ question: missionHeading(entry.id).question, minutes: plannedMinutes(plan) })}
           />
-          <NextButton action={{ label: texts.start, run: () => void session.command({ kind: 'session', plan }) }} />
+          <NextButton
+            keyAction="startLesson"
+            action={{ label: texts.start, run: () => void session.command({ kind: 'session', plan }) }}
+          />
         </>
       )}
       <div class="instructor-row">

@@ -9,6 +9,7 @@ import { EndLessonButton } from '../home/home-switch.tsx'
 import { planNameAndLength } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
+import { OwnFaultsField } from '../setup/own-faults-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps } from '../state/session.ts'
 import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
@@ -38,12 +39,16 @@ export function ActivityPanel({ session, lobby }: SessionProps) {
       </div>
       <MissionField session={session} current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
       {plan === null ? (
-        <StageField session={session} lobby={lobby} />
+        <>
+          <StageField session={session} lobby={lobby} />
+          <OwnFaultsField session={session} lobby={lobby} />
+        </>
       ) : (
         <div class="lesson-links">
           <EditLessonLink session={session} plan={plan} />
           <AllLessonsLink session={session} />
           <PrintNotesLink plan={plan} />
+          <OwnFaultsField session={session} lobby={lobby} />
         </div>
       )}
     </section>
@@ -86,13 +91,14 @@ function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
 }
 
 /** Replaces the choices while a session plan is at the step in which students join. */
-export function RunningPlanPanel({ session, running }: Pick<SessionProps, 'session'> & { running: RunningSession }) {
+export function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningSession }) {
   return (
     <section class="activity-panel">
       <h2>{planNameAndLength(running.plan)}</h2>
       <div class="lesson-links">
         <EditLessonLink session={session} plan={running.plan} />
         <PrintNotesLink plan={running.plan} />
+        <OwnFaultsField session={session} lobby={lobby} />
       </div>
       {running.played.length === 0 ? (
         <Button onClick={() => void session.command({ kind: 'session', plan: null })}>{texts.change}</Button>

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { SegmentedControl } from '../../../components/index.ts'
+import { KEY_MAP } from '../../../keys/key-map.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
@@ -25,16 +26,11 @@ type Section = (typeof SECTIONS)[number]
 const FEED_ITEMS_MAX = 8
 const SHORTCUTS = [
   [frameTexts.space, 'next'],
-  ['→', 'step'],
   ['1–9', 'select'],
-  ['N, P', 'cycle'],
-  ['C', 'partition'],
   ['Tab', 'stage'],
-  ['E', 'nodeView'],
-  ['F', 'ask'],
-  ['R', 'students'],
-  ['+', 'extend'],
-  ['Esc', 'close'],
+  ...(['cycle', 'step', 'partition', 'nodeView', 'ask', 'students', 'extend', 'close'] as const).map(
+    action => [KEY_MAP[action].join(', '), action] as const,
+  ),
 ] as const
 
 interface RoundAdvancedProps extends SessionProps {

@@ -1,18 +1,18 @@
-// What the bottom bar says and does during a round. Space alone asks a question that is due, shows the votes and
+// What the bottom bar says and does during a round. One key asks a question that is due, shows the votes and
 // the answer, and resumes the round. In a session, only the question that its plan calls for is due.
 
-import { useState } from 'preact/hooks'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { firstSentence } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
+import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
 import type { BottomBarProps } from '../frame/bottom-bar.tsx'
 import { askQuestion } from '../lesson/poll/poll-form.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
 import { currentRunbookState, describeEntryStatus } from '../lesson/runbook-panel.tsx'
 import { currentGuidance, headlineOf } from '../session/names.ts'
-import { nextPollAction } from '../session/navigation.ts'
+import { nextPollAction, withProjectorRestored } from '../session/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -25,27 +25,33 @@ const QUESTION_DELAY_MS = 15_000
 /** A session's question stays due until it is asked, or its runbook entry is this old. Simulated ms. */
 const PLANNED_QUESTION_AGE_MS_MAX = 180_000
 
-type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action'>
+type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
 
 /** Returns the sentence and the action of the bottom bar. If they cannot be computed, it still pauses and resumes. */
 export function useRoundPrompt(props: SessionProps): RoundPrompt {
   subscribeToTicks(props.session)
-  const [askedTexts] = useState(() => new Set<string>())
-  return tryOrReport(() => choosePrompt(props, askedTexts)) ?? { prompt: null, action: pauseAction(props) }
+  const choose = (): RoundPrompt =>
+    tryOrReport(() => choosePrompt(props)) ?? { prompt: null, action: pauseAction(props) }
+  const chosen = choose()
+  // A hidden tab hardly ticks, so a question may have become due since it was rendered.
+  const run = (): void => (document.hidden ? choose() : chosen).action.run()
+  return { ...chosen, action: withProjectorRestored(props, { ...chosen.action, run }) }
 }
 
-function choosePrompt({ session, lobby }: SessionProps, askedTexts: Set<string>): RoundPrompt {
+function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
+  const settled = session.round.value?.settledQuestions
   const question = session.question.value
   const pause = pauseAction({ session, lobby })
   const mission = session.round.value?.mission ?? null
   const running = session.runningPlan.value
   const plannedQuestion = running && mission && hasPausedVote(running) ? pausedVoteOf(mission)?.question : undefined
   if (question !== null) {
-    askedTexts.add(question.text)
+    settled?.add(question.text)
     if (question.text === plannedQuestion) markPausedVoteAsked(lobby)
     return {
       prompt: { kind: 'ask', text: headlineOf(question.text) },
       action: nextPollAction(session, question, pause),
+      ...(question.open && { skipVote: { ...pause, label: sessionTexts.next.skipVote } }),
     }
   }
   if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
@@ -54,10 +60,11 @@ function choosePrompt({ session, lobby }: SessionProps, askedTexts: Set<string>)
   const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)
   const ageMs = prepared ? questionAgeMs(prepared.text) : 0
   const isPast = running !== null && (ageMs > PLANNED_QUESTION_AGE_MS_MAX || wasPausedVoteAsked(lobby))
-  if (prepared && !lobby.paused && ageMs >= QUESTION_DELAY_MS && !isPast && !askedTexts.has(prepared.text))
+  if (prepared && !lobby.paused && ageMs >= QUESTION_DELAY_MS && !isPast && !settled?.has(prepared.text))
     return {
       prompt: { kind: 'ask', text: prepared.text },
       action: { label: texts.poll.button, run: () => askQuestion(session, prepared) },
+      skipVote: { label: sessionTexts.next.skipVote, run: () => void settled?.add(prepared.text) },
     }
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '' || entry === null) return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }

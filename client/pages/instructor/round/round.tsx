@@ -19,7 +19,7 @@ import { LiveClusterList } from './clusters.tsx'
 import { Headline } from './headline.tsx'
 import { RoundVote, useRoundPrompt } from './prompt.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
-import { useRoundShortcuts } from './shortcuts.ts'
+import { useKeyActions } from '../../../keys/bindings.ts'
 import { extendRound, stepToNextEvent, TimeControls } from './time-controls.tsx'
 import { WitnessPanel } from './witness.tsx'
 import type { ClusterViolation } from './witness.tsx'
@@ -59,21 +59,21 @@ export function RoundView({ session, lobby }: SessionProps) {
     select(item.cluster)
     setTool({ kind: 'witness', item })
   }
-  useRoundShortcuts({
+  useKeyActions({
     step: () => {
       if (lobby.paused) stepToNextEvent(session)
     },
     extend: () => extendRound(session),
-    select,
-    cycleCluster: direction => select(((round?.selected.value ?? 0) + direction + clusterCount) % clusterCount),
-    openRoster: () => (session.sheet.value = 'people'),
-    openPoll: () => (session.sheet.value = 'ask'),
-    togglePartitionMode: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
-    toggleNodeView: () => {
+    select: digit => select(Number(digit) - 1),
+    cycle: key => select(((round?.selected.value ?? 0) + (key === 'N' ? 1 : -1) + clusterCount) % clusterCount),
+    students: () => (session.sheet.value = 'people'),
+    ask: () => (session.sheet.value = 'ask'),
+    partition: () => setTool(tool?.kind === 'partition' ? null : { kind: 'partition' }),
+    nodeView: () => {
       const node = tool?.kind === 'menu' && tool.target.kind === 'node' ? tool.target.node : cluster?.nodes[0]
       viewNode(viewedNode === null ? (node ?? null) : null)
     },
-    escape: () => setTool(null),
+    close: () => setTool(null),
   })
   const hasSide = viewedNode === null || isAdvanced.value
   const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool, onReplay }
@@ -102,7 +102,7 @@ function RoundFrame(props: RoundFrameProps) {
   const { session, lobby } = props
   const bottomBar = useRoundPrompt({ session, lobby })
   useViolationSound(session)
-  const timeControls = <TimeControls session={session} lobby={lobby} nextAction={bottomBar.action} />
+  const timeControls = <TimeControls session={session} lobby={lobby} />
   return <InstructorFrame {...props} {...bottomBar} topRight={timeControls} />
 }
 

@@ -37,24 +37,14 @@ export function extendRound(session: InstructorSession): void {
   void session.command({ kind: 'extend' })
 }
 
-/**
- * The right side of the top bar during a round: the time left, Pause, the speed and End round. While the bottom bar
- * pauses or resumes, Ask takes the place of Pause.
- */
-export function TimeControls({ session, lobby, nextAction }: SessionProps & { nextAction: NavAction }) {
-  const pause = pauseAction({ session, lobby })
+/** The right side of the top bar during a round: the time left, Ask, the speed and End round. */
+export function TimeControls({ session, lobby }: SessionProps) {
   return (
     <>
       <TimeLeft session={session} lobby={lobby} />
-      {nextAction.label === pause.label ? (
-        <Button icon="speech" opensDialog onClick={() => (session.sheet.value = 'ask')}>
-          {voteTexts.key}
-        </Button>
-      ) : (
-        <Button icon={lobby.paused ? 'play' : 'pause'} onClick={pause.run}>
-          {pause.label}
-        </Button>
-      )}
+      <Button icon="speech" opensDialog onClick={() => (session.sheet.value = 'ask')}>
+        {voteTexts.key}
+      </Button>
       <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
         {allowedSpeeds(lobby.level).map(speed => (
           <Button

@@ -1,10 +1,9 @@
 import { useLayoutEffect } from 'preact/hooks'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
-import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
+import { useKeyActions } from '../../../keys/bindings.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
-import { readKey } from '../../../model/read-key.ts'
 
 /**
  * Polls the class with a concept card's question. If the card has no options to vote on, only marks its poll as done,
@@ -36,8 +35,6 @@ export function useConceptCardQuestion({ session, lobby }: SessionProps): (() =>
     const running = session.runningPlan.peek()
     if (isVoteDone && running !== null) markVoted(running)
   }, [id, isVoteDone])
-  useShortcutKeys(event => {
-    if (readKey(event).toLowerCase() === 'a') startPoll?.()
-  })
+  useKeyActions({ askCard: startPoll ?? undefined })
   return startPoll
 }

@@ -1,9 +1,7 @@
-// Determines what Space and Back do outside a round. A session plan has its own order of cues. Without one, the order
+// Determines what Next and Back do outside a round. A session plan has its own order of cues. Without one, the order
 // is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
 // for each of its frames.
 
-import { signal } from '@preact/signals'
-import { useLayoutEffect } from 'preact/hooks'
 import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
 import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
@@ -15,6 +13,7 @@ import {
   isAtQuestion,
   isOwnMaterial,
   isPracticeNext,
+  presentableCuesFrom,
   resultPartsFrom,
   storySlideAt,
   wasPlayed,
@@ -22,8 +21,7 @@ import {
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
-import { readKey } from '../../../model/read-key.ts'
+import { useKeyActions } from '../../../keys/bindings.ts'
 import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import { texts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
@@ -32,7 +30,6 @@ import type { PlayedRound } from '../between-rounds/played-round.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts'
-import { isHandledElsewhere } from '../round/shortcuts.ts'
 import { updateSetup } from '../setup/round-setup.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
@@ -49,53 +46,38 @@ export interface Navigation {
   back: NavAction | null
   /** Omits the vote or the story, or the rest of it. Null if `next` leads to neither. */
   skip: NavAction | null
+  /** Leaves the current step. Null without a session plan. */
+  skipStep: NavAction | null
   played: PlayedRound | null
 }
 
 type NavigationProps = SessionProps & Pick<Navigation, 'played'>
 
-/**
- * Whether this page shows the projector view instead of the instructor view. Persisted so that a reload does not
- * project student names.
- */
-export const isOneScreenMode = signal(getTabItem('one-screen') !== null)
-
-export function toggleOneScreenMode(): void {
-  isOneScreenMode.value = !isOneScreenMode.value
-  setTabItem('one-screen', isOneScreenMode.value ? 'on' : null)
-  // If the browser refuses full screen, the projector view fills the window.
-  const change = isOneScreenMode.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
-  change?.catch(() => undefined)
-}
-
-/**
- * Returns the actions outside a round, and binds the keys other than Space. Arrows: next and back. L: shorten a step of
- * the plan. B: blank the projector. Presentation remotes send Page Up, Page Down and a full stop.
- */
+/** Returns the actions outside a round, and binds the keys that go back and that shorten the lesson. */
 export function useNavigation({ session, lobby }: SessionProps): Navigation {
   const props = { session, lobby, played: usePlayedRound({ session, lobby }) }
-  const navigation = { ...forwardActions(props), back: backAction(props), played: props.played }
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const run = isHandledElsewhere(event) ? undefined : shortcutOf(readKey(event).toLowerCase(), props, navigation)
-      if (run === undefined) return
-      event.preventDefault()
-      if (!event.repeat) run()
-    }
-    addEventListener('keydown', onKeyDown, true)
-    return () => removeEventListener('keydown', onKeyDown, true)
+  const running = session.runningPlan.value
+  const { next, skip } = forwardActions(props)
+  const back = backAction(props)
+  useKeyActions({
+    back: back?.run,
+    shorten() {
+      const step = running && stepToShorten(running)
+      if (step !== null) void session.command({ kind: 'session-shorten', step, on: true })
+    },
   })
-  return navigation
+  const skipStep = running && skipStepAction(session, running)
+  return { next: withProjectorRestored(props, next), back, skip, skipStep, played: props.played }
 }
 
-function shortcutOf(key: string, { session, lobby }: SessionProps, navigation: Navigation): (() => void) | undefined {
-  const running = session.runningPlan.peek()
-  const step = running === null ? null : stepToShorten(running)
-  if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
-  if (key === 'arrowright' || key === 'pagedown') return navigation.next.run
-  if (key === 'arrowleft' || key === 'pageup') return () => navigation.back?.run()
-  return key === 'b' || key === '.' ? () => toggleBlank({ session, lobby }) : undefined
-}
+/** Makes an action also end any blanking, so that the class sees its effect. */
+export const withProjectorRestored = ({ session, lobby }: SessionProps, { label, run }: NavAction): NavAction => ({
+  label,
+  run() {
+    run()
+    if (lobby.isProjectorBlank === true) void session.command({ kind: 'blank', on: false })
+  },
+})
 
 const commandAction = (session: InstructorSession, label: string, command: InstructorCommand): NavAction => ({
   label,
@@ -255,7 +237,7 @@ function advanceAction(props: NavigationProps): NavAction {
 /** Returns the action that starts the briefed round, goes to the next cue or, after the last cue, ends the lesson. */
 function advancePlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction {
   const { plan, at: position } = running
-  const [next] = cuePositionsFrom(running, position, 1)
+  const [next] = presentableCuesFrom(running, 1)
   const isUnplayedRound = (at: CuePosition | undefined): boolean =>
     at !== undefined && cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at)
   const isBriefing = lobby.phase === 'briefing' && lobby.shown === undefined
@@ -271,6 +253,15 @@ function advancePlanAction({ session, lobby }: SessionProps, running: RunningSes
     return moveAction(session, label, { kind: 'session-go', ...next })
   }
   return commandAction(session, texts.next.end, { kind: 'session', plan: null })
+}
+
+/** Goes to the next step that has anything to show. At the last step, offers to end the lesson. */
+function skipStepAction(session: InstructorSession, running: RunningSession): NavAction {
+  const label = texts.next.skipStep
+  const next = presentableCuesFrom(running, 1).find(({ step }) => step > running.at.step)
+  return next === undefined
+    ? { label, run: () => void (session.sheet.value = 'end-lesson') }
+    : moveAction(session, label, { kind: 'session-go', ...next })
 }
 
 function backAction(props: NavigationProps): NavAction | null {
@@ -290,7 +281,7 @@ function backAction(props: NavigationProps): NavAction | null {
 /** Goes to the previous cue, and to the end of a story. From a story outside the plan, goes to the current cue. */
 function backInPlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction | null {
   const isOutsidePlan = currentResultPart(lobby) === 'story' && resultPartAt(running, running.at) !== 'story'
-  const [position] = isOutsidePlan ? [running.at] : cuePositionsFrom(running, running.at, -1)
+  const [position] = isOutsidePlan ? [running.at] : presentableCuesFrom(running, -1)
   if (position === undefined) return null
   const goBack = async (): Promise<void> => {
     await goToCue(session, position)
@@ -298,11 +289,4 @@ function backInPlanAction({ session, lobby }: SessionProps, running: RunningSess
       await session.command(show({ ...storySlideAt(running.plan, position), frame: STORY_FRAME_MAX }))
   }
   return { label: texts.next.back, run: () => void goBack() }
-}
-
-export const isBlanked = ({ shown: projected }: LobbyView): boolean =>
-  projected !== undefined && (projected.isBlanked || projected.slide.kind === 'blank')
-
-export function toggleBlank({ session, lobby }: SessionProps): void {
-  void session.command({ kind: 'blank', on: !isBlanked(lobby) })
 }

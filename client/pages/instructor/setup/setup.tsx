@@ -99,9 +99,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
   )
 }
 
-/**
- * Selects the source of faults in the next rounds: the mission's plan, manual injection only, a random plan, or a file.
- */
+/** Selects the fault plan of the next rounds: the mission's, a random one, or a file. */
 function FaultSourceField({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
   const mission = session.selectedMission()
@@ -112,10 +110,9 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
   const lesson = lessonInLobby({ session, lobby })
   const choose = (source: FaultSource): void => {
     setError(null)
-    if (lesson !== null && (source === 'none' || source === 'mission')) return setLessonFaults(session, source)
+    if (lesson !== null && source === 'mission') return setLessonFaults(session, source)
     switchToSingleRound({ session, lobby })
-    if (source === 'none') setAutoRunPlan(false)
-    else if (source === 'mission') void applyPlan(null)
+    if (source === 'mission') void applyPlan(null)
     else if (source === 'random' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
@@ -140,7 +137,6 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
         onChange={choose}
         options={[
           { value: 'mission', label: t.who.mission },
-          { value: 'none', label: t.who.none },
           { value: 'random', label: t.who.random },
           ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
         ]}

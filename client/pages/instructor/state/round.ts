@@ -43,6 +43,8 @@ export interface InstructorRound {
   readonly inspectedNode: Signal<MessagesToClient['looked'] | null>
   /** Students who are leaving messages or requests unhandled. */
   readonly idle: Signal<readonly IdleSeat[]>
+  /** The texts of the questions that were asked or skipped, which are no longer due. */
+  readonly settledQuestions: Set<string>
   /** Index of the selected cluster. */
   readonly selected: Signal<number>
   /** The settings last chosen in the fault form, by fault type. A null duration means until healed. */
@@ -61,6 +63,7 @@ const createRound = (number: number, mission: Mission): InstructorRound => ({
   recordings: signal(null),
   inspectedNode: signal(null),
   idle: signal([]),
+  settledQuestions: new Set(),
   selected: signal(0),
   faultSettings: signal({}),
   planDraft: signal(null),

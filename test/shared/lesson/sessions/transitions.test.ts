@@ -106,7 +106,6 @@ test('no slide can cover a running round', () => {
   const refused = { ok: false, reason: { code: 'round-in-progress' } }
   expect(playing.shown).toBeUndefined()
   expect(showSlide(playing, { kind: 'terms' }, 0)).toEqual(refused)
-  expect(blankProjector(playing, true, 0)).toEqual(refused)
   expect(goToCue(playing, { step: 3, cue: 0 }, atMinute(0))).toEqual(refused)
   expect(commit(shortenStep(playing, 2, true, atMinute(0))).shown).toBeUndefined()
   expect(commit(beginSession(playing, election, atMinute(0)))).toMatchObject({
@@ -138,12 +137,16 @@ test('shortening updates the slide at once, and suggests a shortened worksheet a
   expect(commit(shortenStep(go(begun(withFigure8), 9), 9, true, atMinute(0))).setup.minutes).toBe(4)
 })
 
+test('another slide and the end of the lesson both restore a blank projector', () => {
+  const blank = commit(blankProjector(begun(lesson), true))
+  expect(blank.isProjectorBlank).toBe(true)
+  expect(go(blank, 1).isProjectorBlank).toBeUndefined()
+  expect(commit(beginSession(blank, null, atMinute(0))).isProjectorBlank).toBeUndefined()
+})
+
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
-  expect(commit(blankProjector(commit(blankProjector(writing, true, 5)), false, 9))).toEqual(writing)
-  expect(
-    commit(blankProjector(commit(blankProjector(createClassRecord(firstMission, ''), true, 5)), false, 9)).shown,
-  ).toBeUndefined()
+  expect(commit(blankProjector(commit(blankProjector(writing, true)), false))).toEqual(writing)
   expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
   expect(showSlide(writing, { kind: 'demo', missionId: 'chess' }, 0).ok).toBe(false)
   expect(goToCue(writing, { step: 2, cue: 9 }, atMinute(0)).ok).toBe(false)

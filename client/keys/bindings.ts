@@ -1,0 +1,65 @@
+// Components bind the actions of the key map that they offer. One listener per page decides whether a press belongs to
+// the lesson or to whatever has the focus.
+
+import { useLayoutEffect } from 'preact/hooks'
+import { actionsOfKey, keyNameOf } from './key-map.ts'
+import type { KeyAction } from './key-map.ts'
+
+/** A handler receives the name of the key. */
+type KeyHandlers = { readonly [action in KeyAction]?: ((key: string) => void) | undefined }
+
+const TEXT_FIELDS = 'textarea, input:not([type=radio], [type=checkbox], [type=range], [type=file])'
+const USES_SPACE = 'button:not(.stage-twin *), a, summary, select, input:not([type=radio]:checked)'
+const USES_ARROWS = 'input, select, [role=slider]'
+/** The actions that repeat while their key is held. */
+const REPEATING: readonly KeyAction[] = ['step', 'cycle']
+
+const bindings = new Set<KeyHandlers>()
+
+/** Binds actions while the calling component is mounted. A layout effect runs at once, even in a hidden tab. */
+export function useKeyActions(handlers: KeyHandlers): void {
+  useLayoutEffect(() => {
+    bindings.add(handlers)
+    return () => void bindings.delete(handlers)
+  })
+}
+
+/** Returns the handler that is bound to an action, if any. */
+export const handlerOf = (action: KeyAction): KeyHandlers[KeyAction] =>
+  [...bindings].find(handlers => handlers[action] !== undefined)?.[action]
+
+/** Returns whether somebody without a mouse needs this key to operate or scroll the focused element. */
+function isNeededBy(focused: Element, key: string): boolean {
+  if (key === ' ') return focused.matches(USES_SPACE)
+  if (!key.startsWith('Arrow')) return false
+  const isVertical = key === 'ArrowUp' || key === 'ArrowDown'
+  return isVertical ? focused !== document.body : focused.matches(USES_ARROWS)
+}
+
+/** Returns whether a key is typed into a field, or searches a drop-down list. */
+const isTyped = (focused: Element, key: string): boolean =>
+  focused.matches(TEXT_FIELDS) ? key !== 'Escape' : focused.matches('select') && /^\w$/.test(key)
+
+/** Runs the bound actions when their keys are pressed, for as long as the page is open. */
+export function listenForKeys(): void {
+  // A control that was only clicked has no claim to a clicker's keys.
+  let isFocusFromPointer = false
+  addEventListener('pointerdown', () => (isFocusFromPointer = true), true)
+  addEventListener('keydown', event => {
+    const key = keyNameOf(event)
+    const action = actionsOfKey(key).find(handlerOf)
+    if (action !== 'next' && action !== 'back' && action !== 'blank') isFocusFromPointer = false
+    if (action === undefined || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
+    const focused = event.target instanceof Element ? event.target : document.body
+    if (isTyped(focused, key) || (!isFocusFromPointer && isNeededBy(focused, key))) return
+
+    const dialog = document.querySelector<HTMLDialogElement>('dialog[open]')
+    if (dialog !== null && action !== 'blank') {
+      // A dialog must not strand a clicker, and the lesson must not move unseen behind it.
+      if (key === 'PageDown') dialog.close()
+      return
+    }
+    event.preventDefault()
+    if (!event.repeat || REPEATING.includes(action)) handlerOf(action)?.(key)
+  })
+}

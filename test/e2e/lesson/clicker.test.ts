@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest'
+import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { texts as homeText } from '#text/class-home'
+import { texts as viewText } from '#text/instructor-view'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts as sessionText } from '#text/session'
+import { texts as stageText } from '#text/stages'
+import { isMissing } from '../../needs.ts'
+import { createTestClass, until } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { setUpApp } from '../browser.ts'
+import { nextButton } from '../instructor/steps.ts'
+
+const { next, results } = sessionText
+/** Long steps spare the pages most updates, but the server takes a longer one for a stall. */
+const STEP_MS = 250
+
+describe.skipIf(isMissing('chromium'))('a clicker', () => {
+  const clock = new TestClock()
+  const app = setUpApp('clicker', () => ({ clock }))
+
+  test('runs the first lesson with Page Down alone, pressed in each tab in turn', async () => {
+    const { opened, instructor } = await createTestClass(app.served.url, 1)
+    const { links } = await instructor.first('instructorWelcome')
+    const view = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
+    const projector = await view.context().newPage()
+    await projector.goto(`${app.served.url}/projector#${opened.code}.${links?.projector}`)
+    await projector.locator('.projector-code-letters').waitFor()
+    // Playwright never hides a tab, so this one is told that it is hidden, and gets no more frames.
+    await view.evaluate(() => {
+      Object.defineProperty(document, 'hidden', { value: true })
+      window.requestAnimationFrame = () => 0
+    })
+
+    let pressCount = 0
+    const press = () => (pressCount++ % 2 === 0 ? projector : view).keyboard.press('PageDown')
+    const offering = (label: string) => nextButton(view).filter({ hasText: label })
+    async function pressFor(...labels: string[]): Promise<void> {
+      for (const label of labels) {
+        await offering(label).waitFor()
+        await press()
+      }
+    }
+    async function pressThroughStory(): Promise<void> {
+      await pressFor(results.story)
+      await projector.locator('.projector-story').waitFor()
+      let sentence = await view.locator('.read-aloud p').innerText()
+      while (await view.getByText(next.skipStory).isVisible()) {
+        await press()
+        sentence = await view.locator('.read-aloud p', { hasNotText: sentence }).innerText()
+      }
+    }
+    async function pressToProject(...selectors: string[]): Promise<void> {
+      for (const selector of selectors) {
+        await press()
+        await Promise.all([view, projector].map(page => page.locator(selector).waitFor()))
+      }
+    }
+    async function play(durationMs = Infinity): Promise<void> {
+      await until('the round to run', () => instructor.lobby.phase === 'round' && !instructor.lobby.paused)
+      for (let ms = 0; ms < durationMs && instructor.lobby.phase === 'round'; ms += STEP_MS) await clock.tick(STEP_MS)
+    }
+
+    await pressFor(next.puzzle, next.predict, next.uncover, next.brief, next.practice)
+    await play()
+    await pressFor(next.start)
+    // The question about the partition is due by then.
+    await play(140_000)
+    await pressFor(controlText.poll.button, next.votes, next.answer, viewText.bar.resume)
+    await play()
+    await pressFor(results.cause, next.vote, next.answer)
+    await pressThroughStory()
+    await pressToProject('[data-card=silence]', '[data-card=quorum]')
+    await pressFor(next.brief, next.start)
+    await play()
+    await view.locator('.projector-chart').waitFor()
+    await pressToProject('[data-card=cap]', '.slide-sheet')
+    await pressFor(sessionText.challenge, next.start, stageText.run)
+    await play()
+    await pressThroughStory()
+    await pressFor(sessionText.cues.mistakes, sessionText.cues.home, next.end)
+    await offering(homeText.start).waitFor()
+
+    const visited = instructor.all('session').map(({ running }) => running?.at)
+    expect(visited).toEqual(expect.arrayContaining(cuePositionsOf(firstLesson)))
+  }, 180_000)
+})
