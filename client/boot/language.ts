@@ -3,23 +3,35 @@
  * order.
  */
 
-import { LANGUAGES } from '#text/languages'
+import { LANGUAGES, RIGHT_TO_LEFT_LANGUAGES } from '#text/languages'
 
 const LANGUAGE_KEY = 'netsplit-language'
+const TAGS = Object.keys(LANGUAGES)
 
 type Preference = string | null | undefined
 
-const baseOf = (tag: string): string | undefined => tag.toLowerCase().split(/[^a-z]/)[0]
-
-/** Returns the language with this tag, or else the first that differs only in its region or script. */
-function findLanguage(tag: Preference): string | undefined {
-  const related = Object.keys(LANGUAGES).filter(known => baseOf(known) === baseOf(tag ?? ''))
-  return related.find(known => known.toLowerCase() === tag?.toLowerCase()) ?? related[0]
+/** Returns a tag's language with its likely script and region: `zh-TW` gives `zh`, `Hant` and `TW`. */
+function subtagsOf(tag: string): string[] {
+  const plain = tag.replace(/[.@].*/, '').replace(/_/g, '-')
+  try {
+    return new Intl.Locale(plain).maximize().baseName.split('-')
+  } catch {
+    // The tag is not valid, or the browser is too old and must still be told so in its language.
+    return plain.toLowerCase().split('-', 1)
+  }
 }
 
-/** Returns the first supported language among the preferences. Defaults to English. */
-export const pickLanguage = (preferences: readonly Preference[]): string =>
-  preferences.map(findLanguage).find(Boolean) ?? 'en'
+/** Returns the language with this tag, or else one of the same language and script, preferably of the same region. */
+function findLanguage(tag: Preference, tags: readonly string[]): string | undefined {
+  const wanted = subtagsOf(tag ?? '')
+  const sharing = (count: number) =>
+    tags.find(known => subtagsOf(known).slice(0, count).join() === wanted.slice(0, count).join())
+  return tags.find(known => known === tag) ?? sharing(3) ?? sharing(2)
+}
+
+/** Returns the one of `tags` that fits the earliest preference. Defaults to English. */
+export const pickLanguage = (preferences: readonly Preference[], tags = TAGS): string =>
+  preferences.map(tag => findLanguage(tag, tags)).find(Boolean) ?? 'en'
 
 /** Returns the browser's preferred locales. Do not pass them to `Intl`: some systems report `C` or `en-US@posix`. */
 export const browserLocales = (): string[] => [navigator.languages, navigator.language].flat().filter(Boolean)
@@ -30,7 +42,7 @@ function getPreferences(): Preference[] {
   const fromFrame = window.frameElement?.getAttribute('lang')
   if (fromFrame) return [fromFrame]
   // On the static site, the query may have survived only in the fragment: see `client/boot/query-copy.ts`.
-  const fromUrl = findLanguage(/[?&]lang=([\w-]+)/.exec(location.search + location.hash)?.[1])
+  const fromUrl = findLanguage(/[?&]lang=([\w-]+)/.exec(location.search + location.hash)?.[1], TAGS)
   let saved: string | null = null
   try {
     if (fromUrl !== undefined) localStorage.setItem(LANGUAGE_KEY, fromUrl)
@@ -42,7 +54,10 @@ function getPreferences(): Preference[] {
 }
 
 export const language: string = pickLanguage(getPreferences())
-if (typeof document !== 'undefined') document.documentElement.lang = language
+if (typeof document !== 'undefined') {
+  document.documentElement.lang = language
+  if (RIGHT_TO_LEFT_LANGUAGES.includes(language)) document.documentElement.setAttribute('data-right-to-left', '')
+}
 
 /** Saves a language and reloads the page in it. */
 export function chooseLanguage(next: string): void {

@@ -1,3 +1,4 @@
+import { isolateDirection } from '#shared/i18n/direction.ts'
 import { PACKET_LABEL_FONT_PX } from './packet-labels.ts'
 import { packetPaths } from './packet-paths.ts'
 import type { StagePacket } from './scene.ts'
@@ -36,5 +37,5 @@ export function paintPacketLabel(context: CanvasRenderingContext2D, label: strin
   context.strokeStyle = palette.stage
   context.strokeText(label, 0, baselineY)
   context.fillStyle = palette.ink
-  context.fillText(label, 0, baselineY)
+  context.fillText(isolateDirection(label), 0, baselineY)
 }

@@ -10,19 +10,29 @@ import { join } from 'node:path'
 const MANIFESTS = ['package.json', 'package-lock.json']
 const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'vite.config.ts', 'rolldown.config.ts']
 const GENERATED = join('shared', 'i18n', 'generated')
+const TRANSLATION_WARNING = join(GENERATED, 'warning.txt')
+
+function isReadable(path) {
+  try {
+    fs.accessSync(path, fs.constants.R_OK)
+    return true
+  } catch {
+    return false
+  }
+}
 
 /**
- * Lists the files at or below a path, without generated ones and hidden ones such as those of editors.
+ * Lists the readable files at or below a path, without generated ones and hidden ones such as those of editors.
  * @param {string} path
  * @returns {string[]}
  */
 function listFiles(path) {
-  if (!fs.existsSync(path) || path === GENERATED) return []
+  if (!isReadable(path) || path === GENERATED) return []
   if (!fs.statSync(path).isDirectory()) return [path]
   return fs
-    .readdirSync(path, { withFileTypes: true })
-    .filter(({ name }) => !name.startsWith('.'))
-    .flatMap(entry => (entry.isFile() ? join(path, entry.name) : listFiles(join(path, entry.name))))
+    .readdirSync(path)
+    .filter(name => !name.startsWith('.'))
+    .flatMap(name => listFiles(join(path, name)))
     .sort()
 }
 
@@ -32,11 +42,14 @@ function hashFiles(paths) {
   return hash.digest('hex')
 }
 
-/** Runs `command`, unless each folder of `outputs` is stamped with the hash of `inputs`. Exits if the command fails. */
+/**
+ * Runs `command`, unless each folder of `outputs` is stamped with the hash of `inputs`. Returns whether it ran, and
+ * exits if it fails.
+ */
 function runIfChanged({ title, command, inputs, outputs }) {
   const hash = hashFiles(inputs)
   const stamps = outputs.map(folder => join(folder, '.stamp'))
-  if (stamps.every(stamp => fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === hash)) return
+  if (stamps.every(stamp => fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === hash)) return false
   console.error(`${title} ...`)
   for (const stamp of stamps) fs.rmSync(stamp, { force: true })
   if (spawnSync(command, { shell: true, stdio: ['ignore', 2, 2] }).status !== 0) {
@@ -44,6 +57,7 @@ function runIfChanged({ title, command, inputs, outputs }) {
     process.exit(1)
   }
   for (const stamp of stamps) fs.writeFileSync(stamp, hash)
+  return true
 }
 
 // pnpm and Yarn lay out node_modules in their own way, so their users install with them.
@@ -54,9 +68,10 @@ if (!['node_modules/.pnpm', 'yarn.lock'].some(path => fs.existsSync(path)))
     inputs: MANIFESTS,
     outputs: ['node_modules'],
   })
-runIfChanged({
+const hasBuilt = runIfChanged({
   title: 'Building',
   command: 'npm run --silent build',
   inputs: SOURCES,
   outputs: ['dist', 'lib', GENERATED],
 })
+if (!hasBuilt && isReadable(TRANSLATION_WARNING)) process.stderr.write(fs.readFileSync(TRANSLATION_WARNING))

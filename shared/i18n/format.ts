@@ -5,11 +5,14 @@
 export const formatList = (names: readonly string[], conjunction: 'and' | 'or' = 'and'): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${conjunction} ${names[names.length - 1]}`
 
+/** A message may begin with marks of its direction: see `direction.ts`. */
+const FIRST_LETTER = /^[\u200E\u2068]*./
+
 /** Capitalises the first letter. */
-export const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
+export const capitalize = (text: string): string => text.replace(FIRST_LETTER, first => first.toUpperCase())
 
 /** Puts the first letter in lower case, so that a sentence can continue another. */
-export const uncapitalize = (text: string): string => `${text.slice(0, 1).toLowerCase()}${text.slice(1)}`
+export const uncapitalize = (text: string): string => text.replace(FIRST_LETTER, first => first.toLowerCase())
 
 /** Formats such as `1:10`, `01:10`, `01:10.3` and `01:10.345`, respectively. */
 export const CLOCK_STYLES = ['m:ss', 'mm:ss', 'mm:ss.t', 'mm:ss.ttt'] as const

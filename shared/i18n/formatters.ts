@@ -29,6 +29,8 @@ interface Formatters {
   /** Formats milliseconds as a time within a round. */
   clock(ms: number, style?: ClockStyle): string
   list(items: readonly (string | number)[], style?: (typeof LIST_STYLES)[number]): string
+  /** Lets a phrase keep its own direction within a message. Single words stay together, as in `x = 1`. */
+  isolate(value: string | number): string
   /** Returns the formatters for a message that falls back to English. */
   english(): Formatters
 }
@@ -69,6 +71,7 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
       if (style === 'commas') return items.join(', ')
       return listFormat(style === 'or' ? 'disjunction' : 'conjunction').format(items.map(String))
     },
+    isolate: value => (String(value).includes(' ') ? `\u2068${value}\u2069` : String(value)),
     english: () => formattersFor('en'),
   }
 })

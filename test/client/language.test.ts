@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { pickLanguage } from '#client/boot/language.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
 
+const TAGS = ['en', 'es', 'pt-BR', 'pt-PT', 'sr', 'zh-Hans', 'zh-Hant']
+
 describe('language selection', () => {
   test.each([
     [['es', null, 'en-GB'], 'es'],
@@ -10,8 +12,13 @@ describe('language selection', () => {
     [[null, null, 'fr', 'de-DE'], 'en'],
     [['xx', undefined, 'ES-mx'], 'es'],
     [['C', '', 'es_ES.UTF-8'], 'es'],
+    [['zh-TW'], 'zh-Hant'],
+    [['zh-HK'], 'zh-Hant'],
+    [['zh'], 'zh-Hans'],
+    [['pt_PT'], 'pt-PT'],
+    [['sr-Latn', 'es'], 'es'],
     [[], 'en'],
-  ] as const)('given %j, chooses %s', (preferences, language) => expect(pickLanguage(preferences)).toBe(language))
+  ] as const)('given %j, chooses %s', (preferences, language) => expect(pickLanguage(preferences, TAGS)).toBe(language))
 
   test.each([
     ['es', ['en-US'], 'es'],

@@ -16,7 +16,7 @@ const SHAPE_PROPERTIES = [
   'stroke-linecap',
   'stroke-linejoin',
 ]
-const TEXT_PROPERTIES = [...SHAPE_PROPERTIES, 'font-family', 'font-weight', 'text-anchor']
+const TEXT_PROPERTIES = [...SHAPE_PROPERTIES, 'font-family', 'font-weight', 'text-anchor', 'unicode-bidi']
 
 /** Returns no rule if the font cannot be loaded. The file then uses the viewer's sans-serif. */
 async function loadFontRule(): Promise<string> {

@@ -1,5 +1,6 @@
 // Paints the shapes of a board with Canvas 2D, as `BoardPicture` renders them in SVG.
 
+import { isolateDirection } from '#shared/i18n/direction.ts'
 import { boundsOf } from '#shared/sim/model/view/board.ts'
 import type { Bounds, Shape } from '#shared/sim/model/view/board.ts'
 import type { Palette } from '../palette.ts'
@@ -100,7 +101,7 @@ export function createShapePainter(palette: Palette): ShapePainter {
     setFont(context, shape)
     context.globalAlpha = 1
     context.fillStyle = palette[shape.color ?? 'ink-2']
-    context.fillText(shape.text, shape.x, shape.y + TEXT.baselineOffset * shape.sizePx)
+    context.fillText(isolateDirection(shape.text), shape.x, shape.y + TEXT.baselineOffset * shape.sizePx)
   }
 
   return {

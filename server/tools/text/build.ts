@@ -1,7 +1,7 @@
-// `npm run build:text`: compiles the catalogues. With a language as its argument, it also lists what that language has
-// not translated yet.
+// `npm run build:text`: compiles the catalogues, and warns of what it cannot use in a translation. With languages as
+// arguments it is the translator's check: it fails on any such problem, and lists what is not translated yet.
 
-import { readLocales, writeModules } from './locales.ts'
+import { formatWarning, readLocales, toLanguageTag, writeModules } from './locales.ts'
 import type { Locales } from './locales.ts'
 
 /** The number of missing keys that are listed for each file. */
@@ -24,10 +24,18 @@ function printProgress({ languages, catalogues }: Locales, language: string): vo
   console.log(`${language} has ${translated} of ${total} messages. Files not begun: ${untouchedFiles}.`)
 }
 
+function checkLanguages(locales: Locales, languages: readonly string[]): void {
+  const problems = locales.problems.filter(({ language }) => language === null || languages.includes(language))
+  if (problems.length > 0) throw new Error(problems.map(({ text }) => text).join('\n'))
+  for (const language of languages) printProgress(locales, language)
+}
+
 try {
   const locales = readLocales()
   writeModules(locales)
-  for (const language of process.argv.slice(2)) printProgress(locales, language)
+  const languages = process.argv.slice(2).map(name => toLanguageTag(name) ?? name)
+  if (languages.length > 0) checkLanguages(locales, languages)
+  else process.stderr.write(formatWarning(locales.problems))
 } catch (error) {
   console.error(error instanceof Error ? error.message : error)
   process.exitCode = 1

@@ -2,8 +2,10 @@
 // A message without arguments becomes a string, and any other a function of one object. A key that starts with `@`
 // describes its namesake to translators, as in the ARB format.
 
+import { directionMarkOf, isRightToLeft } from '#shared/i18n/direction.ts'
+import { checkTranslation } from './check-translation.ts'
 import { ARGUMENT_TYPES, callsFormatters, compileMessage } from './compile-message.ts'
-import type { Argument, CompiledMessage } from './compile-message.ts'
+import type { Argument } from './compile-message.ts'
 
 /** A message, a list or a group. */
 export type Entry = string | Entry[] | { [key: string]: Entry }
@@ -14,7 +16,7 @@ export interface CompiledCatalogue {
   messageCount: number
   /** The keys of the messages that fall back to English, such as `cards.wait`. */
   missing: string[]
-  /** Each names a key and says what was expected. The code is usable only if there are none. */
+  /** Each names a key and says what was expected. A translated entry with an error falls back to English. */
   errors: string[]
 }
 
@@ -25,6 +27,11 @@ const ENGLISH_PLURALS = pluralCategoriesOf('en')
 export const membersOf = (entry: Exclude<Entry, string>): [string, Entry][] =>
   Object.entries(entry).filter(([key]) => !key.startsWith('@'))
 
+const countMessages = (entry: Entry): number =>
+  typeof entry === 'object' && entry !== null
+    ? membersOf(entry).reduce((sum, [, member]) => sum + countMessages(member), 0)
+    : 1
+
 const formatKey = (key: string): string => (/^[a-z]\w*$/i.test(key) ? key : JSON.stringify(key))
 
 function describeShape(entry: unknown): string {
@@ -33,39 +40,22 @@ function describeShape(entry: unknown): string {
   return typeof entry === 'object' && entry !== null ? 'a group' : String(entry)
 }
 
-/** Throws if a translation needs anything that the callers of the English message do not pass. */
-function checkArguments(english: CompiledMessage, translation: CompiledMessage): void {
-  for (const [name, { kind, cases }] of translation.args) {
-    const passed = english.args.get(name)
-    if (passed === undefined) {
-      const names = [...english.args.keys()].map(known => `{${known}}`).join(', ')
-      throw new Error(`Expected ${names === '' ? 'no arguments' : `only ${names}`}, as in English, but got {${name}}.`)
-    }
-    const isOnlyChosenBy = passed.kind === 'choice' || passed.kind === 'boolean'
-    if ((kind === 'list') !== (passed.kind === 'list') || (passed.kind === 'boolean' && kind === 'number'))
-      throw new Error(`Expected {${name}} to be used as a ${passed.kind}, but it is used as a ${kind}.`)
-    const known = passed.kind === 'boolean' ? ['true', 'false'] : [...passed.cases]
-    const unknown = [...cases].find(key => !known.includes(key))
-    if (isOnlyChosenBy && known.length > 0 && unknown !== undefined)
-      throw new Error(`Expected the cases ${known.join(', ')} or other for {${name}}, but got "${unknown}".`)
-  }
-}
-
 /** Compiles a translation of the catalogue `english`. For English itself, pass it twice. */
 export function compileCatalogue(english: Entry, translation: Entry | undefined, language: string): CompiledCatalogue {
   const plurals = pluralCategoriesOf(language)
   const missing: string[] = []
   const errors: string[] = []
-  let messageCount = 0
+  const marksDirection = isRightToLeft(language)
 
   function compileLeaf(source: string, translated: string | undefined, key: string): string {
-    messageCount++
     // Translation tools write an empty string for a message that is not translated yet.
     const isMissing = translated === undefined || (translated === '' && source !== '')
     if (isMissing) missing.push(key)
     const original = compileMessage(source, ENGLISH_PLURALS)
-    const message = isMissing || translated === source ? original : compileMessage(translated, plurals)
-    checkArguments(original, message)
+    const [text, categories] = isMissing || translated === source ? [source, ENGLISH_PLURALS] : [translated, plurals]
+    const unmarked = text === source ? original : compileMessage(text, categories)
+    checkTranslation(original, unmarked)
+    const message = marksDirection ? compileMessage(text, categories, directionMarkOf(unmarked.literalText)) : unmarked
     if (original.args.size === 0) return message.code
     // English words need English plurals.
     return isMissing && callsFormatters(message.code) ? `(f=>a=>${message.code})(f.english())` : `a=>${message.code}`
@@ -91,12 +81,12 @@ export function compileCatalogue(english: Entry, translation: Entry | undefined,
       return compileEntry(source, translated, path)
     } catch (error) {
       errors.push(`${path.join('.')}: ${error instanceof Error ? error.message : error}`)
-      return ''
+      return translated === undefined || translated === source ? '' : compileOrReport(source, undefined, path)
     }
   }
 
   const code = `f=>(${compileOrReport(english, translation, [])})`
-  return { code, messageCount, missing, errors }
+  return { code, messageCount: countMessages(english), missing, errors }
 }
 
 function declareArgument([name, { kind, cases }]: [string, Argument]): string {

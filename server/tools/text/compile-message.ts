@@ -3,6 +3,7 @@
 
 import { parse } from '@messageformat/parser'
 import type { FunctionArg, PluralCategory, Select } from '@messageformat/parser'
+import { directionMarkOf } from '#shared/i18n/direction.ts'
 import { CLOCK_STYLES, SECONDS_STYLES } from '#shared/i18n/format.ts'
 import { LIST_STYLES, NUMBER_STYLES } from '#shared/i18n/formatters.ts'
 
@@ -22,12 +23,16 @@ export interface Argument {
   kind: ArgumentKind
   /** The cases that a `select` names, apart from `other`. */
   cases: Set<string>
+  /** How it is printed: the name of a format, or `plain`. */
+  formats: Set<string>
 }
 
 export interface CompiledMessage {
   /** An expression whose value is the text. */
   code: string
   args: Map<string, Argument>
+  /** The text of all cases, with spaces for the arguments. */
+  literalText: string
 }
 
 const FORMATS: { readonly [format: string]: { kind: ArgumentKind; styles: readonly string[] } } = {
@@ -44,26 +49,53 @@ const specificity = (kind: ArgumentKind): number => Object.keys(ARGUMENT_TYPES).
 
 /**
  * Compiles a message. `pluralCategories` are those of its language. Throws an error that says what was expected if the
- * message is not valid.
+ * message is not valid. `directionMark` is put wherever a browser looks for a first letter: after `**`, after a line
+ * break, and at the start unless a letter of that direction is there.
  */
-export function compileMessage(source: string, pluralCategories: PluralCategory[]): CompiledMessage {
+export function compileMessage(
+  source: string,
+  pluralCategories: PluralCategory[],
+  directionMark = '',
+): CompiledMessage {
   const args = new Map<string, Argument>()
+  let literalText = ''
 
   function useArgument(name: string, kind: ArgumentKind, cases: readonly string[] = []): string {
     if (!/^[a-z]\w*$/i.test(name)) throw new Error(`Expected an argument name such as {node}, but got {${name}}.`)
-    const known = args.get(name) ?? { kind, cases: [] }
+    const known = args.get(name) ?? { kind, cases: [], formats: new Set<string>() }
     args.set(name, {
       kind: specificity(kind) > specificity(known.kind) ? kind : known.kind,
       cases: new Set([...known.cases, ...cases]),
+      formats: known.formats,
     })
     return `a.${name}`
+  }
+
+  function printArgument(name: string, kind: ArgumentKind, format = 'plain'): string {
+    const value = useArgument(name, kind)
+    args.get(name)?.formats.add(format)
+    return value
+  }
+
+  function compileText(name: string): string {
+    const value = printArgument(name, 'text')
+    return directionMark === '' ? value : `f.isolate(${value})`
+  }
+
+  function compileContent(text: string): string {
+    if (/[{}｛｝]/.test(text))
+      throw new Error(
+        `Expected no brace in the text, but it would show "${text}". Check the braces, and write ’ for an apostrophe next to one.`,
+      )
+    literalText += `${text} `
+    return text.replaceAll(/\*\*|\n/g, `$&${directionMark}`).replaceAll(/[`\\$]/g, '\\$&')
   }
 
   function compileFormat({ arg, key, param }: FunctionArg): string {
     const format = Object.hasOwn(FORMATS, key) ? FORMATS[key] : undefined
     if (format === undefined)
       throw new Error(`Expected one of ${Object.keys(FORMATS).join(', ')}, plural or select, but got "${key}".`)
-    const value = useArgument(arg, format.kind)
+    const value = printArgument(arg, format.kind, key)
     if (param === undefined) return `f.${key}(${value})`
     const style = param.map(({ ctx }) => ctx.text.trim()).join('')
     if (!format.styles.includes(style))
@@ -76,6 +108,8 @@ export function compileMessage(source: string, pluralCategories: PluralCategory[
       throw new Error(`Expected a select, or a plural without an offset, for {${arg}}.`)
     const other = cases.find(({ key }) => key === 'other')
     if (other === undefined) throw new Error(`Expected the case "other" for {${arg}}.`)
+    if (new Set(cases.map(({ key }) => key)).size < cases.length)
+      throw new Error(`Expected each case of {${arg}} only once.`)
     const isExact = (key: string): boolean => key.startsWith('=')
     // An exact number takes precedence over its plural category.
     const named = cases.filter(one => one !== other).toSorted((a, b) => Number(isExact(b.key)) - Number(isExact(a.key)))
@@ -83,22 +117,25 @@ export function compileMessage(source: string, pluralCategories: PluralCategory[
     const isBoolean = keys.includes('true') || keys.includes('false')
     const value =
       type === 'plural' ? useArgument(arg, 'number') : useArgument(arg, isBoolean ? 'boolean' : 'choice', keys)
-    const count = type === 'plural' ? value : outerCount
-    const test = (key: string): string => (isExact(key) ? `${value}=${key}` : `f.${type}(${value})=="${key}"`)
+    const count = type === 'plural' ? arg : outerCount
+    const test = (key: string): string =>
+      isExact(key) ? `${value}==${Number(key.slice(1))}` : `f.${type}(${value})=="${key}"`
     const branches = named.map(({ key, tokens }) => `${test(key)}?${compileTokens(tokens, count)}:`)
     return branches.join('') + compileTokens(other.tokens, count)
   }
 
-  /** `count` is the value for which `#` stands. */
+  /** `count` is the argument for which `#` stands. */
   function compileTokens(tokens: readonly Token[], count: string): string {
     const parts = tokens.map(token => {
-      if (token.type === 'content') return token.value.replaceAll(/[`\\$]/g, '\\$&')
-      if (token.type === 'octothorpe') return `\${f.count(${count})}`
-      if (token.type === 'argument') return `\${${useArgument(token.arg, 'text')}}`
+      if (token.type === 'content') return compileContent(token.value)
+      if (token.type === 'octothorpe') return `\${f.count(${printArgument(count, 'number')})}`
+      if (token.type === 'argument') return `\${${compileText(token.arg)}}`
       return `\${${token.type === 'function' ? compileFormat(token) : compileChoice(token, count)}}`
     })
     return `\`${parts.join('')}\``
   }
 
-  return { code: compileTokens(parse(source, { cardinal: pluralCategories }), ''), args }
+  const code = compileTokens(parse(source, { cardinal: pluralCategories }), '')
+  const needsMark = directionMark !== '' && directionMarkOf(source.charAt(0)) !== directionMark
+  return { code: needsMark ? `"${directionMark}"+${code}` : code, args, literalText }
 }

@@ -5,6 +5,7 @@ import { isUtf8 } from 'node:buffer'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { globSync } from 'tinyglobby'
+import { isRightToLeft } from '#shared/i18n/direction.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { compileCatalogue, declareEntry, membersOf } from './compile-catalogue.ts'
 import type { CompiledCatalogue, Entry } from './compile-catalogue.ts'
@@ -21,14 +22,25 @@ export interface Catalogue {
   translations: Map<string, CompiledCatalogue>
 }
 
+/** A message, file or directory of a translation that cannot be used. */
+export interface Problem {
+  /** Null for a directory that names no language. */
+  language: string | null
+  /** Names the file and the key, and says what was expected. */
+  text: string
+}
+
 export interface Locales {
-  /** The names of the directories, English first. */
+  /** The tags of the languages, English first. */
   languages: string[]
   catalogues: Catalogue[]
+  problems: Problem[]
 }
 
 /** A language, with an optional script and region, as in BCP 47. */
 const LANGUAGE_TAG = /^[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-\d{3})?$/
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 /** Reads a JSON file, with or without a byte order mark. Throws an error that tells a translator where to look. */
 function readJson(path: string): Entry {
@@ -46,47 +58,91 @@ function readJson(path: string): Entry {
   }
 }
 
-/** Reads and compiles every catalogue. Throws one error with a line for each problem, which names its file and key. */
+/** Returns the tag that a name such as `pt_BR` or `pt-br` stands for, or null if it is none. */
+export function toLanguageTag(name: string): string | null {
+  try {
+    return Intl.getCanonicalLocales(name.replaceAll('_', '-')).find(tag => LANGUAGE_TAG.test(tag)) ?? null
+  } catch {
+    return null
+  }
+}
+
+const catalogueNamesIn = (directory: string): string[] =>
+  globSync('**/*.json', { cwd: directory })
+    .map(file => file.slice(0, -'.json'.length))
+    .toSorted()
+
+/** Returns the name of each language's directory by its tag, English first, and adds the others to `problems`. */
+function findLanguages(directory: string, problems: Problem[]): Map<string, string> {
+  const folders = new Map([['en', 'en']])
+  for (const folder of readdirSync(directory).toSorted()) {
+    if (folder === 'en' || folder.startsWith('.')) continue
+    const language = toLanguageTag(folder)
+    const report = (expected: string) => problems.push({ language, text: `${folder}: Expected ${expected}.` })
+    if (language === null) report("a directory with a language's tag as its name, such as de or pt-BR")
+    else if (folders.has(language))
+      report(`one directory for each language, but there is also ${folders.get(language)}`)
+    else if (catalogueNamesIn(join(directory, folder)).length === 0) report('a readable directory with JSON files')
+    else folders.set(language, folder)
+  }
+  return folders
+}
+
+/** Compiles one file of a translation. If it is absent or cannot be read, all its messages fall back to English. */
+function compileTranslation(english: Entry, path: string, language: string): CompiledCatalogue {
+  try {
+    return compileCatalogue(english, existsSync(path) ? readJson(path) : undefined, language)
+  } catch (error) {
+    return { ...compileCatalogue(english, undefined, language), errors: [messageOf(error)] }
+  }
+}
+
+/** Reads an English catalogue. Throws if it has an error, because there is nothing to fall back to. */
+function readEnglish(directory: string, name: string): Catalogue {
+  try {
+    const english = readJson(join(directory, 'en', `${name}.json`))
+    const compiled = compileCatalogue(english, english, 'en')
+    if (compiled.errors.length > 0) throw new Error(compiled.errors.join('\n'))
+    return { name, english, translations: new Map([['en', compiled]]) }
+  } catch (error) {
+    throw new Error(`en/${name}.json: ${messageOf(error)}`, { cause: error })
+  }
+}
+
+/**
+ * Reads and compiles every catalogue. Whatever is unusable in a translation is listed in `problems`, and English takes
+ * its place. Only an error in English is thrown.
+ */
 export function readLocales(directory = LOCALES_DIRECTORY): Locales {
-  const errors: string[] = []
-  const namesIn = (language: string): string[] =>
-    globSync('**/*.json', { cwd: join(directory, language) })
-      .map(file => file.slice(0, -'.json'.length))
-      .toSorted()
-
-  function read(language: string, name: string): Entry | undefined {
-    const path = join(directory, language, `${name}.json`)
-    try {
-      return existsSync(path) ? readJson(path) : undefined
-    } catch (error) {
-      return void errors.push(`${language}/${name}.json: ${error instanceof Error ? error.message : error}`)
-    }
-  }
-
-  const names = namesIn('en')
-  const languages = ['en']
-  for (const language of readdirSync(directory).toSorted()) {
-    if (language === 'en' || language.startsWith('.')) continue
-    if (LANGUAGE_TAG.test(language)) languages.push(language)
-    else errors.push(`${language}: Expected a directory with a language's tag as its name, such as de or pt-BR.`)
-    for (const name of namesIn(language))
-      if (!names.includes(name)) errors.push(`${language}/${name}.json: Expected a file that English has.`)
-  }
-
-  const catalogues = names.map(name => {
-    const english = read('en', name)
-    const translations = new Map<string, CompiledCatalogue>()
-    for (const language of languages) {
-      // Every translation would repeat an error in English.
-      if (english === undefined || translations.get('en')?.errors.length) break
-      const compiled = compileCatalogue(english, language === 'en' ? english : read(language, name), language)
-      errors.push(...compiled.errors.map(error => `${language}/${name}.json: ${error}`))
+  const problems: Problem[] = []
+  const names = catalogueNamesIn(join(directory, 'en'))
+  const catalogues = names.map(name => readEnglish(directory, name))
+  const folders = findLanguages(directory, problems)
+  for (const [language, folder] of folders) {
+    if (language === 'en') continue
+    const report = (name: string, error: string) =>
+      problems.push({ language, text: `${folder}/${name}.json: ${error}` })
+    for (const name of catalogueNamesIn(join(directory, folder)))
+      if (!names.includes(name)) report(name, 'Expected a file that English has.')
+    for (const { name, english, translations } of catalogues) {
+      const compiled = compileTranslation(english, join(directory, folder, `${name}.json`), language)
       translations.set(language, compiled)
+      for (const error of compiled.errors) report(name, error)
     }
-    return { name, english: english ?? {}, translations }
-  })
-  if (errors.length > 0) throw new Error(`The catalogues in ${directory} have errors:\n${errors.join('\n')}`)
-  return { languages, catalogues }
+  }
+  return { languages: [...folders.keys()], catalogues, problems }
+}
+
+const WARNED_PROBLEMS_MAX = 5
+
+/** Returns the lines that warn of the first few problems, or '' if there are none. */
+export function formatWarning(problems: readonly Problem[]): string {
+  if (problems.length === 0) return ''
+  const listed = problems.slice(0, WARNED_PROBLEMS_MAX).map(({ text }) => `  ${text.split('\n')[0]}\n`)
+  const languages = [...new Set(problems.flatMap(({ language }) => language ?? []))]
+  const advice =
+    languages.length === 0 ? '' : `For the full list, run: npm run -s build:text -- ${languages.join(' ')}\n`
+  return `Warning: parts of shared/i18n/locales cannot be used. English is shown in their place.\n${listed.join('')}${advice}`
 }
 
 /** What a catalogue's module imports. */
@@ -126,12 +182,24 @@ export declare function textsIn(language: string): ${type}
 const nameOf = (language: string): string =>
   capitalize(new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language)
 
-/** Writes each catalogue's module and its types, and the list of languages. Leaves unchanged files untouched. */
-export function writeModules({ languages, catalogues }: Locales): void {
+/** Writes each catalogue's module and types, the languages and the warning. Leaves unchanged files untouched. */
+export function writeModules({ languages, catalogues, problems }: Locales): void {
   const names = Object.fromEntries(languages.map(language => [language, nameOf(language)]))
   const files = new Map([
-    ['languages.js', `export const LANGUAGES = ${JSON.stringify(names)}\n`],
-    ['languages.d.ts', 'export declare const LANGUAGES: { readonly [language: string]: string }\n'],
+    [
+      'languages.js',
+      `export const LANGUAGES = ${JSON.stringify(names)}
+export const RIGHT_TO_LEFT_LANGUAGES = ${JSON.stringify(languages.filter(isRightToLeft))}
+`,
+    ],
+    [
+      'languages.d.ts',
+      `export declare const LANGUAGES: { readonly [language: string]: string }
+export declare const RIGHT_TO_LEFT_LANGUAGES: readonly string[]
+`,
+    ],
+    // `setup.js` repeats the warning when it has nothing to build.
+    ['warning.txt', formatWarning(problems)],
   ])
   for (const catalogue of catalogues)
     files.set(`${catalogue.name}.js`, moduleOf(catalogue)).set(`${catalogue.name}.d.ts`, declarationsOf(catalogue))

@@ -3,16 +3,21 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Plugin } from 'vite'
-import { LANGUAGES } from '#text/languages'
+import { LANGUAGES, RIGHT_TO_LEFT_LANGUAGES } from '#text/languages'
 import { textsIn } from '#text/not-running'
 import type { NotRunningText } from '#text/not-running'
+
+const directionOf = (language: string): string => (RIGHT_TO_LEFT_LANGUAGES.includes(language) ? ' dir="rtl"' : '')
 
 /** Returns a paragraph for each language that has its own wording of a message. */
 function renderParagraphs(key: keyof NotRunningText): string {
   const translations = Object.keys(LANGUAGES).map(lang => ({ lang, text: textsIn(lang)[key] }))
   return translations
     .filter(one => one === translations.find(({ text }) => text === one.text))
-    .map(({ lang, text }) => `<p lang="${lang}">${text.replaceAll(/[&<$]/g, sign => `&#${sign.charCodeAt(0)};`)}</p>`)
+    .map(
+      ({ lang, text }) =>
+        `<p lang="${lang}"${directionOf(lang)}>${text.replaceAll(/[&<$]/g, sign => `&#${sign.charCodeAt(0)};`)}</p>`,
+    )
     .join('')
 }
 

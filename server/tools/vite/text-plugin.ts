@@ -6,7 +6,14 @@ import { createHash } from 'node:crypto'
 import { posix } from 'node:path'
 import { normalizePath } from 'vite'
 import type { Plugin } from 'vite'
-import { formatterArgumentOf, LOCALES_DIRECTORY, MODULE_IMPORTS, readLocales, writeModules } from '../text/locales.ts'
+import {
+  formatterArgumentOf,
+  formatWarning,
+  LOCALES_DIRECTORY,
+  MODULE_IMPORTS,
+  readLocales,
+  writeModules,
+} from '../text/locales.ts'
 import type { Locales } from '../text/locales.ts'
 
 /** The list of languages is no catalogue. The loader keeps all its languages, because it reports failed downloads. */
@@ -66,7 +73,7 @@ export function splitTextByLanguage({ languages, catalogues }: Locales): Plugin 
   }
 }
 
-/** Compiles the catalogues whenever one changes in development. The page then reloads, or shows the errors. */
+/** Compiles the catalogues whenever one changes in development. The page then reloads, or shows an error in English. */
 export function watchCatalogues(): Plugin {
   return {
     name: 'watch-catalogues',
@@ -74,7 +81,9 @@ export function watchCatalogues(): Plugin {
       watcher.add(LOCALES_DIRECTORY).on('all', (_event, path) => {
         if (!path.startsWith(LOCALES_DIRECTORY)) return
         try {
-          writeModules(readLocales())
+          const locales = readLocales()
+          writeModules(locales)
+          process.stderr.write(formatWarning(locales.problems))
           ws.send({ type: 'full-reload' })
         } catch (error) {
           ws.send({ type: 'error', err: { message: String(error), stack: '' } })

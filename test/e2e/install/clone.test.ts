@@ -31,11 +31,25 @@ describe('`npm start` in a fresh clone', () => {
     clone = join(root, 'Año 1 (copy)')
     for (const name of readdirSync(REPO_ROOT).filter(name => SOURCES.test(name)))
       cpSync(join(REPO_ROOT, name), join(clone, name), { recursive: true })
+    writeFileSync(join(clone, 'shared/i18n/locales/es/renamed.json'), '{')
     firstOutput = await start(RESTRICTIVE)
   }, 600_000)
 
   test('builds the same pages as any other clone', () =>
     expect(readdirSync(join(clone, 'dist/assets'))).toEqual(readdirSync(join(REPO_ROOT, 'dist/assets'))))
+
+  test('warns of an unusable translation, also when there is nothing to build', async () => {
+    const warning = expect.stringMatching(/Warning: .*es\/renamed\.json/s)
+    expect(firstOutput).toEqual(warning)
+    expect(await run(clone, ['npm', 'run', 'netsplit', '--', '--help'])).toMatchObject({ status: 0, stderr: warning })
+  })
+
+  test("fails the translator's check of that translation", async () => {
+    expect(await run(clone, ['npm', 'run', 'build:text', '--', 'es'])).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('es/renamed.json'),
+    })
+  })
 
   test('keeps its data in the clone', () =>
     expect(firstOutput).toContain(`The data is in the folder ${join(clone, 'data')}.`))
@@ -54,7 +68,7 @@ describe('`npm start` in a fresh clone', () => {
       const setUp = async (): Promise<string> =>
         (await run(clone, [process.execPath, 'server/tools/setup.js'], { PATH })).stderr
       appendFileSync(join(clone, file), '\n')
-      expect([await setUp(), await setUp()]).toEqual(['Building ...\n', ''])
+      expect([await setUp(), await setUp()]).toEqual(['Building ...\n', expect.stringMatching(/^Warning: /)])
     },
   )
 

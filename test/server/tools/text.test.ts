@@ -5,19 +5,21 @@ import { describe, expect, test } from 'vitest'
 import { compileCatalogue, declareEntry } from '#server/tools/text/compile-catalogue.ts'
 import type { Entry } from '#server/tools/text/compile-catalogue.ts'
 import { readLocales } from '#server/tools/text/locales.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { temporaryFolder } from '../../cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
   const { code, errors } = compileCatalogue(english, translation, language)
   expect(errors).toEqual([])
-  return runInThisContext(code)(formattersFor(language))
+  return runInThisContext(`"use strict";${code}`)(formattersFor(language))
 }
 
 const NODES = '{n, plural, one {# node} other {# nodes}}'
 
 describe('a compiled message', () => {
   test.each([
+    ['en', '{n, plural, =010 {ten} other {}}', 10, 'ten'],
     ['en', NODES, 1, '1 node'],
     ['en', '{n, plural, one {category} =1 {exact} other {}}', 1, 'exact'],
     ['en', '{n, select, power_cut {off} other {on}}', 'power-cut', 'off'],
@@ -32,7 +34,7 @@ describe('a compiled message', () => {
   })
 
   test('never runs its text as code', () => {
-    expect(load('', "`$'{'1 + 1'}'\\`", 'de')).toBe('`${1 + 1}\\`')
+    expect(load('{n}', '`${n}\\`', 'de')({ n: 2 })).toBe('`$2\\`')
   })
 
   test('declares the most specific type of each argument', () => {
@@ -73,8 +75,47 @@ describe('a translation', () => {
     ['{a, select, true {} other {}}', '{a, select, si {} other {}}', 'key: Expected the cases true, false or other'],
     [['One', 'Two'], ['Uno'], 'key: Expected a list of 2, but got a list of 1.'],
     [{ yes: 'Yes' }, { si: 'Sí' }, 'key.si: Expected a key that English has.'],
-  ])('of %j is refused as %j', (english, spanish, error) => {
-    expect(compileCatalogue({ key: english }, { key: spanish }, 'es').errors).toEqual([expect.stringContaining(error)])
+    ['{name}', "La place d'{name} n'est pas libre.", 'key: Expected no brace in the text'],
+    ['{name}', 'name}', 'key: Expected no brace in the text'],
+    ['{name}', '｛name｝', 'key: Expected no brace in the text'],
+    ['{name}', '%s', 'key: Expected no "%s"'],
+    [NODES, "{n, plural, other {d'# n'est}}", 'key: Expected # only inside a plural'],
+    [NODES, '# nodos', 'key: Expected # only inside a plural'],
+    [NODES, '{n, plural, other {nodo} other {nodos}}', 'key: Expected each case of {n} only once'],
+    ['{n, seconds} s', '{n} s', 'key: Expected {n, seconds} or'],
+    ['{n, seconds} s', '{n, plural, other {# s}}', 'key: Expected {n, seconds} or'],
+    ['{n} s', '{n, seconds} s', 'key: Expected {n} not to be formatted as a time'],
+    ['{n, select, null {} other {{n, list}}}', '{n, list}', 'key: Expected the case "null"'],
+    ['{a, select, true {} other {}}', '{a}', 'key: Expected {a} to be used as a boolean'],
+    ['**Yes**', '**Sí', 'key: Expected ** both before and after'],
+    ['Yes', '**Sí**', 'key: Expected no "**"'],
+    ['Yes', 'Sí&nbsp;!', 'key: Expected no "&nbsp;"'],
+  ])('of %j falls back to English from %j', (english, spanish, error) => {
+    const source = { key: english, next: 'Next' }
+    const compiled = compileCatalogue(source, { key: spanish, next: 'Sigue' }, 'es')
+    expect(compiled).toEqual({
+      ...compileCatalogue(source, { next: 'Sigue' }, 'es'),
+      errors: [expect.stringContaining(error)],
+    })
+  })
+})
+
+describe('a message of a right-to-left language', () => {
+  test.each([
+    ['begins with its own letter', 'צומת {node}.', 'צומת A.'],
+    ['begins with an argument', '{node} שולח.', '\u200FA שולח.'],
+    ['has a second line', 'צומת\n{node} שולח', 'צומת\n\u200FA שולח'],
+    ['falls back to English', undefined, '\u200EA sends.'],
+  ])('starts each line in its direction if it %s', (_, hebrew, text) => {
+    expect(load('{node} sends.', hebrew, 'he')({ node: 'A' })).toBe(text)
+  })
+
+  test('isolates a phrase that may be in another language', () => {
+    expect(load('Note: {text}', 'הערה: {text}', 'he')({ text: 'A sends.' })).toBe('הערה: \u2068A sends.\u2069')
+  })
+
+  test('can be capitalised behind its mark', () => {
+    expect(capitalize(load('{item} is gone', undefined, 'ar')({ item: 'milk' }))).toBe('\u200EMilk is gone')
   })
 })
 
@@ -106,7 +147,27 @@ describe('readLocales', () => {
     ['de/join.json', '{ "yes": 1 }', 'de/join.json: yes: Expected a message, but got 1.'],
     ['de/beitreten.json', '{}', 'de/beitreten.json: Expected a file that English has.'],
     ['German/join.json', '{}', "German: Expected a directory with a language's tag"],
-  ])('names the error in %s, case %#', (path, content, error) => {
-    expect(() => readWith({ [path]: content })).toThrow(error)
+    ['de/join.json', 'null', 'Expected a group, but got null.'],
+    ['de', '', 'de: Expected a readable directory'],
+  ])('names the error in %s and uses English, case %#', (path, content, error) => {
+    const { problems, catalogues } = readWith({ [path]: content })
+    expect(problems).toMatchObject([{ text: expect.stringContaining(error) }])
+    for (const { code } of catalogues[0]!.translations.values())
+      expect(runInThisContext(code)()).toEqual({ yes: 'Yes' })
+  })
+
+  test('takes the names that translation tools give to directories', () => {
+    const { languages, catalogues } = readWith({ 'pt_BR/join.json': '{ "yes": "Sim" }', 'zh_hant/join.json': '{}' })
+    expect(languages).toEqual(['en', 'pt-BR', 'zh-Hant'])
+    expect(catalogues[0]!.translations.get('pt-BR')?.code).toContain('Sim')
+  })
+
+  test('uses only the first of two directories for one language', () => {
+    const { problems } = readWith({ 'pt-BR/join.json': '{}', 'pt_BR/join.json': '{}' })
+    expect(problems).toMatchObject([{ text: expect.stringMatching(/^pt_BR: .* also pt-BR/) }])
+  })
+
+  test.each(['{', '{ "yes": "{" }'])('throws for the English file %s', content => {
+    expect(() => readWith({ 'en/join.json': content })).toThrow('en/join.json: ')
   })
 })

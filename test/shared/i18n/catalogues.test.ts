@@ -48,7 +48,9 @@ const needsTranslation = (message: string): boolean =>
     .flatMap(({ text }) => text?.toLowerCase().match(/\p{L}[\p{L}-]*\p{L}/gu) ?? [])
     .some(word => !SAME_IN_BOTH_LANGUAGES.has(word))
 
-const { catalogues } = readLocales()
+const { catalogues, problems } = readLocales()
+
+test('every message, file and directory of every translation is usable', () => expect(problems).toEqual([]))
 
 describe.each(catalogues)('the Spanish catalogue $name', ({ name, english, translations }) => {
   function readPairs(): { key: string; source: string; translation: string }[] {
