@@ -81,7 +81,9 @@ function Views({ round, start, story: { linkedMs, incident }, moments, name }: A
   const cursor = usePageCursor(round, node, linkedMs ?? incident ?? 0)
   // The stage's replay cursor runs ahead of the panels' time, so sharing it would force constant rewinds.
   const state = useMemo(() => createReplayCursor(round.replayed), [round]).at(cursor.nowMs)
-  const screenNode = node ?? start.ownNode ?? nodes[Math.max(0, settings.playedBy.indexOf('student'))] ?? ''
+  const studentNodes = nodes.filter((_, seat) => settings.playedBy[seat] === 'student')
+  const screenNode =
+    node ?? start.ownNode ?? studentNodes.find(id => id === incident?.node) ?? studentNodes[0] ?? nodes[0] ?? ''
   const views = [
     { value: 'diagram', label: texts.diagram },
     { value: 'cluster', label: texts.cluster },
