@@ -6,7 +6,7 @@ import type { World } from '../sim/model/world.ts'
 import type { Mission } from '../sim/model/mission.ts'
 
 /** The true state of every node at one instant, indexed by seat. */
-export interface ClusterState {
+interface ClusterState {
   /** Empty, like `selves`, if the replay comes from cached facts. */
   badges: readonly NodeBadge[]
   /** Each node's local state. Valid only until the next call to the cursor. */

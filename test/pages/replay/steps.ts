@@ -2,7 +2,6 @@
 
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import type { CreatedClass } from '#shared/wire/messages.ts'
 import { texts } from '#text/replay'
 import type { Site } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -22,13 +21,6 @@ export async function openReplay(site: Site, content: Recording | File | string,
   await chooseFile(tab, content)
   await tab.find('.replay-story[aria-busy="false"]')
   return tab
-}
-
-/** Opens a path in a profile that has saved the instructor's key. */
-export function visitAsInstructor(site: Site, opened: CreatedClass, path: string): Promise<Tab> {
-  const profile = site.newProfile()
-  profile.localStorage.setItem('netsplit-host-classes', JSON.stringify([{ ...opened, title: 'A class' }]))
-  return profile.visit(path)
 }
 
 export async function showAllMessages(tab: Tab): Promise<void> {
