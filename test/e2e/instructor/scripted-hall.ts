@@ -68,9 +68,13 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     recording: null,
     result,
   }))
-  const playing = (faultsOf: (index: number) => PublicFault[]) => ({
+  const playing = (faultsOf?: (index: number) => PublicFault[]) => ({
     phase: 'round' as const,
-    clusters: clusters.map((cluster, index) => ({ ...cluster, result: null, faults: faultsOf(index) })),
+    clusters: clusters.map((cluster, index) => ({
+      ...cluster,
+      result: null,
+      ...(faultsOf && { faults: faultsOf(index) }),
+    })),
   })
   const shared = [
     fault('adversary', { from: ids, to: ids }),
@@ -90,7 +94,7 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     ['lobby', { phase: 'lobby' }, '.projector-sea svg'],
     ['briefing', { phase: 'briefing' }, '.projector-brief'],
     ['faults', playing(() => shared), '.fault-picture-partition'],
-    ['play', playing(() => []), '.projector-body > .projector-shares'],
+    ['play', playing(), '.projector-body > .projector-shares'],
     ['other-faults', playing(differing), '.fault-picture'],
     ['vote', { question: VOTE }, '.has-result'],
     ['chart', {}, '.result-mark'],

@@ -67,7 +67,7 @@ function examples(
   ]
 }
 
-/** Checks that the examples are valid in every cluster of four or more nodes, and that the declared scope is correct. */
+/** Checks that the examples are valid in every cluster of four or more nodes, and that the declared scope is right. */
 export function ensureScope(registry: FaultRegistry, type: string, definition: FaultDefinition): void {
   const fault = faultOf(registry, type)
   for (const { params, ids } of examples(type, fault, definition)) {
