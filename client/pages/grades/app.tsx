@@ -25,7 +25,10 @@ const tabs = {
   sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
   homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
   term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
-  students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
+  students: {
+    label: texts.tabs.students,
+    load: async () => (await import('../instructor/students/student-list.tsx')).StudentsTab,
+  },
 } as const satisfies Record<string, GradesTab>
 
 const POLL_INTERVAL_MS = 3_000

@@ -4,7 +4,7 @@ import type { RosterEntry } from '#shared/wire/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { addToClassList, fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
-import type { Pairing } from '../students/suggestion-table.tsx'
+import type { Pairing } from '../../../components/roster/suggestion-table.tsx'
 
 /** Returns the student who has a person's key on the class list, if any. */
 export const findKeyHolder = (students: readonly RosterEntry[], { key }: RosterPerson): RosterEntry | undefined =>

@@ -1,7 +1,7 @@
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts as termText } from '#text/lesson/term'
 import { texts } from '#text/term'
-import { StudentName } from '../students/student-name.tsx'
+import { StudentName } from '../../../components/roster/student-name.tsx'
 import type { TermColumn } from './columns.tsx'
 import { readKey } from '../../../model/read-key.ts'
 

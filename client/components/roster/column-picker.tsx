@@ -6,7 +6,7 @@ import { LIST_BYTES_MAX, parseListFile, parseListText } from '#shared/lesson/ter
 import type { ListError, ListRows, ParsedList } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { columnIndices, guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { ColumnsError, ListColumns, Roster } from '#shared/lesson/term/gradebook/roster.ts'
-import { FilePicker, Notice } from '../../../components/index.ts'
+import { FilePicker, Notice } from '../index.ts'
 import { texts as all } from '#text/students'
 import './lists.css'
 

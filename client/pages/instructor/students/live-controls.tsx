@@ -7,8 +7,8 @@ import { Button, NodeGlyph, SegmentedControl, Dialog } from '../../../components
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { LobbySeat } from '../../../link/room/lobby-view.ts'
 import { texts } from '#text/lesson-controls'
-import { formatTables } from './seat-text.ts'
-import { RemoveSameAddressButton } from './seat-editor.tsx'
+import { formatTables } from '../class/seat-text.ts'
+import { RemoveSameAddressButton } from '../class/seat-editor.tsx'
 import type { InstructorSession } from '../state/session.ts'
 
 const t = texts.people

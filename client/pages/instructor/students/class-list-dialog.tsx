@@ -6,10 +6,10 @@ import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
 import { texts as all } from '#text/students'
-import type { GradesTabProps } from '../tab.ts'
-import { ColumnPicker, ListFilePicker } from './column-picker.tsx'
-import type { ListImport } from './column-picker.tsx'
-import { ConfirmDialog } from './confirm-dialog.tsx'
+import type { GradesTabProps } from '../../grades/tab.ts'
+import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
+import type { ListImport } from '../../../components/roster/column-picker.tsx'
+import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 
 const texts = all.list
 

@@ -12,9 +12,9 @@ import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '#text/students'
-import type { GradesTabProps } from '../tab.ts'
-import { nameWithKey } from './student-name.tsx'
-import { ConfirmDialog } from './confirm-dialog.tsx'
+import type { GradesTabProps } from '../../grades/tab.ts'
+import { nameWithKey } from '../../../components/roster/student-name.tsx'
+import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 
 const texts = all.links
 

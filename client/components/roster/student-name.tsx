@@ -1,5 +1,5 @@
 import type { RosterEntry } from '#shared/wire/work.ts'
-import { formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { formatDateTime } from '../homework/exercise-text.ts'
 import { texts } from '#text/students'
 
 /** Returns a name with its list key, if any, which tells namesakes apart. */
