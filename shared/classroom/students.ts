@@ -166,9 +166,6 @@ export function renameStudent(record: ClassRecord, id: string, rawName: string):
   const isOnList = record.students.some(entry => entry.id === id && isListed(entry))
   const cleaned = isOnList ? cleanListedName(rawName) : cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  // The instructor's form starts with the shortened name. Submitting it unchanged must not shorten the real one.
-  if (record.students.some(entry => entry.id === id && nameInGame(entry.name) === cleaned.name))
-    return acceptChange(record)
   const taken = isOnList ? [] : record.students.filter(entry => entry.id !== id)
   return updateStudent(record, id, student => ({ ...student, ...nameFields(distinctName(cleaned.name, taken)) }))
 }

@@ -252,7 +252,17 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
     await page.getByRole('button', { name: button }).click()
     await capture(`dialogs-own-${name}`, page)
   }
-  await stop('students', `/grades?class=${code}&tab=students`, 'li [aria-haspopup]')
+  await stop('students', `/instructor?students#${code}`, '.student-rows li')
+  const captureDialog = async (name: string, button: string): Promise<void> => {
+    await page.locator('.student-actions').getByRole('button', { name: button }).click()
+    await page.locator('dialog dialog[open]').waitFor()
+    await capture(`dialogs-${name}`, page)
+    await page.keyboard.press('Escape')
+  }
+  await captureDialog('class-list', 'Añadir estudiantes')
+  await page.getByRole('checkbox', { name: 'Ana' }).check()
+  await capture('dialogs-student', page)
+  await captureDialog('personal-link', 'Enlace personal')
   await stop('saved-classes', '/instructor', '.saved-classes')
   await stop('recent-classes', '/', '.join-others section > .link')
   await stop('demo', '/demo', '.demo-tour')

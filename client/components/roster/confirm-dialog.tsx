@@ -15,6 +15,8 @@ interface ConfirmDialogProps {
   confirmLabel: string
   kind?: 'primary' | 'halt'
   disabledReason?: string | null
+  /** Shown after the button. */
+  alternative?: ComponentChildren
   /** Makes the change. The dialog shows its error, or closes if there is none. */
   request: () => Promise<ApiResult<unknown>>
   /** Refetches the class's work. It is also called after an error, because a part of the change may have been made. */
@@ -23,7 +25,7 @@ interface ConfirmDialogProps {
   children: ComponentChildren
 }
 
-/** A dialog that describes a change to the roster and has one button that makes it. */
+/** A dialog that describes a change to the roster and has a button that makes it. */
 export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...props }: ConfirmDialogProps) {
   const [errorText, setErrorText] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(false)
@@ -40,10 +42,11 @@ export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...prop
     <Dialog name="confirm" title={props.title} closeLabel={texts.close} onClose={props.onClose}>
       {props.children}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
-      <div>
+      <div class="list-line">
         <Button kind={kind} disabledReason={disabledReason} onClick={() => void confirm()}>
           {props.confirmLabel}
         </Button>
+        {props.alternative}
       </div>
     </Dialog>
   )

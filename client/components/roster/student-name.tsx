@@ -1,6 +1,7 @@
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { texts } from '#text/students'
+import './lists.css'
 
 /** Returns a name with its list key, if any, which tells namesakes apart. */
 export const nameWithKey = (name: string, key: string | undefined): string =>

@@ -15,6 +15,7 @@ import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass, findUrlKey } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/grades'
+import { instructorPath } from './instructor-path.ts'
 import { clearPieceFromUrl, findPieceInUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
 import { useRecountedWork } from './use-recounted-work.ts'
@@ -25,10 +26,6 @@ const tabs = {
   sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
   homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
   term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
-  students: {
-    label: texts.tabs.students,
-    load: async () => (await import('../instructor/students/student-list.tsx')).StudentsTab,
-  },
 } as const satisfies Record<string, GradesTab>
 
 const POLL_INTERVAL_MS = 3_000
@@ -85,12 +82,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       <TopBar
         left={
           <>
-            <a
-              class="grades-back"
-              href={pathTo(
-                `/instructor#${access.code}${findSavedClass(access.code)?.secret === access.key ? '' : `.${access.key}`}`,
-              )}
-            >
+            <a class="grades-back" href={instructorPath(access)}>
               {texts.toClass}
             </a>
             <h1 class="grades-title">

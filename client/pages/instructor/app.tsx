@@ -12,7 +12,7 @@ import { initialQuestion } from './lesson/poll/open-poll.ts'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { BetweenRoundsPage } from './between-rounds/page.tsx'
 import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/close-class.tsx'
-import { PeopleSheet } from './students/live-controls.tsx'
+import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-dialog.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/projector-menu.tsx'
 import { useKeyActions } from '../../keys/bindings.ts'
@@ -75,6 +75,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   useEffect(() => {
     const newSession = openInstructorSession(code, secret)
     if (linkedSessionFragment.peek() !== null) newSession.sheet.value = 'session'
+    else if (takeStudentsRequestFromUrl()) newSession.sheet.value = 'people'
     setSession(newSession)
     return () => newSession.close()
   }, [])
@@ -155,7 +156,7 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
         <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
       )
     case 'people':
-      return <PeopleSheet session={session} lobby={lobby} />
+      return <StudentsDialog session={session} lobby={lobby} />
     case 'session':
       return <LazyPlansSheet session={session} lobby={lobby} />
     case 'share':
@@ -254,14 +255,17 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
     if (findSavedClass(code)?.secret !== secret) void storeSecretIfValid(code, secret)
   }, [])
   return (
-    <LazyHome session={session} lobby={null}>
-      <header>
-        <h2>{texts.link.over}</h2>
-        <p>{texts.link.workGoesOn}</p>
-      </header>
-      <OpenAnotherClassButton kind="primary" />
-      <LessonExports session={session} />
-    </LazyHome>
+    <>
+      <LazyHome session={session} lobby={null}>
+        <header>
+          <h2>{texts.link.over}</h2>
+          <p>{texts.link.workGoesOn}</p>
+        </header>
+        <OpenAnotherClassButton kind="primary" />
+        <LessonExports session={session} />
+      </LazyHome>
+      {session.sheet.value === 'people' && <StudentsDialog session={session} lobby={null} />}
+    </>
   )
 }
 

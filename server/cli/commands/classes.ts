@@ -190,7 +190,7 @@ async function renewLinks(store: Store, classId: string): Promise<string[]> {
   await store.revokePersonalLinks(classId, hashSecret(newSecret()))
   return [
     `The old personal links of class ${classId} no longer work. All work and grades are kept.`,
-    'The instructor gets the new links under Grades, Students, and sends them to the students.',
+    'The instructor gets the new links under Manage students, and sends them to the students.',
   ]
 }
 

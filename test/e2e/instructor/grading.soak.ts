@@ -50,8 +50,8 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
     )
     const page = await app.visit(`/instructor#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()
-    await page.goto(app.served.url + (await page.getByRole('link', { name: 'Worksheets' }).getAttribute('href')))
-    await page.getByRole('radio', { name: 'Students' }).click()
+    await page.getByRole('button', { name: 'Manage students' }).click()
+    await page.locator('.student-rows').getByRole('checkbox').check()
     await page.getByRole('button', { name: 'Personal link' }).click()
     await page.getByRole('button', { name: 'Make a new link' }).click()
     const link = await page.getByRole('textbox', { name: 'Personal link' }).inputValue()
@@ -66,11 +66,11 @@ describe.skipIf(isMissing('chromium'))('grading a whole class', () => {
   test('removes a flood of fake names from the roster, from a given one onwards', async () => {
     routeFetchTo(() => app.served.url)
     const { instructor } = await createClassWithStudents(app.served.url, STUDENTS_MAX)
-    const page = await app.visit(`/grades?class=${instructor.code}&tab=students#${instructor.key}`)
+    const page = await app.visit(`/instructor?students#${instructor.code}.${instructor.key}`)
     await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
     await page.getByRole('button', { name: 'Tick all who came later' }).click()
-    await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()
-    await page.getByRole('button', { name: 'Yes, take them off' }).click()
+    await page.getByRole('button', { name: 'Remove' }).click()
+    await page.getByRole('button', { name: 'Yes, remove' }).click()
     await page.getByRole('heading', { name: '2 students', exact: true }).waitFor()
     expect((await unwrap(fetchClassWork(instructor))).students.map(({ name }) => name)).toEqual([
       'Student 1',

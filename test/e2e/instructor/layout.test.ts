@@ -5,7 +5,7 @@ import { labelledFaults } from '#shared/describe/faults.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts } from '#text/instructor'
-import { texts as controlText } from '#text/lesson-controls'
+import { texts as studentText } from '#text/students'
 import { texts as sessionText } from '#text/session'
 import { isMissing } from '../../needs.ts'
 import { sampleCases } from '../../sample-sizes.ts'
@@ -107,7 +107,7 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     const { opened } = await createTestClass(app.served.url, 3)
     const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     await page.locator('.seating').getByText('Student 2').click()
-    await page.getByRole('button', { name: controlText.people.remove, exact: true }).click()
+    await page.getByRole('button', { name: studentText.remove.button, exact: true }).click()
     await expectNoScrolling(page)
   })
 

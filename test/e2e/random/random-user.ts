@@ -2,7 +2,7 @@
 // error banners and unformatted texts, as in every browser test.
 import type { ElementHandle, Page } from 'playwright-core'
 import { texts as commonTexts } from '#text/common'
-import { texts as controlTexts } from '#text/lesson-controls'
+import { texts as studentTexts } from '#text/students'
 import { reportedProblems } from '../../screen-problems.ts'
 
 const KEYS = ['Space', 'Escape', 'Enter', 'ArrowLeft', 'ArrowRight', 'PageDown', 'PageUp', '1', '2', '?']
@@ -10,7 +10,12 @@ const TYPED_TEXTS = ['', '0', '-3', '2.5', '1000000', 'Grace Hopper', 'Ñandú �
 /** The share of steps that press a key, and that press the main button or answer a card. */
 const SHARES = { key: 0.1, main: 0.25 }
 /** These would take a page out of the class for the rest of the test. */
-const AVOIDED = [commonTexts.signOut.label, controlTexts.people.remove]
+const AVOIDED = [
+  commonTexts.signOut.label,
+  studentTexts.remove.button,
+  studentTexts.merge.yes,
+  studentTexts.links.renew,
+]
 const STEPS_IN_NEW_TAB = 20
 const LOADING_PAUSE_MS = 250
 

@@ -28,7 +28,7 @@ describe('the class list', () => {
     const { gradebook } = termText
     routeFetchTo(() => site.url)
     const { code, secret } = await openClass(site)
-    const tab = await site.visit(`/grades?class=${code}&tab=students#${secret}`)
+    const tab = await site.visit(`/instructor?students#${code}.${secret}`)
     async function download(name: string): Promise<string[]> {
       const file = await tab.download(name)
       return (await file.text()).trim().split('\r\n')
@@ -65,7 +65,7 @@ describe('the class list', () => {
     await tab.waitForText(studentText.titleWithUnverified({ listed: 3, unverified: 3 }))
     expect(await tab.findControl('combobox', /Ana García/)).toHaveProperty('value', '')
 
-    await tab.click('radio', gradeText.tabs.sheets)
+    await tab.goto(`/grades?class=${code}#${secret}`)
     await tab.waitForText(gradeText.sheets.submittedAndListed({ count: 4, listed: 3 }))
     for (const [name, key] of Object.entries({ 'Yu Wang': '4', 'Ana García': '1', 'Ana Garcia': '3', 'Bo Ek': '2' })) {
       await tab.user.click(await tab.find('.marking-list button', name))
@@ -83,7 +83,7 @@ describe('the class list', () => {
 
     // The confirmations are on the server.
     tab.profile.localStorage.clear()
-    await tab.reload()
+    await tab.goto(`/grades?class=${code}#${secret}`)
     expect(await exportPoints(1)).toEqual(['101:', '102:100', '103:80', '104:60'])
   })
 })

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts } from '#text/instructor'
 import { texts as controlText } from '#text/lesson-controls'
+import { texts as studentText } from '#text/students'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
 import { texts as sessionText } from '#text/session'
@@ -10,7 +11,8 @@ import { expectOk, until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, pressSpaceFor, setAdvanced } from './steps.ts'
 
-const { people, share } = controlText
+const { share } = controlText
+const { live, remove } = studentText
 
 describe("the instructor's lobby", () => {
   const site = setUpSite()
@@ -27,20 +29,21 @@ describe("the instructor's lobby", () => {
   test('renames a student after a click on the name', async () => {
     const { view } = await openLobby(2)
     await view.user.click(view.getByText('Student 2'))
-    await view.fill(people.name({ name: 'Student 2' }), 'Swift Lark')
-    await view.click('button', people.rename)
+    await view.fill(live.name({ name: 'Student 2' }), 'Swift Lark')
+    await view.click('button', live.rename)
     await view.find('.seating', 'Swift Lark')
   })
 
   test('removes one student, or after a confirmation all who came later from the same address', async () => {
     const { view, students } = await openLobby(4)
-    for (const name of [texts.roster.manage, 'Student 1', people.back, 'Student 2', people.remove])
-      await view.click('button', name)
-    await view.click('button', people.reallyRemove({ name: 'Student 2' }))
+    await view.click('button', texts.roster.manage)
+    await view.click('checkbox', 'Student 2')
+    for (const name of [remove.button, remove.yes]) await view.click('button', name)
     await view.waitForText(texts.roster.joined({ students: 3 }))
     await until('the connection to close', () => students[1]?.closed)
-    for (const name of ['Student 3', people.remove, people.removeAlike]) await view.click('button', name)
-    await view.click('button', people.reallyRemoveAlike({ names: 2, here: 2 }))
+    await view.click('checkbox', 'Student 3')
+    for (const name of [remove.button, live.removeAlike]) await view.click('button', name)
+    await view.click('button', live.reallyRemoveAlike({ names: 2, here: 2 }))
     await view.waitForText(texts.roster.joined({ students: 1 }))
     expect(students[0]?.closed).toBeNull()
   })

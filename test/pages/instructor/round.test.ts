@@ -7,6 +7,7 @@ import { texts as faultText } from '#text/faults'
 import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
+import { texts as studentText } from '#text/students'
 import { texts as electionText } from '#text/missions/election'
 import { texts as heartbeatText } from '#text/missions/heartbeat'
 import { texts as resultText } from '#text/results'
@@ -79,10 +80,10 @@ describe('the instructor view during a round', () => {
     await view.press('r')
     const search = await view.find('input[type="search"]')
     await view.fill(search, 'zoe')
-    await expect.poll(() => view.texts('.people b')).toEqual(['Zoë'])
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Zoë'])
     await view.fill(search, 'hero')
-    expect(view.texts('.people b')).toHaveLength(5)
-    await view.click('radio', controlText.people.standIn.after({ seconds: 60 }))
+    expect(view.texts('.student-rows b')).toHaveLength(5)
+    await view.click('radio', studentText.live.standIn.after({ seconds: 60 }))
     await expect.poll(() => instructor.lobby.standInAfterS).toBe(60)
   })
 
@@ -90,7 +91,7 @@ describe('the instructor view during a round', () => {
     const { view } = await openPausedRound(site, 2)
     await view.user.click(await view.find('[data-node="B"]'))
     await view.click('menuitem', viewText.menu.seat({ name: 'Student 2' }))
-    await view.fill(controlText.people.name({ name: 'Student 2' }), 'Calm Badger')
+    await view.fill(studentText.live.name({ name: 'Student 2' }), 'Calm Badger')
     await view.press('{Enter}')
     await view.find('.stage-label', 'Calm Badger')
   })
@@ -261,7 +262,7 @@ describe('the instructor view during a round', () => {
       await view.user.click(await view.find('.cluster-row', viewText.clusters.idle({ count: 2 })))
       await expect.poll(() => view.all('.stage-label.is-idle')).toHaveLength(2)
       await view.press('r')
-      await view.find('.people .seat', controlText.people.idle)
+      await view.find('.student-rows li', studentText.presence.idle)
       await view.press('{Escape}')
       await setBots([...students[2]!, ...students[5]!], true)
       await expectOk(instructor.command({ kind: 'halt', cluster: null }))

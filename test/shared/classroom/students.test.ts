@@ -134,11 +134,11 @@ test('renameStudent numbers a typed name that is taken, but not a listed one', (
   expect(unwrap(renameStudent(record, 'ana', 'fox')).students[0]?.name).toBe('fox')
 })
 
-test('a long listed name is shortened in the game, and renaming to that short form keeps it whole', () => {
+test('a long listed name is shortened in the game, but stored whole', () => {
   const name = 'María de los Ángeles Fernández'
   expect(nameInGame(name)).toBe('María de los Ángele…')
   const renamed = unwrap(renameStudent(record, 'ana', name))
-  expect(unwrap(renameStudent(renamed, 'ana', nameInGame(name))).students[0]?.name).toBe(name)
+  expect(renamed.students[0]?.name).toBe(name)
 })
 
 describe('tokens', () => {

@@ -5,7 +5,7 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
-import { gradesPath } from '../../../components/class/grades-link.tsx'
+import { instructorPath } from '../instructor-path.ts'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
 import { Button } from '../../../components/controls.tsx'
@@ -66,7 +66,7 @@ export function ExerciseView({ task, children, ...props }: RenderableProps<Grade
           )}
           {site === undefined && !work.students.some(isListed) && (
             <p>
-              {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>
+              {texts.noList.text} <a href={instructorPath(access, '?students')}>{texts.noList.link}</a>
             </p>
           )}
           <form

@@ -35,7 +35,7 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
   }, [openStudent])
   return (
-    <nav class="marking-list" ref={list} aria-label={all.tabs.students}>
+    <nav class="marking-list" ref={list} aria-label={all.sheets.students}>
       <h2>
         {mixed === null
           ? texts.submittedOf({ count, of: students.length })

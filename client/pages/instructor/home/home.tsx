@@ -103,7 +103,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
         </div>
         <div class="home-side">
           <ErrorBoundary>
-            <WorkSummary access={access} />
+            <WorkSummary access={access} onManageStudents={() => (session.sheet.value = 'people')} />
           </ErrorBoundary>
           {lobby === null && <RetentionControls session={session} />}
         </div>

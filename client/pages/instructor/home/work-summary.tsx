@@ -1,5 +1,6 @@
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { texts } from '#text/class-home'
+import { texts as instructorTexts } from '#text/instructor'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { homeworkOfClass, sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
@@ -10,7 +11,7 @@ import { SetHomeworkLink } from './set-homework-link.tsx'
 const POLL_INTERVAL_MS = 10_000
 
 /** Counts what a class has handed in, and links to the tabs of the grading page. */
-export function WorkSummary({ access }: { access: ClassAccess }) {
+export function WorkSummary({ access, onManageStudents }: { access: ClassAccess; onManageStudents: () => void }) {
   const { value: work } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   if (work === null) return null
   const linkTo = (tab: string, exercise?: string) => ({
@@ -31,7 +32,9 @@ export function WorkSummary({ access }: { access: ClassAccess }) {
           <a {...linkTo('term')}>{texts.term}</a>
         </p>
         <p>
-          <a {...linkTo('students')}>{texts.classList}</a>
+          <button type="button" class="link" aria-haspopup="dialog" onClick={onManageStudents}>
+            {instructorTexts.roster.manage}
+          </button>
         </p>
       </section>
       <section class="home-work">

@@ -1,6 +1,6 @@
 import { NodeGlyph } from '../../../components/index.ts'
 import { texts } from '#text/instructor'
-import { manageStudent } from '../students/live-controls.tsx'
+import { manageStudent } from '../students/students-dialog.tsx'
 import { formatTables } from '../class/seat-text.ts'
 import type { SessionProps } from '../state/session.ts'
 

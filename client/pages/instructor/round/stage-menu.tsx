@@ -1,6 +1,6 @@
 // The menu that opens at a node or a link of the stage. One more click starts a fault there.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -8,7 +8,7 @@ import { arrowDirectionOf } from '../../../model/read-key.ts'
 import type { StageTarget } from '../../../stage/scene.ts'
 import type { Point } from '../../../stage/stroke.ts'
 import { texts as all } from '#text/instructor-view'
-import { SeatEditor } from '../class/seat-editor.tsx'
+import { manageStudent } from '../students/students-dialog.tsx'
 import { DELAY_MS, delayOn, describeTargetOfNodes, dropOn, nodeFault } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -37,7 +37,6 @@ interface StageMenuProps extends SessionProps, MenuAnchor {
 export function StageMenu(props: StageMenuProps) {
   const { session, lobby, cluster, target, point, onStart, onClose } = props
   const menu = useRef<HTMLDivElement>(null)
-  const [isEditingSeat, setEditingSeat] = useState(false)
   useKeyboardFocus(menu, 'button')
   useLayoutEffect(() => {
     if (menu.current !== null) positionMenu(menu.current, point)
@@ -57,24 +56,28 @@ export function StageMenu(props: StageMenuProps) {
   )
   return (
     <div class="stage-menu" ref={menu}>
-      {isEditingSeat && seat !== undefined ? (
-        <SeatEditor session={session} seat={seat} onDone={onClose} />
-      ) : (
-        <div role="menu" aria-label={title} onKeyDown={moveFocus}>
-          <b>{title}</b>
-          {target.kind === 'link' ? (
-            <LinkItems nodes={target.nodes} onStart={onStart} />
-          ) : (
-            <NodeItems {...props} node={target.node} />
-          )}
-          {seat !== undefined && (
-            <button type="button" role="menuitem" class="stage-menu-row" onClick={() => setEditingSeat(true)}>
-              <Icon name="people" sizePx={16} />
-              {texts.seat({ name: seat.name })}
-            </button>
-          )}
-        </div>
-      )}
+      <div role="menu" aria-label={title} onKeyDown={moveFocus}>
+        <b>{title}</b>
+        {target.kind === 'link' ? (
+          <LinkItems nodes={target.nodes} onStart={onStart} />
+        ) : (
+          <NodeItems {...props} node={target.node} />
+        )}
+        {seat !== undefined && (
+          <button
+            type="button"
+            role="menuitem"
+            class="stage-menu-row"
+            onClick={() => {
+              onClose()
+              manageStudent(session, seat.student)
+            }}
+          >
+            <Icon name="people" sizePx={16} />
+            {texts.seat({ name: seat.name })}
+          </button>
+        )}
+      </div>
     </div>
   )
 }

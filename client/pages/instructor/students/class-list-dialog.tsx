@@ -6,7 +6,7 @@ import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
 import { texts as all } from '#text/students'
-import type { GradesTabProps } from '../../grades/tab.ts'
+import type { RosterProps } from './roster-props.ts'
 import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
@@ -20,7 +20,7 @@ export function ClassListDialog({
   refresh,
   list,
   onClose,
-}: GradesTabProps & { list: ListImport; onClose: () => void }) {
+}: RosterProps & { list: ListImport; onClose: () => void }) {
   const { roster } = list
   const entries = useMemo(() => {
     const people = roster?.people ?? []

@@ -1,5 +1,6 @@
 // The students' personal links: one in a dialog, or all as a CSV file for a mail merge or on paper.
 
+import { createPortal } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
@@ -12,7 +13,7 @@ import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '#text/students'
-import type { GradesTabProps } from '../../grades/tab.ts'
+import type { RosterProps } from './roster-props.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 
@@ -29,7 +30,7 @@ export function PersonalLinkDialog({
   refresh,
   student,
   onClose,
-}: GradesTabProps & {
+}: RosterProps & {
   student: RosterEntry
   onClose: () => void
 }) {
@@ -74,19 +75,20 @@ export function PersonalLinkDialog({
 }
 
 /** One student's line in the file or on paper. */
-export interface LinkRow {
+interface LinkRow {
   name: string
   key: string
   link: string
 }
 
-interface LinkButtonsProps extends GradesTabProps {
-  onPrint: (rows: readonly LinkRow[]) => void
-  onError: (errorText: string | null) => void
-}
-
 /** Buttons that save, print or renew all personal links. */
-export function LinkButtons({ access, work, refresh, onPrint, onError }: LinkButtonsProps) {
+export function LinkButtons({
+  access,
+  work,
+  refresh,
+  onError,
+}: RosterProps & { onError: (errorText: string | null) => void }) {
+  const [printedRows, setPrintedRows] = useState<readonly LinkRow[] | null>(null)
   const [isConfirming, setConfirming] = useState(false)
   const [isRenewed, setRenewed] = useState(false)
   const renewAll = async () => {
@@ -116,8 +118,9 @@ export function LinkButtons({ access, work, refresh, onPrint, onError }: LinkBut
       <Button kind="primary" icon="save" onClick={() => void withRows(download)}>
         {texts.download}
       </Button>
-      <Button onClick={() => void withRows(onPrint)}>{texts.print}</Button>
+      <Button onClick={() => void withRows(setPrintedRows)}>{texts.print}</Button>
       <Button onClick={() => setConfirming(true)}>{texts.renewAll.button}</Button>
+      {printedRows !== null && createPortal(<PrintedLinks title={work.title} rows={printedRows} />, document.body)}
       {isRenewed && <Notice kind="info">{texts.renewAll.done}</Notice>}
       {isConfirming && (
         <ConfirmDialog
@@ -139,7 +142,7 @@ export function LinkButtons({ access, work, refresh, onPrint, onError }: LinkBut
 }
 
 /** Lays out the links as slips to cut apart, and opens the print dialog. It is invisible on screen. */
-export function PrintedLinks({ title, rows }: { title: string; rows: readonly LinkRow[] }) {
+function PrintedLinks({ title, rows }: { title: string; rows: readonly LinkRow[] }) {
   useEffect(() => print(), [rows])
   return (
     <ul class="link-slips" data-theme="light">

@@ -1,25 +1,41 @@
-import { useEffect, useMemo, useState } from 'preact/hooks'
+// The students on the left, and on the right what can be done: for the class, or for those who are ticked.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'
-import { hasPersonalLink, identityRankOf } from '#shared/classroom/tokens.ts'
+import { identityRankOf } from '#shared/classroom/tokens.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
-import type { RosterEntry } from '#shared/wire/work.ts'
-import { AddressNotice } from '../../../components/class/address-notice.tsx'
-import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { Button, Notice } from '../../../components/index.ts'
-import { startPollingOrigins } from '../../../link/api/origins.ts'
-import { mergeStudents, removeStudents, setListClosed } from '../../../link/api/work.ts'
+import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { language } from '#language'
 import { texts } from '#text/students'
-import type { GradesTabProps } from '../../grades/tab.ts'
-import { ClassListDialog } from './class-list-dialog.tsx'
-import { useListImport } from '../../../components/roster/column-picker.tsx'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { Button, Notice } from '../../../components/index.ts'
 import { ConfirmDialog, MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
-import { LinkButtons, PersonalLinkDialog, PrintedLinks } from './personal-links.tsx'
-import type { LinkRow } from './personal-links.tsx'
-import { describeOrigin, nameWithKey } from '../../../components/roster/student-name.tsx'
-import { countMixedRoster } from '../../../model/grading/roster-count.ts'
+import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
+import { fetchClassWork, mergeStudents, removeStudents } from '../../../link/api/work.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import { countMixedRoster } from '../../../model/grading/roster-count.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { ClassListControls } from './class-list-controls.tsx'
+import { ClassControls, NoticeForm, RemoveSameAddressButton, RenameForm, SeatControls } from './live-controls.tsx'
+import { PersonalLinkDialog } from './personal-links.tsx'
+import type { RosterProps } from './roster-props.ts'
+import { locateStudents, matchesQuery } from './whereabouts.ts'
+import type { Whereabouts } from './whereabouts.ts'
 import './students.css'
+
+const POLL_INTERVAL_MS = 3_000
+
+interface StudentListProps {
+  session: InstructorSession
+  /** Null for a closed class. */
+  lobby: LobbyView | null
+  query: string
+  initialStudent: string | null
+  /** Empties and focuses the search field. */
+  restartSearch: () => void
+}
 
 interface Merge {
   from: RosterEntry
@@ -27,10 +43,215 @@ interface Merge {
 }
 
 type OpenDialog =
-  | { is: 'list' }
   | { is: 'link'; student: RosterEntry }
   | { is: 'merge'; merges: readonly Merge[] }
   | { is: 'remove'; students: readonly RosterEntry[] }
+
+const countPieces = ({ pieces }: ClassWork, students: readonly RosterEntry[]): number =>
+  pieces.filter(({ student }) => students.some(({ id }) => id === student)).length
+
+/** Lists everybody on the roster, whether or not they are in the room. */
+export function StudentList(props: StudentListProps) {
+  const access = { code: props.session.code, key: props.session.secret }
+  const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+  return (
+    <>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {work !== null && <LoadedList {...props} roster={{ access, work, refresh }} />}
+    </>
+  )
+}
+
+function LoadedList({
+  session,
+  lobby,
+  query,
+  initialStudent,
+  restartSearch,
+  roster,
+}: StudentListProps & { roster: RosterProps }) {
+  const { work, refresh } = roster
+  const { students } = work
+  const [dialog, setDialog] = useState<OpenDialog | null>(null)
+  const [tickedIds, setTickedIds] = useState(initialStudent === null ? [] : [initialStudent])
+  const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
+  const whereabouts = lobby === null ? new Map<string, Whereabouts>() : locateStudents({ session, lobby })
+  const ticked = students.filter(({ id }) => tickedIds.includes(id))
+  const only = ticked.length === 1 ? ticked[0] : undefined
+  const where = only && whereabouts.get(only.id)
+  const toggle = (id: string): void =>
+    setTickedIds(tickedIds.includes(id) ? tickedIds.filter(other => other !== id) : [...tickedIds, id])
+  const untickAll = (): void => {
+    setTickedIds([])
+    restartSearch()
+  }
+  const close = (): void => {
+    if (dialog?.is === 'merge') setTickedIds([])
+    setDialog(null)
+  }
+  return (
+    <>
+      <div class="student-list">
+        <StudentRows {...{ students, whereabouts, query, ticked }} onToggle={toggle} />
+        <div class="student-actions" key={only?.id}>
+          {ticked.length === 0 ? (
+            <>
+              <SuggestionTable
+                suggestions={suggestions}
+                people={students.filter(isListed)}
+                idOf={({ id }) => id}
+                labelOf={({ name, listKey }) => nameWithKey(name, listKey)}
+                holderOf={person => person}
+                onConfirm={pairings =>
+                  setDialog({
+                    is: 'merge',
+                    merges: pairings.map(({ student, person }) => ({ from: student, into: person })),
+                  })
+                }
+              />
+
+              <ClassListControls {...roster} />
+              {lobby !== null && <ClassControls session={session} lobby={lobby} />}
+            </>
+          ) : (
+            <>
+              <header>
+                <h3>{only ? nameWithKey(only.name, only.listKey) : texts.title({ count: ticked.length })}</h3>
+                <small>
+                  {only && `${describeOrigin(only)} · `}
+                  {texts.pieces({ count: countPieces(work, ticked) })}
+                </small>
+              </header>
+              {only && lobby && (
+                <>
+                  <RenameForm
+                    session={session}
+                    student={only}
+                    takesFocus={only.id === initialStudent}
+                    onRenamed={() => void refresh().then(untickAll)}
+                  />
+                  {where && <NoticeForm session={session} student={only.id} label={texts.live.messageTo(only)} />}
+                  {where?.place && <SeatControls session={session} lobby={lobby} place={where.place} />}
+                </>
+              )}
+              <TickedButtons ticked={ticked} onOpen={setDialog} />
+              <div class="list-line">
+                <Button
+                  kind="quiet"
+                  onClick={() => setTickedIds(withLaterStudents(students, ticked).map(({ id }) => id))}
+                >
+                  {texts.remove.tickLater}
+                </Button>
+                <Button kind="quiet" onClick={untickAll}>
+                  {texts.untick}
+                </Button>
+              </div>
+            </>
+          )}
+        </div>
+      </div>
+      {dialog?.is === 'link' && <PersonalLinkDialog {...roster} student={dialog.student} onClose={close} />}
+      {dialog?.is === 'merge' && <MergeStudentsDialog {...roster} proposed={dialog.merges} onClose={close} />}
+      {dialog?.is === 'remove' && (
+        <RemoveDialog
+          {...roster}
+          students={dialog.students}
+          onClose={close}
+          alternative={
+            only &&
+            lobby &&
+            !isListed(only) && (
+              <RemoveSameAddressButton session={session} student={only.id} onDone={() => void refresh().then(close)} />
+            )
+          }
+        />
+      )}
+    </>
+  )
+}
+
+/** Adds the typed names that came after the first ticked one. A class list is never part of such a flood. */
+function withLaterStudents(students: readonly RosterEntry[], ticked: readonly RosterEntry[]): RosterEntry[] {
+  const later = students.slice(students.findIndex(student => ticked.includes(student)))
+  return later.filter(student => !isListed(student) || ticked.includes(student))
+}
+
+interface StudentRowsProps {
+  students: readonly RosterEntry[]
+  whereabouts: ReadonlyMap<string, Whereabouts>
+  query: string
+  ticked: readonly RosterEntry[]
+  onToggle: (id: string) => void
+}
+
+/** Lists the students who match the query. A ticked one always stays, so that no action hits somebody unseen. */
+function StudentRows({ students, whereabouts, query, ticked, onToggle }: StudentRowsProps) {
+  const list = useRef<HTMLUListElement>(null)
+  useEffect(() => void list.current?.querySelector(':checked')?.scrollIntoView({ block: 'nearest' }), [])
+  const { compare } = new Intl.Collator(language, { numeric: true })
+  const matches = students
+    .filter(student => ticked.includes(student) || matchesQuery(query, student, whereabouts.get(student.id)))
+    .toSorted((a, b) => compare(a.name, b.name))
+  const mixed = countMixedRoster(students)
+  const hasList = students.some(isListed)
+  return (
+    <div>
+      <h3>{mixed === null ? texts.title({ count: students.length }) : texts.titleWithUnverified(mixed)}</h3>
+      <small>{students.length === 0 ? texts.empty : matches.length === 0 ? texts.none : texts.hint}</small>
+      <ul class="student-rows" ref={list}>
+        {matches.map(student => (
+          <li key={student.id}>
+            <label class="list-check">
+              <input type="checkbox" checked={ticked.includes(student)} onChange={() => onToggle(student.id)} />
+              <b>{hasList ? <StudentName student={student} among={students} /> : <bdi>{student.name}</bdi>}</b>
+            </label>
+            <WhereaboutsNote where={whereabouts.get(student.id)} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+function WhereaboutsNote({ where }: { where: Whereabouts | undefined }) {
+  if (where === undefined) return null
+  const { labels, presence } = where
+  return (
+    <small>
+      {labels.map(label => `${label}, `)}
+      {presence === 'here' || presence === 'bot' ? (
+        texts.presence[presence]
+      ) : (
+        <strong>{texts.presence[presence]}</strong>
+      )}
+    </small>
+  )
+}
+
+/** Offers the dialogs that fit the ticked students, who are in joining order. */
+function TickedButtons({ ticked, onOpen }: { ticked: readonly RosterEntry[]; onOpen: (dialog: OpenDialog) => void }) {
+  const [older, newer] = ticked
+  return (
+    <div class="list-line">
+      {older && !newer && (
+        <Button opensDialog onClick={() => onOpen({ is: 'link', student: older })}>
+          {texts.links.open}
+        </Button>
+      )}
+      {older && newer && ticked.length === 2 && (
+        <Button opensDialog onClick={() => onOpen({ is: 'merge', merges: [proposeMerge(older, newer)] })}>
+          {texts.merge.button}
+        </Button>
+      )}
+      <Button icon="cross" opensDialog onClick={() => onOpen({ is: 'remove', students: ticked })}>
+        {texts.remove.button}
+      </Button>
+    </div>
+  )
+}
+
+const proposeMerge = (older: RosterEntry, newer: RosterEntry): Merge =>
+  identityRankOf(newer) > identityRankOf(older) ? { from: older, into: newer } : { from: newer, into: older }
 
 /** Confirms and makes merges. For one pair of the same kind, the instructor chooses which record stays. */
 function MergeStudentsDialog({
@@ -39,7 +260,7 @@ function MergeStudentsDialog({
   refresh,
   proposed,
   onClose,
-}: GradesTabProps & { proposed: readonly Merge[]; onClose: () => void }) {
+}: RosterProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
   // Newest first, because a student may claim an older record that is itself merged into another.
@@ -61,145 +282,26 @@ function MergeStudentsDialog({
   )
 }
 
-/** The Students tab: the class list, personal links, and confirming, merging and removing students. */
-export function StudentsTab(props: GradesTabProps) {
-  const { access, work, refresh } = props
-  const { students } = work
-  const [dialog, setDialog] = useState<OpenDialog | null>(null)
-  const [tickedIds, setTickedIds] = useState<readonly string[]>([])
-  const [printedRows, setPrintedRows] = useState<readonly LinkRow[] | null>(null)
-  const [errorText, setErrorText] = useState<string | null>(null)
-  const list = useListImport()
-  const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
-  useEffect(startPollingOrigins, [])
-  useFileDrop(file => {
-    setDialog({ is: 'list' })
-    void list.readFile(file)
-  })
+interface RemoveDialogProps extends RosterProps {
+  students: readonly RosterEntry[]
+  onClose: () => void
+  alternative: ComponentChildren
+}
 
-  const verified = students.filter(isListed)
-  const mixed = countMixedRoster(students)
-  // In joining order.
-  const ticked = students.filter(({ id }) => tickedIds.includes(id))
-  const [older, newer] = ticked
-  const countPieces = (group: readonly RosterEntry[]): number =>
-    work.pieces.filter(({ student }) => group.some(({ id }) => id === student)).length
-  const toggle = (id: string): void =>
-    setTickedIds(tickedIds.includes(id) ? tickedIds.filter(other => other !== id) : [...tickedIds, id])
-  // The class list may have been added after a flood of typed names, and is not part of it.
-  const tickLater = (): void => {
-    const later = students.slice(students.findIndex(student => student === older))
-    setTickedIds(later.filter(student => !isListed(student) || ticked.includes(student)).map(({ id }) => id))
-  }
-  const close = (): void => {
-    if (dialog?.is === 'list') list.readText('')
-    if (dialog?.is === 'merge') setTickedIds([])
-    setDialog(null)
-  }
-  const closeList = async (isClosed: boolean): Promise<void> => {
-    const response = await setListClosed(access, isClosed)
-    setErrorText(response.ok ? null : response.reason)
-    await refresh()
-  }
+function RemoveDialog({ access, work, refresh, students, onClose, alternative }: RemoveDialogProps) {
+  const ids = students.map(({ id }) => id)
   return (
-    <>
-      {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
-      <div class="grades-plain students-tab">
-        <h2>{mixed === null ? texts.title({ count: students.length }) : texts.titleWithUnverified(mixed)}</h2>
-        <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
-        <div class="list-line">
-          {students.some(hasPersonalLink) && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
-          <Button
-            kind={verified.length === 0 ? 'primary' : 'plain'}
-            icon="plus"
-            opensDialog
-            onClick={() => setDialog({ is: 'list' })}
-          >
-            {verified.length === 0 ? texts.list.add : texts.list.addMore}
-          </Button>
-          <label class="list-check">
-            <input type="checkbox" checked={work.isListClosed} onChange={() => void closeList(!work.isListClosed)} />
-            {texts.closeList}
-          </label>
-        </div>
-        {verified.length > 0 && <AddressNotice use="later" />}
-        {errorText !== null && <Notice kind="error">{errorText}</Notice>}
-        <SuggestionTable
-          suggestions={suggestions}
-          people={verified}
-          idOf={({ id }) => id}
-          labelOf={({ name, listKey }) => nameWithKey(name, listKey)}
-          holderOf={person => person}
-          onConfirm={pairings =>
-            setDialog({ is: 'merge', merges: pairings.map(({ student, person }) => ({ from: student, into: person })) })
-          }
-        />
-        <ul class="grades-students">
-          {students
-            .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
-            .map(student => (
-              <li key={student.id}>
-                <label>
-                  <input type="checkbox" checked={ticked.includes(student)} onChange={() => toggle(student.id)} />{' '}
-                  <b>
-                    <bdi>{student.name}</bdi>
-                  </b>
-                  {isListed(student) && student.listKey !== student.name && <small> {student.listKey}</small>}
-                </label>
-                <small>
-                  {describeOrigin(student)} · {texts.pieces({ count: countPieces([student]) })}
-                </small>
-                <Button
-                  label={texts.links.of({ name: student.name })}
-                  opensDialog
-                  onClick={() => setDialog({ is: 'link', student })}
-                >
-                  {texts.links.open}
-                </Button>
-              </li>
-            ))}
-        </ul>
-        {older !== undefined && (
-          <p class="grades-students-chosen">
-            {newer !== undefined && ticked.length === 2 && (
-              <Button
-                onClick={() => {
-                  const keepsNewer = identityRankOf(newer) > identityRankOf(older)
-                  const merge = keepsNewer ? { from: older, into: newer } : { from: newer, into: older }
-                  setDialog({ is: 'merge', merges: [merge] })
-                }}
-              >
-                {texts.merge.button}
-              </Button>
-            )}
-            <Button opensDialog onClick={() => setDialog({ is: 'remove', students: ticked })}>
-              {texts.remove.button({ count: ticked.length })}
-            </Button>
-            <Button onClick={tickLater}>{texts.remove.tickLater}</Button>
-          </p>
-        )}
-        {dialog?.is === 'list' && <ClassListDialog {...props} list={list} onClose={close} />}
-        {dialog?.is === 'link' && <PersonalLinkDialog {...props} student={dialog.student} onClose={close} />}
-        {dialog?.is === 'merge' && <MergeStudentsDialog {...props} proposed={dialog.merges} onClose={close} />}
-        {dialog?.is === 'remove' && (
-          <ConfirmDialog
-            title={texts.remove.button({ count: dialog.students.length })}
-            confirmLabel={texts.remove.yes}
-            kind="halt"
-            request={() =>
-              removeStudents(
-                access,
-                dialog.students.map(({ id }) => id),
-              )
-            }
-            refresh={refresh}
-            onClose={close}
-          >
-            <p>{dialog.students.map(({ name }) => name).join(', ')}</p>
-            <p>{texts.remove.effect({ pieces: countPieces(dialog.students) })}</p>
-          </ConfirmDialog>
-        )}
-      </div>
-    </>
+    <ConfirmDialog
+      title={texts.remove.title({ count: ids.length })}
+      confirmLabel={texts.remove.yes}
+      kind="halt"
+      alternative={alternative}
+      request={() => removeStudents(access, ids)}
+      refresh={refresh}
+      onClose={onClose}
+    >
+      <p>{students.map(({ name }) => name).join(', ')}</p>
+      <p>{texts.remove.effect({ pieces: countPieces(work, students) })}</p>
+    </ConfirmDialog>
   )
 }

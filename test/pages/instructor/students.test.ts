@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest'
+import { enrol } from '#client/link/api/work.ts'
+import { texts as gradeText } from '#text/grades'
+import { texts as instructorText } from '#text/instructor'
+import { texts } from '#text/students'
+import { expectOk } from '../../server/harness/classroom.ts'
+import { routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { setUpSite } from '../harness/site.ts'
+import { openClass } from './steps.ts'
+
+describe('the student list', () => {
+  const site = setUpSite()
+
+  test('renames a student who has only typed a name for homework', async () => {
+    routeFetchTo(() => site.url)
+    const { code, secret } = await openClass(site)
+    await unwrap(enrol(code, 'Rude'))
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('checkbox', 'Rude')
+    await view.fill(texts.live.name({ name: 'Rude' }), 'Ana')
+    await view.press('{Enter}')
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Ana'])
+  })
+
+  test('keeps a ticked student in view during a search for another', async () => {
+    const { code, secret } = await openClass(site, 3)
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('checkbox', 'Student 1')
+    await view.fill(await view.find('input[type="search"]'), 'student 3')
+    expect(view.texts('.student-rows b')).toEqual(['Student 1', 'Student 3'])
+  })
+
+  test('merges two students of a closed class', async () => {
+    const { code, secret, instructor } = await openClass(site, 2)
+    await expectOk(instructor.command({ kind: 'close' }))
+    const view = await site.visit(`/instructor#${code}.${secret}`)
+    await view.click('button', instructorText.roster.manage)
+    for (const name of ['Student 1', 'Student 2']) await view.click('checkbox', name)
+    for (const name of [texts.merge.button, texts.merge.yes]) await view.click('button', name)
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Student 1'])
+  })
+
+  test("a bookmark of version 1.1's Students tab still opens the grades", async () => {
+    const { code, secret } = await openClass(site)
+    const tab = await site.visit(`/grades?class=${code}&tab=students#${secret}`)
+    await tab.findByRole('radio', { name: gradeText.tabs.sheets, checked: true })
+  })
+})
