@@ -3,7 +3,9 @@
 
 import { deriveKeys, hashSecret, newSecret, missions } from '#platform'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { suggestName } from '#shared/classroom/names.ts'
+import { toRoster } from '#shared/classroom/students.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
@@ -14,6 +16,7 @@ import { formatServerReason } from '#shared/wire/error-text.ts'
 import type { ErrorBody } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
@@ -32,6 +35,15 @@ export interface DemoClassOptions {
 }
 
 const json = (value: unknown, status = 200): DemoResponse => ({ status, body: JSON.stringify(value) })
+
+const rosterWithoutWork = (record: ClassRecord): ClassWork => ({
+  title: record.title,
+  open: record.phase !== 'closed',
+  students: toRoster(record, new Set()),
+  isListClosed: false,
+  pieces: [],
+  exercises: [],
+})
 
 export class DemoClass {
   readonly session: ClassSession
@@ -115,6 +127,7 @@ export class DemoClass {
     if (path === `/api/classes/${DEMO_CODE}/recordings`)
       return json({ rounds: roundsFor(played, record, { role: 'instructor' }) })
     if (path === `/api/classes/${DEMO_CODE}/history`) return json(historyOf(played, record))
+    if (path === `/api/classes/${DEMO_CODE}/work`) return json(rosterWithoutWork(record))
     const recording = store.recordingOf(path.replace('/api/recordings/', ''))
     if (recording !== null) return { status: 200, body: encodeRecording(recording) }
     const reason = { code: 'not-in-demo' } as const

@@ -8,7 +8,7 @@ import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
 import type { Self } from '#shared/missions/quorum-store/state.ts'
-import { MOMENTS } from '#shared/wire/demo.ts'
+import { DEMO_CODE, MOMENTS } from '#shared/wire/demo.ts'
 import type { DemoKeys, Moment, PortMessageToServer } from '#shared/wire/demo.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 
@@ -157,3 +157,9 @@ describe('the tour of the demo class', { tags: 'slow' }, () => {
       expect([tour.demo.session.round?.running, tour.status.isOnScript]).toEqual([false, false])
     }))
 })
+
+test('the demo class serves its roster to the student list', () =>
+  withTour(async ({ demo }, { student }) => {
+    const { body } = await demo.respond(`/api/classes/${DEMO_CODE}/work`)
+    expect(JSON.parse(body)).toHaveProperty('students.0.name', student.name)
+  }))
