@@ -51,7 +51,7 @@ const DEADLINE_WARNING_MS = 5_000
 const RULES_DRAWER = 'rules'
 
 /** What a student can do only in a round that runs in their own browser. */
-export interface SoloControls {
+interface SoloControls {
   pause(isPaused: boolean): void
   /** Advances the round until `isDue` holds for the node's state or, if it has crashed, until it restarts. */
   skipUntil(isDue: (self: Self) => boolean): void

@@ -9,7 +9,7 @@ import { silenceMs, suspects } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 
 /** How long after it was due a heartbeat or a suspicion counts as late. */
-export const GRACE_MS = 2_000
+const GRACE_MS = 2_000
 
 /** Returns what keeps a peer's heartbeats from reaching `observer`, or `open` if nothing does. */
 export function silenceCause(
