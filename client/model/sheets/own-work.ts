@@ -23,7 +23,7 @@ export function listHomework(
     .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_LISTED_MS))
 }
 
-/** Returns the last homework that a lesson of version 1.1 assigned. Once submitted, it is listed until the next round. */
+/** Returns the last homework that a lesson of version 1.1 set. Once submitted, it is listed until the next round. */
 export function listTakeHome(
   own: Pick<OwnWork, 'pieces' | 'round' | 'takeHome'>,
 ): { sheet: SheetId; round: number; isDone: boolean }[] {

@@ -73,7 +73,7 @@ describe("the instructor's lobby", () => {
   test('finds a draft of version 1.1, whose help level survives another edit', { tags: 'slow' }, async () => {
     const { view, startedPlan } = await openLobby()
     const base = { ...firstLesson, mission: { ...firstLesson.mission, sameSeed: true } }
-    const plan = { ...base, mission: { ...base.mission, level: 'L1' } }
+    const plan = { ...base, title: 'Week one', mission: { ...base.mission, level: 'L1' } }
     view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
     await view.reload()
     await view.click('button', sessionText.edit.openDraft)
