@@ -10,7 +10,7 @@ import type {
 } from '../sim/model/invariant.ts'
 import { clusterInfoOf } from '../sim/create-world.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 
 /**
@@ -43,7 +43,7 @@ interface TrackedInvariant {
 }
 
 /** Tracks the coverage of all invariants from the start of a round. */
-export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatcher {
+export function watchCoverage(mission: MissionModel, round: RoundStart): CoverageWatcher {
   const cluster = clusterInfoOf(mission, round)
   const tracked = new Map<string, TrackedInvariant>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()

@@ -70,7 +70,7 @@ export function involvementOf({ scoring }: Mission, trace: RoundTrace, incident:
   const news = own.some(({ n }) => n < decision.n) ? [] : lastSentTo(incident)
   const latestFirst = witness.toReversed()
   const facts = [decision, ...latestFirst, ...own, ...news, ...exchangesOf(trace, incident, latestFirst)]
-  return subjectsOf(trace, scoring.involvedFacts?.(incident, facts) ?? facts)
+  return subjectsOf(trace, scoring.involvedFacts(incident, facts))
 }
 
 /** Returns whether a fault blocks a link completely. */

@@ -141,7 +141,7 @@ export class RootCauseFinder {
     const witness = this.#witnessOf(violation)
     const candidates = wrongMoves
       .filter(({ mistake }) => mistake.severity === 'unsafe' || !isUnsafe(violation))
-      .filter(({ move, mistake }) => this.#mission.scoring.couldCause?.(move, violation, this.#facts, mistake) ?? true)
+      .filter(({ move, mistake }) => this.#mission.scoring.couldCause(move, violation, this.#facts, mistake))
       .filter(({ move }) => witness.some(({ n }) => this.#precedes(move, n)))
     const wrongMove =
       candidates.find(({ move }) => witness.some(fact => fact === move || isSentBy(fact, move))) ??

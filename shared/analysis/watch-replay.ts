@@ -3,7 +3,7 @@ import { REPLAY_FACTS_MAX } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import { startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -18,7 +18,7 @@ const SLICE_MS = 1_000
  */
 export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
   { header, entries }: Recording,
-  mission: Mission,
+  mission: MissionModel,
   endMs: SimMs,
   createWatcher: (getSim: () => Simulation) => W,
 ): Generator<void, W, void> {

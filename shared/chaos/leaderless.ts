@@ -1,6 +1,6 @@
 import { watchLeaders } from './leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** An interval without a leader. */
@@ -10,7 +10,7 @@ export interface LeaderlessInterval {
 }
 
 /** Tracks the longest interval without a leader, as a topic for class discussion. */
-export function watchLeaderless(mission: Pick<Mission, 'faults'>): {
+export function watchLeaderless(mission: Pick<MissionModel, 'faults'>): {
   /** Must be called with every fact of the run, in order. */
   observe(fact: Fact): void
   /**

@@ -1,5 +1,5 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */
@@ -23,7 +23,7 @@ export interface LeaderWatcher {
  * Always use this to find the leader: a node's on-screen label is display text and depends on the locale. A mission
  * without `leaderTracker` never has a leader.
  */
-export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mission, 'faults'>): LeaderWatcher {
+export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<MissionModel, 'faults'>): LeaderWatcher {
   const leaderState = leaderTracker?.init() ?? {}
   const lockState = lockTracker?.init() ?? {}
   return {

@@ -4,7 +4,7 @@ import { assert } from '../sim/model/assert.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import type { Fault, FaultField } from '../sim/model/fault.ts'
 import { validateFaultParams } from '../sim/validate-fault.ts'
-import type { RandomFaultLimits, Mission } from '../sim/model/mission.ts'
+import type { MissionModel, RandomFaultLimits } from '../sim/model/mission-model.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import { faultRegistry } from '../faults/index.ts'
 
@@ -109,6 +109,6 @@ export function generateRandomPlan(
 }
 
 /** Generates the random faults for a round of this length. They end after 60% of the round. */
-export function randomStepsForRound(mission: Mission, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
+export function randomStepsForRound(mission: MissionModel, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
   return generateRandomPlan(seed, mission.faults.randomLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
 }

@@ -1,5 +1,5 @@
 import { isDeepEqual } from '../sim/engine/disk.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import { LAP_MS } from '../sim/model/plan.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
@@ -30,7 +30,7 @@ export function repeatPerLap(durationMs: SimMs, stepsOf: (lap: number) => readon
 }
 
 /** Generates the random faults for one lap. */
-export const randomStepsForLap = (mission: Mission, seed: Seed, nodes: number): PlanStep[] =>
+export const randomStepsForLap = (mission: MissionModel, seed: Seed, nodes: number): PlanStep[] =>
   randomStepsForRound(mission, seed, nodes, LAP_MS)
 
 /**
@@ -39,7 +39,7 @@ export const randomStepsForLap = (mission: Mission, seed: Seed, nodes: number): 
  */
 export function expandChosenPlan(
   { seed, steps }: { readonly seed: Seed | null; readonly steps: readonly PlanStep[] },
-  mission: Mission,
+  mission: MissionModel,
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {

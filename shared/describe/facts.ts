@@ -48,8 +48,6 @@ const formatParameters = (values: FactOf<'chosen'>['values'], { setup: { paramet
   Object.entries(values)
     .map(([name, value]) => `${parameters?.[name]?.label ?? name} ${value}`)
     .join(', ')
-const describeOperation = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
-  mission.view.describeOperation?.(operation as never) ?? formatBody(operation)
 
 /** People count clients from 1. */
 const clientNumber = ({ client }: { client: number }): number => client + 1
@@ -63,7 +61,7 @@ export const describeViolation = (fact: Pick<FactOf<'violated'>, 'invariant' | '
  * busy, and is only being handled now.
  */
 function describeRequested(fact: FactOf<'requested'>, mission: Mission): string {
-  const values = { node: fact.node, client: clientNumber(fact), what: describeOperation(mission, fact.operation) }
+  const values = { node: fact.node, client: clientNumber(fact), what: mission.view.describeOperation(fact.operation) }
   if (fact.because.length > 0) return t.takesUp(values)
   return fact.hop === 0 ? t.requests(values) : t.requestsAfterRedirect(values)
 }
@@ -77,7 +75,11 @@ function describeClockChange({ node, byMs, driftPpm }: FactOf<'clock-changed'>):
 function describeGeneric(fact: Fact, mission: Mission): string {
   switch (fact.kind) {
     case 'asked':
-      return t.waits({ client: clientNumber(fact), node: fact.to, what: describeOperation(mission, fact.operation) })
+      return t.waits({
+        client: clientNumber(fact),
+        node: fact.to,
+        what: mission.view.describeOperation(fact.operation),
+      })
     case 'requested':
       return describeRequested(fact, mission)
     case 'unreachable':
@@ -161,7 +163,7 @@ function describeGeneric(fact: Fact, mission: Mission): string {
 export function describeFact(fact: Fact, mission: Mission, violation?: FactOf<'violated'>): string {
   if (fact.kind === 'acted' && isCardNote(fact.action))
     return isWait(fact.action) ? t.decidesToWait(fact) : t.isWarned(fact)
-  const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
+  const sentence = mission.view.describeFact(fact, violation) ?? describeGeneric(fact, mission)
   return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
 }
 

@@ -1,7 +1,7 @@
 import { drawBetween } from '../sim/engine/random.ts'
 import { createRng } from '../sim/engine/rng.ts'
 import { clockErrorMs, nodeIds, initialTimings, seatCountOf } from '../sim/create-world.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
 import { VERSION } from '../version.ts'
@@ -13,7 +13,7 @@ import type { Recording, RecordingHeader, SimVersions } from './format.ts'
  * the seed, within the mission's clock error bound.
  */
 export function createSettings(
-  mission: Mission,
+  mission: MissionModel,
   seed: Seed,
   nodes: number,
   durationMs: number,
@@ -43,7 +43,7 @@ export function createSettings(
 }
 
 export function createHeader(
-  mission: Mission,
+  mission: MissionModel,
   seed: Seed,
   settings: Settings,
   cluster: string,
@@ -77,7 +77,7 @@ export function simVersionMismatch(header: unknown): SimVersions | null {
  * Parses a recording that another version of `mission` made, without asking whether this version would allow its
  * settings and inputs. Returns null for any other text. Only the checksums are verified, so it must not be simulated.
  */
-export function parseOutdatedRecording(text: string, mission: Mission): Recording | null {
+export function parseOutdatedRecording(text: string, mission: MissionModel): Recording | null {
   const isOutdated = (header: unknown): boolean =>
     Reflect.get(Object(header), 'missionId') === mission.id &&
     (Reflect.get(Object(header), 'missionVersion') !== mission.version || simVersionMismatch(header) !== null)
@@ -96,7 +96,7 @@ export function parseOutdatedRecording(text: string, mission: Mission): Recordin
  * The checksums stand in for a schema, which spares a student's page the validator. For a file from anywhere else,
  * use `parseRecording`.
  */
-export function parseOwnRecording(text: string, mission: Mission): Recording | null {
+export function parseOwnRecording(text: string, mission: MissionModel): Recording | null {
   const expected = {
     format: RECORDING_FORMAT,
     simVersion: SIM_VERSION,

@@ -3,6 +3,7 @@ import type { Level, RoundStart, Seed, Settings, Stage } from '../sim/model/type
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import { startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -61,7 +62,7 @@ export const roundStartOf = ({
  * Returns `options` with a start position and that position's node count. The start position is `options.position`, or
  * else the one in which the chosen misconception has a visible effect. Returns `options` unchanged if there is neither.
  */
-export function withStartPosition(mission: Mission, options: HeadlessOptions): HeadlessOptions {
+export function withStartPosition(mission: MissionModel, options: HeadlessOptions): HeadlessOptions {
   const position = options.position ?? mission.protocol.misconceptions[options.rules]?.position
   return position === undefined
     ? options
@@ -72,7 +73,7 @@ export function withStartPosition(mission: Mission, options: HeadlessOptions): H
  * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
  * from the seed.
  */
-export function headlessRoundSettings(mission: Mission, options: HeadlessOptions): Settings {
+export function headlessRoundSettings(mission: MissionModel, options: HeadlessOptions): Settings {
   const { seed, nodes, position, parameters } = options
   const misconception = mission.protocol.misconceptions[options.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
@@ -176,7 +177,7 @@ export function recordHeadlessRound(
 
 /** Builds a recording from `inputs`, running them to compute the digests. `cluster` is the cluster's name. */
 export function recordInputs(
-  mission: Mission,
+  mission: MissionModel,
   seed: Seed,
   settings: Settings,
   inputs: readonly Input[],

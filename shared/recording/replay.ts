@@ -10,6 +10,7 @@ import { createEntryValidator, validateHeader } from './validate.ts'
 import { assert, AssertionFailed, fail } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import { runToCompletion } from './run-to-completion.ts'
 import { SIM_VERSION, startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -121,7 +122,7 @@ export interface RecordedAndCurrentVersions {
 }
 
 export function versionsOf(
-  mission: Mission,
+  mission: MissionModel,
   header: Pick<RecordingHeader, 'simVersion' | 'missionVersion'>,
 ): RecordedAndCurrentVersions {
   return {
@@ -131,7 +132,7 @@ export function versionsOf(
 }
 
 /** Returns `same` if this program has the simulation and mission versions that made the recording. */
-export function compareVersion(mission: Mission, header: RecordingHeader): ReplayResult['version'] {
+export function compareVersion(mission: MissionModel, header: RecordingHeader): ReplayResult['version'] {
   const { recorded, current } = versionsOf(mission, header)
   return recorded.simulation === current.simulation && recorded.mission === current.mission ? 'same' : 'other'
 }

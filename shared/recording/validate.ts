@@ -13,7 +13,7 @@ import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS, STAGES } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
@@ -195,7 +195,7 @@ export function validateHeader(missions: MissionsById, value: unknown, knownIds:
  * an error message, or null for a valid entry.
  */
 export function createEntryValidator(
-  mission: Mission,
+  mission: MissionModel,
   context: Pick<RecordingHeader, 'settings' | 'missionId'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings

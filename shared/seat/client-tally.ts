@@ -1,4 +1,4 @@
-import type { Mission } from '../sim/model/mission.ts'
+import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { Complaint } from '../sim/model/clients.ts'
 import type { ClockMs } from '../sim/model/types.ts'
 import type { VisibleFact } from './visibility.ts'
@@ -19,7 +19,7 @@ export interface ClientTally {
 export const EMPTY_TALLY: ClientTally = { served: 0, gaveUp: 0, declined: 0 }
 
 /** Returns the tally after a fact. It is the same object unless the fact is about how a request ended. */
-export function addToTally({ workload }: Mission, tally: ClientTally, fact: VisibleFact): ClientTally {
+export function addToTally({ workload }: MissionModel, tally: ClientTally, fact: VisibleFact): ClientTally {
   if (fact.kind === 'complaint-received') {
     const complaints = { count: (tally.complaints?.count ?? 0) + 1, latest: fact.complaint, atMs: fact.atMs }
     return { ...tally, served: tally.served - Number(fact.wasServedHere), complaints }

@@ -1,9 +1,9 @@
 import { emit, schedule } from './engine/context.ts'
 import { createRng } from './engine/rng.ts'
-import type { Invariant, InvariantContext } from './model/invariant.ts'
+import type { InvariantCheck, InvariantContext } from './model/invariant.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
-import type { Mission } from './model/mission.ts'
+import type { MissionModel } from './model/mission-model.ts'
 import type { World } from './model/world.ts'
 import type { BoundFactHandler, Run, BoundInvariant } from './model/run.ts'
 import { buildLinkTable } from './network/links.ts'
@@ -17,7 +17,7 @@ import type { Roles } from './model/types.ts'
  * large batches of forks that are not recorded.
  */
 export interface SimulationDeps {
-  mission: Mission
+  mission: MissionModel
   faults: FaultRegistry
   sink?: (fact: Fact) => void
   skipDigest?: true
@@ -68,7 +68,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
 }
 
 /** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
-function createChecker(run: Run, id: string, invariant: Invariant): InvariantContext {
+function createChecker(run: Run, id: string, invariant: InvariantCheck): InvariantContext {
   const { world } = run
   return {
     get nowMs() {

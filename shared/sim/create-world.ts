@@ -7,7 +7,7 @@ import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model
 import { cloneJson } from '../util/json.ts'
 import { CLOCK_OFFSET_MS_MAX, DURATION_MS_MIN, NODES_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { heapPush } from './engine/event-queue.ts'
-import type { Mission } from './model/mission.ts'
+import type { MissionModel } from './model/mission-model.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
@@ -19,18 +19,18 @@ export function nodeIds(nodes: number): NodeId[] {
 }
 
 /** Returns how many nodes of a cluster students can play. These are its first nodes. */
-export const seatCountOf = ({ setup }: Pick<Mission, 'setup'>, nodes: number): number =>
+export const seatCountOf = ({ setup }: Pick<MissionModel, 'setup'>, nodes: number): number =>
   nodes - (setup.botOnlyNodes ?? 0)
 
 /** Returns the size of a cluster that has `seats` nodes for students. */
-export const nodeCountOf = ({ setup }: Pick<Mission, 'setup'>, seats: number): number =>
+export const nodeCountOf = ({ setup }: Pick<MissionModel, 'setup'>, seats: number): number =>
   seats + (setup.botOnlyNodes ?? 0)
 
 /**
  * Returns the timings at the start of a round, including the cluster-wide parameters. `parameters` overrides defaults.
  */
 export function initialTimings(
-  { setup: { timings, parameters: declared = {} } }: Pick<Mission, 'setup'>,
+  { setup: { timings, parameters: declared = {} } }: Pick<MissionModel, 'setup'>,
   level: Level,
   nodes: number,
   parameters: Settings['chosen'] = {},
@@ -54,14 +54,14 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
 /**
  * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
  */
-export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo {
+export function clusterInfoOf(mission: MissionModel, round: RoundStart): ClusterInfo {
   const { nodes, level, stage, chosen: parameters, playedBy } = round.settings
   const ids = nodeIds(nodes)
   const students = ids.filter((_, seat) => playedBy?.[seat] === 'student')
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
-    timings: { ...initialTimings(mission, level, nodes, parameters), ...(stage && mission.stages[stage].timings) },
+    timings: { ...initialTimings(mission, level, nodes, parameters), ...(stage && mission.stages?.[stage].timings) },
     majority: majorityOf(nodes),
     ...(students.length === 0 ? {} : { students }),
     ...(roles === undefined ? {} : { roles }),
@@ -73,13 +73,13 @@ export const clockErrorMs = (timings: Timings): number =>
   Math.min(timings['clockErrorMs'] ?? CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX)
 
 /** Returns the allowed range of a cluster-wide parameter. The range is empty if the mission has no such parameter. */
-export function parameterRange(mission: Mission, nodes: number, name: string): [min: number, max: number] {
+export function parameterRange(mission: MissionModel, nodes: number, name: string): [min: number, max: number] {
   const choice = Object.hasOwn(mission.setup.parameters ?? {}, name) ? mission.setup.parameters?.[name] : undefined
   return [choice?.min ?? 1, choice?.max(nodes) ?? 0]
 }
 
 /** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
-function validateParameters(mission: Mission, nodes: number, parameters: Settings['chosen'] = {}): string | null {
+function validateParameters(mission: MissionModel, nodes: number, parameters: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(parameters)) {
     const [min, max] = parameterRange(mission, nodes, name)
     if (max < min) return `${mission.id} has no ${name} to choose.`
@@ -90,7 +90,7 @@ function validateParameters(mission: Mission, nodes: number, parameters: Setting
 }
 
 /** Returns an error message if the seed or the settings are invalid for this mission, otherwise null. */
-export function validateSettings(mission: Mission, seed: Seed, settings: Settings): string | null {
+export function validateSettings(mission: MissionModel, seed: Seed, settings: Settings): string | null {
   const isInRange = (value: number, min: number, max: number): boolean =>
     Number.isInteger(value) && value >= min && value <= max
   const { nodes } = settings
@@ -130,7 +130,7 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
 
 /** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
 const validateMisconception = (
-  { protocol: { misconceptions }, id }: Pick<Mission, 'id' | 'protocol'>,
+  { protocol: { misconceptions }, id }: Pick<MissionModel, 'id' | 'protocol'>,
   misconception: string,
 ): string | null =>
   Object.hasOwn(misconceptions, misconception)
@@ -141,7 +141,7 @@ const validateMisconception = (
  * Creates the world at time 0. Throws `AssertionFailed` if the settings are invalid, so validate external input with
  * `validateSettings` first.
  */
-export function createWorld(mission: Mission, seed: Seed, settings: Settings): World {
+export function createWorld(mission: MissionModel, seed: Seed, settings: Settings): World {
   const error = validateSettings(mission, seed, settings)
   assert(error === null, error ?? '')
   const { nodes: ids, timings, roles } = clusterInfoOf(mission, { seed, settings })
@@ -153,7 +153,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const rng = createRng(seed, id)
     const initial = mission.protocol.initialState(id, peers, clockMs, timings, false, rng)
     if (settings.stage !== undefined)
-      mission.stages[settings.stage].prepareNode?.(
+      mission.stages?.[settings.stage].prepareNode?.(
         { ...initial, id, peers, clockMs, timings, inbox: [], requests: [] },
         rng,
       )

@@ -4,7 +4,7 @@ import { isIntegerInRange, NAME_LENGTH_MAX } from './model/fields.ts'
 import type { Fault, FaultField, FaultParams } from './model/fault.ts'
 import { PHASE_MS_MIN } from './model/limits.ts'
 import type { ExpectedValue, FaultRefusal, ForbiddenCapability } from './model/refusals.ts'
-import type { Mission } from './model/mission.ts'
+import type { MissionModel } from './model/mission-model.ts'
 import type { Json, NodeId } from './model/types.ts'
 
 function validateField(field: FaultField, value: Json | undefined, ids: readonly NodeId[]): ExpectedValue | null {
@@ -42,7 +42,7 @@ export function validateFaultParams(fault: Fault, params: Json, ids: readonly No
 }
 
 /** The fields of a mission that determine which faults it allows. */
-export type FaultPermissions = Pick<Mission, 'faults'>
+export type FaultPermissions = Pick<MissionModel, 'faults'>
 
 /** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
 export function checkFaultAllowed(

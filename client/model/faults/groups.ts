@@ -1,15 +1,10 @@
 import { createTargetContext, isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/instructor-view'
 import { resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
 type FaultGroup = keyof typeof texts.groups
-
-/** Returns the fault types that "More faults" offers first. */
-export const suggestedFaultsOf = ({ faults }: Pick<Mission, 'faults'>): readonly string[] =>
-  faults.suggested ?? ['one-way', 'duplicate', 'pause']
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
 export const targetName = (target: string, isLeaderless = false): string =>

@@ -72,7 +72,7 @@ export interface StudentDebriefProps {
   onReplay: (hash: string) => void
 }
 
-type Step = 'challenge' | 'review' | 'unmasking' | 'bets' | 'position' | 'illustration' | 'closing'
+type Step = 'challenge' | 'review' | 'bets' | 'position' | 'illustration' | 'closing'
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, seat, names } = props
@@ -89,24 +89,26 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const position = findStartPosition(mission, recording.header.settings.position)
   const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
   const size = isOnePanel ? COMPACT_BOARD : WIDE_BOARD
-  const illustrations = play.illustrate?.(size, recording.header.settings.position) ?? []
+  const { nodes, settings } = recording.header
+  const illustrations =
+    play.illustrate?.(debrief.illustratedFacts, {
+      size,
+      names,
+      nodes,
+      ownNode: debrief.node,
+      position: settings.position,
+    }) ?? []
   const { challenge } = debrief.result
   const steps: Step[] = [
     ...(challenge === undefined ? [] : (['challenge'] as const)),
     ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
-    ...(play.unmask === undefined ? [] : (['unmasking'] as const)),
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
     ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     'closing',
   ]
   const step = steps[stepIndex]
-  const illustration =
-    step === 'unmasking'
-      ? play.unmask?.(debrief.unmaskingFacts, { size, names, nodes: recording.header.nodes, ownNode: debrief.node })
-      : step === 'illustration'
-        ? illustrations[stepIndex - steps.indexOf(step)]
-        : undefined
+  const illustration = step === 'illustration' ? illustrations[stepIndex - steps.indexOf(step)] : undefined
   const { reviews } = debrief
   const review = reviews[reviewIndex]
   const script = useMemo(() => (review === undefined ? null : createRetryScript(recording, seat, review)), [review])

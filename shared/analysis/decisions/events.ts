@@ -1,7 +1,7 @@
 // Relates the facts at a node to the events and the states that its rules and its student see.
 
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, Self } from '../../sim/model/types.ts'
 
 /** Returns the event that a fact presents to its node, or null if the fact needs no response. */
@@ -23,7 +23,7 @@ export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
 }
 
 /** Returns the key of a message. Duplicates have the same key. */
-export const messageKey = (mission: Mission, { from, body }: InboxMessage): string =>
+export const messageKey = (mission: MissionModel, { from, body }: InboxMessage): string =>
   `message ${body.kind} ${from} ${mission.protocol.messages[body.kind]?.subject(body) ?? ''}`
 
 /** Returns the node's state before an action. When its fact is emitted, its message is already marked as handled. */

@@ -5,14 +5,14 @@
 // messages, redirects and timers of the action, then those of the steps that handle them, and so on.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { ClockMs, MessageId, NodeId, RequestId, Self, SimMs } from '../../sim/model/types.ts'
 
 type Timers = { readonly [name: string]: ClockMs | null }
 
 /** The effects of one student's unprompted actions. */
 export class Provocation {
-  readonly #mission: Mission
+  readonly #mission: MissionModel
   readonly #student: NodeId
   readonly #messages = new Set<MessageId>()
   readonly #requests = new Set<RequestId>()
@@ -25,7 +25,7 @@ export class Provocation {
   /** The student's timers when the current step began. Null until the first unprompted action. */
   #timers: Timers | null = null
 
-  constructor(mission: Mission, student: NodeId) {
+  constructor(mission: MissionModel, student: NodeId) {
     this.#mission = mission
     this.#student = student
   }

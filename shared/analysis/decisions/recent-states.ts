@@ -6,7 +6,7 @@ import type { Disk } from '../../sim/engine/disk.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { cloneJson } from '../../util/json.ts'
 import { GRACE_MS } from '../../sim/model/limits.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
 import { stateBeforeStep } from './events.ts'
 
@@ -21,7 +21,7 @@ export class RecentStates {
   /** When the student last acted. Their own action changes what is right, and they know that it does. */
   #actedAtMs: SimMs = -Infinity
 
-  constructor({ protocol }: Mission) {
+  constructor({ protocol }: MissionModel) {
     this.#immutableLists = protocol.immutableLists
   }
 

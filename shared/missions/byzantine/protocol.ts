@@ -14,7 +14,7 @@
 // general persists what it sends, so that a restart cannot make it equivocate. And a lieutenant may decide before the
 // deadline, as soon as the votes that are due cannot change the result.
 
-import type { Effects } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission-model.ts'
 import { DELAY, NEEDLESS, unsafe, wasteful } from '../../sim/model/mistake.ts'
 import type { MistakeOf } from '../../sim/model/mistake.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'

@@ -1,7 +1,7 @@
 // The clients of `byzantine`.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { opposite, SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 
@@ -19,7 +19,7 @@ function findAnomaly(history: readonly FinishedRequest<ByzantineTypes>[]): Anoma
 }
 
 /** Every general has an army, the traitor too. It asks once in each battle. */
-export const workload: Workload<ByzantineTypes> = {
+export const workload: MissionWorkload<ByzantineTypes> = {
   clientCount: nodes => nodes,
   script: ({ client, n, nodes }) => ({
     atMs: (n - 1) * SCHEDULE.battleMs + SCHEDULE.armyAsksMs,

@@ -3,7 +3,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Json, Rng } from '../../sim/model/types.ts'
-import type { HistorySpec, Workload } from '../../sim/model/workload.ts'
+import type { HistorySpec, MissionWorkload } from '../../sim/model/workload.ts'
 import { containsOrphan } from './invariants.ts'
 import { balanceOf, ledgerOf, shareOf } from './protocol.ts'
 import type { CapTypes, Ledgers, Operation, Post, Reply } from './state.ts'
@@ -129,7 +129,7 @@ function findAnomaly(requests: readonly Finished[]): Anomaly<CapTypes> | null {
   return complaintAbout(last, 'depositMissed', null, { other: before.node, deposit: before.reply.amount })
 }
 
-export const workload: Workload<CapTypes> = {
+export const workload: MissionWorkload<CapTypes> = {
   clientCount: nodes => FIRST_READER + nodes,
   homeSeat: client => (client < FIRST_READER ? null : client - FIRST_READER),
   thinkTimeMs: level => (level === 'L0' ? [22_000, 30_000] : [14_000, 18_000]),

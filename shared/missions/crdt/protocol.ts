@@ -16,7 +16,7 @@
 // peers that had seen the first add would take the second for removed.
 
 import { fail } from '../../sim/model/assert.ts'
-import type { Effects } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission-model.ts'
 import { DELAY, NEEDLESS, unsafe, wasteful } from '../../sim/model/mistake.ts'
 import type { MistakeOf } from '../../sim/model/mistake.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'

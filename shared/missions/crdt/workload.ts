@@ -16,7 +16,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
-import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/workload.ts'
+import type { ScriptContext, ScriptedRequest, MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { covers, isSameVector, tagName } from './or-set.ts'
 import type { ItemState, Tag } from './or-set.ts'
@@ -223,7 +223,7 @@ function findAnomaly(history: readonly Finished[]): Anomaly<CrdtTypes> | null {
   return { code, values, invariant, harmed, evidence: [update] }
 }
 
-export const workload: Workload<CrdtTypes> = {
+export const workload: MissionWorkload<CrdtTypes> = {
   ...scheduledClients,
   deadlineMs: 30_000,
   detectsCrashes: true,

@@ -4,7 +4,7 @@
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 
 import type { Level } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import type { ElectionTypes } from './state.ts'
 
 /** The time between two scheduled requests at one node. */
@@ -38,7 +38,7 @@ function findAnomaly(history: readonly FinishedRequest<ElectionTypes>[]): Anomal
     : null
 }
 
-export const workload: Workload<ElectionTypes> = {
+export const workload: MissionWorkload<ElectionTypes> = {
   clientCount: (nodes, level) => (hasHomeClients(level) ? CLIENTS_PER_NODE * nodes : Math.max(1, nodes - 2)),
   homeSeat: (client, nodes, level) => (hasHomeClients(level) ? client % nodes : null),
   schedule(client, nodes, level) {

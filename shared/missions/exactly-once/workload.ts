@@ -4,7 +4,7 @@
 import { fail } from '../../sim/model/assert.ts'
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Rng } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { bankId, nodesWithRole, purchaseId } from './protocol.ts'
 import { CLIENT_COUNT_MAX, CLIENT_DEADLINE_MS, ITEM_PRICES } from './state.ts'
@@ -63,7 +63,7 @@ function findAnomaly(history: History): Anomaly<ExactlyOnceTypes> | null {
  * Each client remembers (as its session) the number of its latest answered purchase, so it repeats a purchase until it
  * gets a reply.
  */
-export const workload: Workload<ExactlyOnceTypes> = {
+export const workload: MissionWorkload<ExactlyOnceTypes> = {
   clientCount: (nodes, level) =>
     handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, CLIENT_COUNT_MAX),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 26_000] : [20_000, 28_000]),

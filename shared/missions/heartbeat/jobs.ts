@@ -3,7 +3,7 @@
 // suspects a worker, it cancels that worker's jobs and restarts them on the others, as MapReduce does (Dean and
 // Ghemawat, 2004). The worker is not told, so a job may run more than once.
 
-import type { Effects } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission-model.ts'
 import type { ClockMs, NodeId } from '../../sim/model/types.ts'
 import { DEADLINE_MS } from './state.ts'
 import type { Assignment, HeartbeatTypes, JobMessage, Request, Self } from './state.ts'

@@ -1,7 +1,7 @@
 // The clients of `heartbeat`, and what they complain about. The clients of the stages are in adversary.ts.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { DEADLINE_MS } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 
@@ -26,7 +26,7 @@ function findAnomaly(history: readonly FinishedRequest<HeartbeatTypes>[]): Anoma
 }
 
 /** At each node, a job arrives about every 6 s. At L0 students also forward and answer them, so fewer arrive. */
-export const workload: Workload<HeartbeatTypes> = {
+export const workload: MissionWorkload<HeartbeatTypes> = {
   clientCount: (nodes, level) => (level === 'L0' ? 2 : 6) * nodes,
   thinkTimeMs: () => [2_000, 14_000],
   firstRequestMs: () => [1_000, 35_000],

@@ -1,6 +1,6 @@
 // The speed, latency and fault limits that most missions use.
 
-import type { RandomFaultLimits } from '../../sim/model/mission.ts'
+import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
 

@@ -10,33 +10,26 @@ import type { Field } from '../../sim/model/fields.ts'
 import type { InvariantCheck, InvariantText } from '../../sim/model/invariant.ts'
 import type {
   ActionSpec,
-  MessageDefinition,
   Mission,
   MissionRefusalFormatters,
   MissionView,
   Protocol,
-  Rule,
   Scoring,
   MissionSetup,
 } from '../../sim/model/mission.ts'
+import type { MessageModel, ActionModel, ProtocolModel } from '../../sim/model/mission-model.ts'
 import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type {
-  InboxMessage,
-  Level,
-  MissionTypes,
-  NodeEvent,
-  PendingRequest,
-  Self,
-  TimingsOf,
-} from '../../sim/model/types.ts'
+import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { Lesson, TimedText } from '../../sim/model/view/screen.ts'
+import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
-import { DEFAULT_LATENCY, defaultSpeed } from './defaults.ts'
+import { defaultSpeed } from './defaults.ts'
+import { defineModel } from './define-model.ts'
+import type { ModelDefinition } from './define-model.ts'
 import { createMistakeDescriber, withMistakeText } from './mistakes.ts'
 import type { MistakeTable, PlayDefinition } from './mistakes.ts'
-import { isMessage, messageOf, requestOf } from './protocol.ts'
-import type { ActionDefinition, ActionDefinitions, MisconceptionDefinition, RuleDefinition } from './protocol.ts'
+import { isMessage } from './protocol.ts'
 import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 
 type ById<T> = { readonly [id: string]: T }
@@ -76,17 +69,11 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   metrics: ById<string>
 }
 
-/** A mission's algorithm, without text. The rules of each help level follow from the rules' categories. */
-export interface ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mistake> extends Omit<
-  Protocol<S>,
-  'messages' | 'actions' | 'refusals' | 'rules' | 'levels' | 'misconceptions' | 'judge'
-> {
-  judge(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): M | null
-  messages: { readonly [K in S['message']['kind']]: MessageDefinition<Extract<S['message'], { kind: K }>> }
-  actions: ActionDefinitions<S>
-  rules: ById<RuleDefinition<S>>
-  misconceptions: ById<MisconceptionDefinition<S>>
-}
+/** A mission's algorithm, without text. `Protocol` documents the members. */
+export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mistake> = ModelDefinition<S>['protocol'] &
+  Pick<Protocol<S>, 'hiddenFields'> & {
+    judge(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): M | null
+  }
 
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Omit<
@@ -95,7 +82,7 @@ export interface ViewDefinition<S extends MissionTypes> extends Omit<
 > {
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
   invariants: ById<InvariantEntry>
-  describeFact?(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
+  describeFact(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
 }
 
 /** The parts of a mission. `Mission` documents the members. */
@@ -125,6 +112,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   kit: KitText,
   { setup, protocol, scoring, buttons, lesson, play, view: { invariants, ...view }, ...parts }: MissionDefinition<S, M>,
 ): Mission<S> {
+  const model = defineModel<S>({ ...parts, setup, protocol, scoring })
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
   const glossary = Object.values(text.lesson.glossary).map(({ term, definition }) => [term, definition])
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
@@ -140,20 +128,20 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
     play: withMistakeText<S>(play, describeMistake, kit),
-    setup: { speed: defaultSpeed, latency: DEFAULT_LATENCY, ...setup },
+    setup: { speed: defaultSpeed, ...setup, latency: model.setup.latency },
     protocol: {
       ...protocol,
-      messages: mapValues(protocol.messages as ById<MessageDefinition<never>>, (message, kind) => ({
+      messages: mapValues(protocol.messages as ById<MessageModel<never>>, (message, kind) => ({
         ...message,
         label: textOf<string>(text.messageLabels, kind),
         hollowLabel: text.hollowMessageLabels?.[kind],
       })) as Protocol<S>['messages'],
-      actions: createActions(protocol.actions, buttons),
+      actions: addButtons<S>(model.protocol.actions, buttons),
       refusals: mapValues<TextMessage<never>, unknown>(text.refusals, toFormatter) as MissionRefusalFormatters<
         S['refusal']
       >,
       rules: mapValues(protocol.rules, (rule, id) => ({ ...rule, sentence: textOf(text.rules, id) })),
-      levels: rulesByLevel(protocol.rules),
+      levels: model.protocol.levels,
       misconceptions: mapValues(protocol.misconceptions, (misconception, id) => {
         const statement = textOf(text.misconceptions, id)
         const replaces = mapValues(misconception.replaces, (rule, ruleId) =>
@@ -187,35 +175,25 @@ const toFormatter =
   (values: object): string =>
     formatText(message, values as never)
 
-const mapValues = <T, R>(table: ById<T>, map: (value: T, key: string) => R): ById<R> =>
-  Object.fromEntries(Object.entries(table).map(([key, value]) => [key, map(value, key)]))
-
-/** Returns the ids of the rules that run automatically at each help level, in the order of `rules`. */
-function rulesByLevel(rules: ById<Pick<Rule<MissionTypes>, 'category'>>): Record<Level, string[]> {
-  const inCategories = (...categories: string[]): string[] =>
-    Object.entries(rules).flatMap(([id, { category }]) => (categories.includes(category) ? [id] : []))
-  return { L0: [], L1: inCategories('routine'), L2: inCategories('routine', 'handler'), L3: Object.keys(rules) }
-}
-
 type AnyAction = MissionTypes['action']
 type AnySubject = InboxMessage | PendingRequest | null
 
 /** Combines each action with its button, in the order of the buttons. */
-function createActions<S extends MissionTypes>(
-  actions: ActionDefinitions<S>,
+function addButtons<S extends MissionTypes>(
+  actions: ProtocolModel<S>['actions'],
   buttons: ActionButtons<S>,
 ): Protocol<S>['actions'] {
   // Both tables have one entry per kind, and each entry receives only actions of its kind. The compiler cannot follow
   // that through a loop.
-  const definitions = actions as ById<ActionDefinition<MissionTypes, never>>
+  const models = actions as object as ById<ActionModel<MissionTypes, AnyAction>>
   return mapValues(buttons as object as ById<ActionButton<MissionTypes, never>>, (button, kind) =>
-    createAction(kind, definitions[kind] ?? fail(`there is no action "${kind}"`), button),
+    addButton(kind, models[kind] ?? fail(`there is no action "${kind}"`), button),
   ) as unknown as Protocol<S>['actions']
 }
 
-function createAction(
+function addButton(
   kind: string,
-  { fields = {}, refusal, extraFactFields, perform, ...action }: ActionDefinition<MissionTypes, never>,
+  { fields, ...action }: ActionModel<MissionTypes, AnyAction>,
   { label, fields: fieldText, isOffered, autofill, ...button }: ActionButton<MissionTypes, never>,
 ): ActionSpec<MissionTypes, AnyAction> {
   const messageKinds = fields['message']?.type === 'message' ? fields['message'].kinds : null
@@ -224,7 +202,6 @@ function createAction(
     messageKinds === null
       ? !takesRequest || (subject !== null && !isMessage(subject))
       : isMessage(subject) && (messageKinds.length === 0 || messageKinds.includes(subject.body.kind))
-  const resolve = (self: Self, raw: AnyAction): never => resolveReferences(self, raw) as never
   return {
     ...action,
     ...button,
@@ -235,19 +212,7 @@ function createAction(
       respondsTo(subject) &&
       (isOffered?.(self, subject as never) ?? (messageKinds === null || (isMessage(subject) && !subject.handled))),
     ...(autofill && { autofill: (self, subject) => (respondsTo(subject) ? autofill(self, subject as never) : {}) }),
-    ...(refusal && { refusal: (self, raw) => refusal(self, resolve(self, raw)) }),
-    ...(extraFactFields && {
-      extraFactFields: (self, raw, decidedAtMs = self.clockMs) =>
-        extraFactFields(self, resolve(self, raw), decidedAtMs),
-    }),
-    perform: (self, raw, out, decidedAtMs = self.clockMs) => perform(self, resolve(self, raw), out, decidedAtMs),
   }
-}
-
-function resolveReferences(self: Self, action: AnyAction): object {
-  const { message, request } = action
-  const resolved = message === undefined ? action : { ...action, message: messageOf(self, message) }
-  return request === undefined ? resolved : { ...resolved, request: requestOf(self, request) }
 }
 
 const withText = (field: Field, text: FieldText | undefined, name: string): Field =>

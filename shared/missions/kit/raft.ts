@@ -2,7 +2,7 @@
 
 import type { Extractor } from '../../invariants/common/extractors.ts'
 import type { VoteCast, VoteRequestDelivered } from '../../invariants/consensus/terms.ts'
-import type { MessageDefinition } from '../../sim/model/mission.ts'
+import type { MessageModel } from '../../sim/model/mission-model.ts'
 import type { InboxMessage, MissionTypes, NodeId } from '../../sim/model/types.ts'
 
 export type RaftRole = 'follower' | 'candidate' | 'leader'
@@ -13,7 +13,7 @@ export const ROLE_FILL = { follower: 'empty', candidate: 'third', leader: 'full'
 export type RequestVote = { kind: 'request-vote'; term: number }
 export type Vote = { kind: 'vote'; term: number; granted: boolean }
 
-export const voteMessages: { 'request-vote': MessageDefinition<RequestVote>; vote: MessageDefinition<Vote> } = {
+export const voteMessages: { 'request-vote': MessageModel<RequestVote>; vote: MessageModel<Vote> } = {
   'request-vote': {
     family: 'ask',
     idLabel: 'ask-vote',

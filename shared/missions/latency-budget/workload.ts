@@ -2,7 +2,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Level, Rng } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS, PAGE_PARTS } from './state.ts'
 import type { ClusterPolicy, LatencyBudgetTypes } from './state.ts'
@@ -31,7 +31,7 @@ function findAnomaly(history: readonly FinishedRequest<LatencyBudgetTypes>[]): A
   return waitedMs < LATENCY_BUDGET_MS ? { ...cost, code: 'givenUpEarly', values } : null
 }
 
-export const workload: Workload<LatencyBudgetTypes> = {
+export const workload: MissionWorkload<LatencyBudgetTypes> = {
   clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
   thinkTimeMs,
   deadlineMs: CLIENT_DEADLINE_MS,

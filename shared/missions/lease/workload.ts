@@ -3,7 +3,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Roles } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { fileServerId, INITIAL_COUNT, lockServiceId, nodesWithRole } from './state.ts'
 import type { LeaseTypes, Operation } from './state.ts'
 
@@ -57,7 +57,7 @@ function findTwoHolders(history: History): Anomaly<LeaseTypes> | null {
 }
 
 /** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
-export const workload: Workload<LeaseTypes> = {
+export const workload: MissionWorkload<LeaseTypes> = {
   clientCount: nodes => CLIENTS_PER_NODE * nodes,
   // The wide range spreads out the clients that one batch has served together.
   thinkTimeMs: () => [200_000, 400_000],

@@ -3,7 +3,7 @@
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Json, NodeId } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { dependsOn, earlierFirst, relationByVectors } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'
@@ -77,7 +77,7 @@ const asksComparisons = (client: number): boolean => client % 2 === 1
  * From help level L2 on, each node has its own client that asks for comparisons. As many clients go from node to node
  * and place a random operation on a random order. Below L2, two clients place operations and one asks.
  */
-export const workload: Workload<LogicalClocksTypes> = {
+export const workload: MissionWorkload<LogicalClocksTypes> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : 2 * nodes),
   homeSeat: (client, _nodes, level) =>
     asksComparisons(client) && !handlesMessagesManually(level) ? client >> 1 : null,

@@ -2,7 +2,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Level } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { GATES, parseGate } from './state.ts'
 import type { PaxosTypes } from './state.ts'
@@ -36,7 +36,7 @@ function findAnomaly(history: readonly FinishedRequest<PaxosTypes>[]): Anomaly<P
  * from its neighbours. Each proposer is therefore sometimes the first, and more often finds an accepted value that
  * differs from its client's. Clients that ask about the same flight at the same time make their proposers duel.
  */
-export const workload: Workload<PaxosTypes> = {
+export const workload: MissionWorkload<PaxosTypes> = {
   clientCount,
   // If there are enough clients, each node has its own, so that no student is idle for long.
   homeSeat: (client, nodes, level) => (clientCount(nodes, level) === nodes ? client : null),

@@ -3,7 +3,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import type { Level } from '../../sim/model/types.ts'
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { registerCall } from '../kit/checks.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { historySpec } from './invariants.ts'
@@ -60,7 +60,7 @@ function findAnomaly(history: readonly FinishedRequest<QuorumStoreTypes>[]): Ano
   }
 }
 
-export const workload: Workload<QuorumStoreTypes> = {
+export const workload: MissionWorkload<QuorumStoreTypes> = {
   clientCount(nodes, level) {
     if (hasHomeClients(level)) return nodes + 1
     return Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1))

@@ -3,7 +3,7 @@
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 
-import type { Workload } from '../../sim/model/workload.ts'
+import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { historySpec } from './invariants.ts'
 import type { ReplicatedLogTypes } from './state.ts'
@@ -71,7 +71,7 @@ function findAnomaly(history: readonly Finished[]): Anomaly<ReplicatedLogTypes> 
   return latest?.reply ? (findLostWrite(latest, earlier) ?? findMisplacedEntry(latest, earlier)) : null
 }
 
-export const workload: Workload<ReplicatedLogTypes> = {
+export const workload: MissionWorkload<ReplicatedLogTypes> = {
   // Every node has to decide on every entry, so a larger cluster cannot serve more clients.
   clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
   thinkTimeMs: () => [14_000, 24_000],

@@ -8,7 +8,8 @@
 // Only bots play this design, so it has no buttons and no text. The module is loaded on demand.
 
 import { fail } from '../../sim/model/assert.ts'
-import type { ActionSpec, Effects, Mission, Rule } from '../../sim/model/mission.ts'
+import type { ActionSpec, Mission, Rule } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission-model.ts'
 import type { NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
 import { messageOf, requestOf, ruleBuilder } from '../kit/protocol.ts'
 import type { MessageRef } from '../kit/protocol.ts'

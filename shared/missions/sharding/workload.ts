@@ -1,7 +1,7 @@
 // The clients of `sharding` in a run without a stage, and what all its clients complain about.
 
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
-import type { Workload, HistorySpec } from '../../sim/model/workload.ts'
+import type { MissionWorkload, HistorySpec } from '../../sim/model/workload.ts'
 import { registerCall } from '../kit/checks.ts'
 import { SHARD_IDS, shardIdOf } from './state.ts'
 import type { ShardingTypes } from './state.ts'
@@ -75,7 +75,7 @@ function findAnomaly(history: readonly Finished[]): Anomaly<ShardingTypes> | nul
 }
 
 /** The load exceeds the capacity of the node that starts with the most shards, but not that of the whole cluster. */
-export const workload: Workload<ShardingTypes> = {
+export const workload: MissionWorkload<ShardingTypes> = {
   // L0 has about half the clients, to match its doubled service time. With less load, no queue would call for a move.
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   thinkTimeMs: () => [4_000, 8_000],

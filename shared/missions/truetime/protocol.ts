@@ -16,7 +16,7 @@
 // - Reads between nodes are retransmitted, and the owner repeats its answer without deciding again.
 
 import { fail } from '../../sim/model/assert.ts'
-import type { Effects } from '../../sim/model/mission.ts'
+import type { Effects } from '../../sim/model/mission-model.ts'
 import { DELAY, NEEDLESS, unsafe } from '../../sim/model/mistake.ts'
 import type { MistakeOf } from '../../sim/model/mistake.ts'
 import type { ClockMs, NodeEvent } from '../../sim/model/types.ts'

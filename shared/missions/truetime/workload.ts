@@ -8,7 +8,7 @@
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { HistorySpec, ScriptContext, ScriptedRequest, Workload } from '../../sim/model/workload.ts'
+import type { HistorySpec, ScriptContext, ScriptedRequest, MissionWorkload } from '../../sim/model/workload.ts'
 import { observeNode } from '../kit/stages.ts'
 import { approximateTime, middleOf } from './clock.ts'
 import type { Timestamp } from './clock.ts'
@@ -178,7 +178,7 @@ const historySpec: HistorySpec<TrueTimeTypes> = {
   response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.version.value : undefined }),
 }
 
-export const workload: Workload<TrueTimeTypes> = {
+export const workload: MissionWorkload<TrueTimeTypes> = {
   // Some nodes must be free, so that a writer can choose where to go next.
   clientCount: nodes => nodes - MASTER_COUNT + Math.ceil((nodes - MASTER_COUNT) / 2),
   script: scriptOf(chooseRequest),

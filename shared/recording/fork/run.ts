@@ -10,7 +10,7 @@ import { createWorld } from '../../sim/create-world.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import { cloneJson } from '../../util/json.ts'
 import { resumeSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
@@ -20,7 +20,7 @@ import { DivergenceDetector } from './divergence.ts'
 
 /** The original run from which a fork is made. */
 export interface ForkOrigin {
-  mission: Mission
+  mission: MissionModel
   header: RecordingHeader
   inputs: readonly Input[]
   endMs: SimMs

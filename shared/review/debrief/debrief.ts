@@ -59,8 +59,8 @@ export interface Debrief {
   metrics: FinalMetrics
   /** The node's state at the end of the round. Null if it was down, because a crashed node has no memory. */
   finalSelf: Self | null
-  /** All facts of the round if the mission has secret roles to reveal, and otherwise none. */
-  unmaskingFacts: readonly Fact[]
+  /** All facts of the round if the mission draws illustrations, and otherwise none. */
+  illustratedFacts: readonly Fact[]
 }
 
 /** Measures the student's last settings, because an average over the round would include all their experiments. */
@@ -97,9 +97,9 @@ export function watchRound(mission: Mission, round: RoundStart, node: NodeId, ge
   const results = watchResult(mission, round, getSim)
   const history = watchSeatHistory(mission, node)
   const metrics = watchFinalMetrics(mission, round, node)
-  const unmaskingFacts: Fact[] = []
+  const illustratedFacts: Fact[] = []
   return {
-    unmaskingFacts,
+    illustratedFacts,
     results,
     history,
     metrics,
@@ -108,7 +108,7 @@ export function watchRound(mission: Mission, round: RoundStart, node: NodeId, ge
       results.onFact(fact)
       history.onFact(fact)
       metrics.onFact(fact)
-      if (mission.play.unmask !== undefined) unmaskingFacts.push(fact)
+      if (mission.play.illustrate !== undefined) illustratedFacts.push(fact)
     },
   }
 }
@@ -155,7 +155,7 @@ export function* openDebriefInSteps(
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
   const bets = watchBets(mission, inputsOf(recording), seat)
-  const { results, history, metrics, getSim, unmaskingFacts } =
+  const { results, history, metrics, getSim, illustratedFacts } =
     liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
   const level = getSim().world.nodes[seat]?.level ?? header.settings.level
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
@@ -190,7 +190,7 @@ export function* openDebriefInSteps(
     bets: bets.result(),
     metrics: metrics.result(endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
-    unmaskingFacts,
+    illustratedFacts,
   }
   function* finish(): Generator<void, Debrief, void> {
     while (!reviews.isDone() && replay.next().done !== true) yield

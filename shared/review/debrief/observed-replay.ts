@@ -4,7 +4,7 @@ import { recordingEndMs, inputsOf } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { Recording } from '../../recording/format.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { Settings, SimMs } from '../../sim/model/types.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 
@@ -23,7 +23,7 @@ export interface ReplayObserver {
  * last argument overrides the recording's settings and inputs.
  */
 export function* replayWithObservers(
-  mission: Mission,
+  mission: MissionModel,
   recording: Recording,
   observers: readonly ReplayObserver[],
   { settings, inputs }: { settings: Settings; inputs: readonly Input[] } = {

@@ -1,5 +1,5 @@
 import { watchLeaders } from '../../chaos/leaders.ts'
-import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { ClusterMetrics, SeatReport } from './report.ts'
 import { TimeWeightedGauge } from './watch.ts'
@@ -13,7 +13,7 @@ interface UptimeMetrics {
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
 export function watchUptime(
   nodes: readonly NodeId[],
-  mission: Pick<Mission, 'faults'>,
+  mission: Pick<MissionModel, 'faults'>,
 ): ReportPartWatcher<UptimeMetrics> {
   const states = new Map(
     nodes.map(id => [

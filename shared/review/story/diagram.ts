@@ -14,6 +14,7 @@ import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type {
   FaultSpan,
@@ -31,8 +32,8 @@ import type { Simulation } from '../../sim/simulation.ts'
 export type Steps<Result> = Generator<unknown, Result, void>
 
 /** A round or a fork that has been replayed. */
-export interface TracedRun {
-  mission: Mission
+export interface TracedRun<M extends MissionModel = Mission> {
+  mission: M
   recording: Recording
   trace: RoundTrace
 }
@@ -131,7 +132,7 @@ export function intervalOf({ messages, requests, marks, instantsMs }: Scene, end
 const hasSpan = (fault: TracedFault | null | undefined): fault is TracedFault =>
   fault !== null && fault !== undefined && fault.start.type !== 'adversary'
 
-function toArrows(mission: Mission, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
+function toArrows(mission: MissionModel, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
   const { sent } = message
   const disturbances = message.disturbances.filter(({ fact }) => fact.atMs <= toMs)
   const endings = message.endings.filter(({ atMs }) => atMs <= toMs)
@@ -259,7 +260,7 @@ export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagra
 }
 
 /** Returns the diagram of a scene whose lanes the caller has read for `intervalOf`. */
-export function drawScene(run: TracedRun, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
+export function drawScene(run: TracedRun<MissionModel>, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
   const interval = intervalOf(scene, recordingEndMs(run.recording))
   const spans = toSpans(run.trace, scene, interval)
   const nodes = orderLanes(lanes, scene, spans)

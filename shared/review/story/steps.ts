@@ -116,11 +116,14 @@ const CONTEXTS_MAX = 2
 
 /** Returns the other events that the mission wants the reader to know. */
 export const draftContext = ({ mission }: TracedRun, incident: Incident): Draft[] =>
-  (mission.story.describeContext?.(incident) ?? []).slice(0, CONTEXTS_MAX).map(({ text, facts }) => {
-    const atMs = Math.max(...(facts.length > 0 ? facts : [incident.decision]).map(fact => fact.atMs))
-    const heading = atMs <= incident.decision.atMs ? t.headings.before : t.headings.after
-    return { kind: 'context', heading, sentence: text, atMs, facts }
-  })
+  mission.story
+    .describeContext(incident)
+    .slice(0, CONTEXTS_MAX)
+    .map(({ text, facts }) => {
+      const atMs = Math.max(...(facts.length > 0 ? facts : [incident.decision]).map(fact => fact.atMs))
+      const heading = atMs <= incident.decision.atMs ? t.headings.before : t.headings.after
+      return { kind: 'context', heading, sentence: text, atMs, facts }
+    })
 
 /** Returns what the diagram of some steps shows: their own subjects, and as much else of the incident as fits. */
 export function sceneOf({ mission, trace }: TracedRun, incident: Incident, drafts: readonly Draft[]): Scene {

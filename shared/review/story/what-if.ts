@@ -139,7 +139,7 @@ function withSameLosses({ mission, scene }: Reality): Mission {
   const adversary: Mission['faults']['adversary'] = message => {
     const { from, to, body, nowMs, heldMs } = message
     const lossMs = lossTimesMs.get(JSON.stringify([from, to, body, nowMs - heldMs]))
-    if (lossMs === undefined) return mission.faults.adversary?.(message) ?? 'deliver'
+    if (lossMs === undefined) return mission.faults.adversary(message)
     return nowMs < lossMs ? 'hold' : 'drop'
   }
   return { ...mission, faults: { ...mission.faults, adversary } }
@@ -259,7 +259,7 @@ function safeOutcome(
   firstChanged: number,
 ): Outcome {
   const { mission, incident, scene, diagram } = reality
-  const own = mission.story.describeAlternative?.(incident, fork.facts, firstChanged)
+  const own = mission.story.describeAlternative(incident, fork.facts, firstChanged)
   const { text, facts } = own ?? describeOutcome(reality, fork)
   // In place of another bot, the correct one acts a millisecond before the real decision.
   const decisionMs = Math.max(plan.atMs, incident.decision.atMs - 1)

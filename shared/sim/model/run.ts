@@ -1,7 +1,7 @@
 import type { World } from './world.ts'
-import type { Rule, Mission, Effects } from './mission.ts'
+import type { RuleModel, MissionModel, Effects } from './mission-model.ts'
 import type { Fact } from './facts.ts'
-import type { Invariant, InvariantContext, ClusterInfo } from './invariant.ts'
+import type { InvariantCheck, InvariantContext, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
 import type { FactNo, LatencyDistribution, MissionTypes, NodeId, Rng, Seed, SimMs } from './types.ts'
 
@@ -55,7 +55,7 @@ export type MessageIdPrefixCache = Map<string, MessageIdPrefix>[]
 /** An invariant with its id and the interface through which it reports violations. */
 export interface BoundInvariant {
   id: string
-  invariant: Invariant
+  invariant: InvariantCheck
   checker: InvariantContext
 }
 
@@ -66,7 +66,7 @@ export interface BoundFactHandler {
   checker: InvariantContext
 }
 
-type RuleEntries = readonly { id: string; rule: Rule<never> }[]
+type RuleEntries = readonly { id: string; rule: RuleModel<never> }[]
 
 /** The active rules of one node, indexed by trigger. */
 export interface RuleIndex {
@@ -82,7 +82,7 @@ export interface RuleIndex {
  */
 export interface Run {
   readonly world: World
-  readonly mission: Mission
+  readonly mission: MissionModel
   readonly faults: FaultRegistry
   readonly ids: readonly NodeId[]
   readonly seatById: ReadonlyMap<NodeId, number>

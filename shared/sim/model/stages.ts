@@ -16,21 +16,27 @@ import type { Situation } from './view/play.ts'
 export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> &
   ScriptedClients<S> & { deadlineMs?: number }
 
-/** How the rounds of one stage are set up. */
-interface StageSetup<S extends MissionTypes = MissionTypes> {
-  /** Default: L2. */
-  level?: Level
+/** What the simulation does differently in one stage. */
+export interface StageModel<S extends MissionTypes = MissionTypes> {
   /** The id of a start position. It brings its own cluster size, length and fault plan. */
   position?: string
+  /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
+  clients?: StageClients<S>
+  /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
+  prepareNode?(self: Self<S>, rng: Rng): void
+  /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
+  timings?: Timings
+}
+
+/** How the rounds of one stage are set up. */
+interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S> {
+  /** Default: L2. */
+  level?: Level
   /**
    * The fault plans, of which a round's seed selects one. There are at least two, so that the next round can have
    * another plot, or none if the stage has a start position.
    */
   plans: readonly (readonly MissionStep[])[]
-  /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
-  clients?: StageClients<S>
-  /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
-  prepareNode?(self: Self<S>, rng: Rng): void
   /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
   minutes?: number
   /** The role of a student who plays alone, in a mission with roles. */
@@ -39,8 +45,6 @@ interface StageSetup<S extends MissionTypes = MissionTypes> {
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
   favoursPeer?: true
-  /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
-  timings?: Timings
   /** Cluster-wide parameters that differ from their defaults. */
   parameters?: Settings['chosen']
 }
@@ -93,10 +97,10 @@ export const isGuided = (stage: Stage | undefined): boolean => stage === undefin
  * the mission's workload, and keeps it.
  */
 export const clientsOfStage = (
-  { stages, workload }: { stages: Stages; workload: Workload<MissionTypes> },
+  { stages, workload }: { stages?: Record<Stage, StageModel>; workload: Workload<MissionTypes> },
   { stage, position }: Pick<Settings, 'stage' | 'position'>,
 ) =>
-  stage === undefined || (position !== undefined && position !== stages[stage].position)
+  stages === undefined || stage === undefined || (position !== undefined && position !== stages[stage].position)
     ? workload
     : (stages[stage].clients ?? workload)
 

@@ -42,12 +42,7 @@ export interface ClosingQuestion {
 }
 
 /** A prepared state from which a round begins, such as the logs in Figure 8 of the Raft paper. */
-export interface StartPosition<S extends MissionTypes = MissionTypes> {
-  title: string
-  /** The student's briefing, at most 60 words. Replaces the mission's. */
-  brief: string
-  /** The instructor's cues: what to say and watch for. Replaces the mission's runbook. */
-  runbook: readonly { atMs: number; cue: string }[]
+export interface PositionModel<S extends MissionTypes = MissionTypes> {
   /** The only cluster size that the position supports. It may be outside the mission's range. */
   nodes: number
   /** The typical duration, in wall-clock minutes. */
@@ -65,24 +60,33 @@ export interface StartPosition<S extends MissionTypes = MissionTypes> {
   faultPlan: readonly PlanStep[]
   /** Conditions that plan steps can wait for. Each is evaluated on the disks of all nodes, indexed by seat. */
   milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
+}
+
+/** A start position with what people see of it. */
+export interface StartPosition<S extends MissionTypes = MissionTypes> extends PositionModel<S> {
+  title: string
+  /** The student's briefing, at most 60 words. Replaces the mission's. */
+  brief: string
+  /** The instructor's cues: what to say and watch for. Replaces the mission's runbook. */
+  runbook: readonly { atMs: number; cue: string }[]
   closing: ClosingQuestion
 }
 
 /** The part of a mission that holds its start positions. */
-export interface HasStartPositions {
-  setup: { positions?: { readonly [id: string]: StartPosition } }
+export interface HasStartPositions<P extends PositionModel = StartPosition> {
+  setup: { positions?: { readonly [id: string]: P } }
 }
 
 /** Returns the start position with this id, or undefined if the id is missing or unknown. */
-export const findStartPosition = (
-  mission: HasStartPositions | null | undefined,
+export const findStartPosition = <P extends PositionModel>(
+  mission: HasStartPositions<P> | null | undefined,
   id: string | undefined,
-): StartPosition | undefined =>
+): P | undefined =>
   id !== undefined && Object.hasOwn(mission?.setup.positions ?? {}, id) ? mission?.setup.positions?.[id] : undefined
 
 /** Returns an error message if the position is unknown or needs another cluster size. Null if valid or not given. */
 export function validateStartPosition(
-  mission: HasStartPositions & { id: string },
+  mission: HasStartPositions<PositionModel> & { id: string },
   id: string | undefined,
   nodes: number,
 ): string | null {

@@ -3,10 +3,10 @@
 // them, and only a decision card sends them.
 
 import { integerField } from './fields.ts'
-import type { ActionSpec, Mission } from './mission.ts'
+import type { ActionModel, MissionModel } from './mission-model.ts'
 import type { MissionTypes } from './types.ts'
 
-type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
+type Spec = ActionModel<MissionTypes, MissionTypes['action']>
 
 /** The kinds of the two actions. No mission may use them for actions of its own. */
 export const WAIT_KIND = 'wait'
@@ -35,13 +35,13 @@ export const isCardNote = (action: { readonly kind: string }): boolean =>
 export const isWait = (action: { readonly kind: string }): boolean => action.kind === WAIT_KIND && 'situation' in action
 
 /** Returns the specification of a kind of action, or undefined if a node cannot take it. `kind` may be untrusted. */
-export function actionSpecOf({ protocol }: Pick<Mission, 'protocol'>, kind: string): Spec | undefined {
+export function actionSpecOf({ protocol }: Pick<MissionModel, 'protocol'>, kind: string): Spec | undefined {
   if (Object.hasOwn(protocol.actions, kind)) return protocol.actions[kind]
   return noteSpecs.get(kind)
 }
 
 /** Returns every kind of action that a node can take, with its specification. */
-export const actionSpecsOf = ({ protocol }: Pick<Mission, 'protocol'>): [kind: string, spec: Spec][] => [
+export const actionSpecsOf = ({ protocol }: Pick<MissionModel, 'protocol'>): [kind: string, spec: Spec][] => [
   ...Object.entries(protocol.actions),
   ...noteSpecs,
 ]

@@ -7,6 +7,10 @@ import type { Json, Level, MissionTypes, NodeId, Rng, Roles, SimMs, Stage, Timin
 /** The simulated clients of a mission. All durations are in ms. */
 export type Workload<S extends MissionTypes> = WorkloadBase<S> & (RandomClients<S> | ScriptedClients<S>)
 
+/** The clients of a protocol that students play. They expect a guarantee, and complain when they see it violated. */
+export type MissionWorkload<S extends MissionTypes> = Workload<S> &
+  Required<Pick<WorkloadBase<S>, 'findAnomaly' | 'guarantee'>>
+
 /** Clients that draw their operations at random, and contact the nodes in turn. */
 export interface RandomClients<S extends MissionTypes> {
   script?: undefined

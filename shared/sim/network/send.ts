@@ -2,7 +2,7 @@ import { assert } from '../model/assert.ts'
 import { countAttempt } from './send-attempts.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
-import type { MessageSpec } from '../model/mission.ts'
+import type { MessageModel } from '../model/mission-model.ts'
 import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
 import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
 import type { CopyOutcome } from './links.ts'
@@ -58,7 +58,7 @@ interface SendContext {
 export function transmit(run: Run, seat: number, to: number, body: MissionTypes['message']): void {
   const node = nodeAt(run, seat)
   const target = run.ids[to] as NodeId
-  const spec = (run.mission.protocol.messages as { [kind: string]: MessageSpec<MissionTypes['message']> })[body.kind]
+  const spec = (run.mission.protocol.messages as { [kind: string]: MessageModel<MissionTypes['message']> })[body.kind]
   if (spec === undefined) throw new Error(`mission ${run.mission.id} has no message ${body.kind}`)
   const subject = spec.subject(body)
   const prefix = getIdPrefix(run.idPrefixes, run.ids, seat, to, spec.idLabel ?? body.kind)

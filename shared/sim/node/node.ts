@@ -9,7 +9,7 @@ import { findInboxIndex } from '../engine/inbox.ts'
 import { sendOutgoing } from './effects.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import type { RuleIndex, Run } from '../model/run.ts'
-import type { ActionSpec, Effects, Mission, Rule } from '../model/mission.ts'
+import type { ActionModel, MissionModel, RuleModel, Effects } from '../model/mission-model.ts'
 import type { ClockMs, InboxMessage, Json, MissionTypes, NodeEvent, Rng, Self } from '../model/types.ts'
 import type { NodeWorld, Packet } from '../model/world.ts'
 import { hasFired, recordFired, rescheduleTimers } from './timers.ts'
@@ -29,7 +29,7 @@ function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
 
 interface RuleEntry {
   id: string
-  rule: Rule<never>
+  rule: RuleModel<never>
 }
 
 function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
@@ -44,7 +44,7 @@ function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
     start: [] as RuleEntry[],
   }
   for (const id of activeRuleIds(run, node)) {
-    const rule = (Object.hasOwn(replaced, id) ? replaced[id] : rules[id]) as Rule<never> | undefined
+    const rule = (Object.hasOwn(replaced, id) ? replaced[id] : rules[id]) as RuleModel<never> | undefined
     assert(rule !== undefined, `no rule ${id} in mission ${run.mission.id}`)
     for (const trigger of rule.on) {
       if (trigger === 'request' || trigger === 'start') {
@@ -59,7 +59,7 @@ function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
 }
 
 /** A cache of rule indexes by mission, player or level, and misconception. It speeds up searches over many runs. */
-const ruleIndexCache = new WeakMap<Mission, Map<string, RuleIndex>>()
+const ruleIndexCache = new WeakMap<MissionModel, Map<string, RuleIndex>>()
 
 function getRuleIndex(run: Run, node: NodeWorld): RuleIndex {
   const cached = ruleIndexCache.get(run.mission) ?? new Map<string, RuleIndex>()
@@ -90,12 +90,12 @@ function rulesTriggeredBy(index: RuleIndex, event: NodeEvent): readonly RuleEntr
   }
 }
 
-export type ActionSpecs = { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
+export type ActionSpecs = { readonly [kind: string]: ActionModel<MissionTypes, MissionTypes['action']> }
 
 /** Returns why an action is impossible, or null. `message` is the message that it names, if still in the inbox. */
 export function checkAction(
   self: Self,
-  spec: ActionSpec<MissionTypes, MissionTypes['action']>,
+  spec: ActionModel<MissionTypes, MissionTypes['action']>,
   action: MissionTypes['action'],
   message: InboxMessage | undefined,
 ): Refusal | null {

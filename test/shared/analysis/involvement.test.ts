@@ -24,7 +24,7 @@ const blame = (move: FactOf<'acted'>, ...witness: Fact[]) =>
   )
 const missionWith = (scoring: Partial<Scoring> = {}): Mission => ({
   ...createTinyMission(),
-  scoring: { invariants: {}, metrics: {}, ...scoring },
+  scoring: { ...createTinyMission().scoring, ...scoring },
 })
 
 describe('involvementOf', () => {

@@ -158,7 +158,7 @@ describe('watchCoverage', () => {
         pendingUntilMs: () => pendingUntilMs,
       },
     })
-    return after(watchCoverage({ ...mission, scoring: { metrics: {}, invariants: { safe } } }, roundOf()), facts)
+    return after(watchCoverage({ ...mission, scoring: { invariants: { safe } } }, roundOf()), facts)
   }
 
   test.each<[string, Fact[], number[], object, boolean]>([

@@ -75,7 +75,12 @@ export const createTinyMission = (): Mission =>
     setup: { timings: () => ({}) },
     stages: { challenge: { goal: { timeouts: { atMost: 1 } } } },
     workload: { deadlineMs: 60_000, outcome: ({ kind }) => (kind === 'ok' ? 'served' : 'refused') },
-    scoring: { invariants: {}, metrics: { timeouts } },
+    scoring: {
+      invariants: {},
+      metrics: { timeouts },
+      couldCause: () => true,
+      involvedFacts: (_incident, defaults) => defaults,
+    },
     view: {
       describeMessage: () => 'A ping.',
       describeMistake: (_node, { code }) => (code === 'early' ? { warning: 'Not ready.' } : {}),

@@ -15,7 +15,7 @@ import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
 function withGenericText(mission: Mission): Mission {
-  const { describeFact: _describeFact, describeOperation: _describeOperation, ...view } = mission.view
+  const view = { ...mission.view, describeFact: () => null, describeOperation: () => 'x' }
   return { ...mission, view: { ...view, describeComplaint: () => 'x.', describeReply: () => 'x 7' } }
 }
 const english = withGenericText(missions['election']!)

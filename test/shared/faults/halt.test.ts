@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import type { RandomFaultLimits, Mission } from '#shared/sim/model/mission.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { RandomFaultLimits } from '#shared/sim/model/mission-model.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureRecovered, runAndHalt } from './halt.ts'
 import type { HaltedRun, HaltSetup } from './halt.ts'

@@ -12,6 +12,7 @@ import { contractErrors, countDifferingSteps, runInvariant } from './contract.ts
 import type { Example } from './example.ts'
 import type { RunFacts, RecordedRun, Step } from './scripted-run.ts'
 import { examples } from './examples/index.ts'
+import { quorumBeforeAck } from './replication/quorum-before-ack.ts'
 import { runScript } from './scripted-run.ts'
 import { missionTextErrors, TEXT_SOURCES } from './mission-text.ts'
 
@@ -66,7 +67,7 @@ function findMismatches(names: readonly string[], candidates: readonly Example[]
 }
 
 describe('every shared invariant has a violating example and a near miss', () => {
-  const names = Object.keys(shared)
+  const names = Object.keys({ ...shared, quorumBeforeAck })
   test('invariants and examples match', () => expect(findMismatches(names, examples)).toEqual([]))
   test.each(names)('detects a missing example or export of %s', name => {
     const id = findMismatches([name], [])[0]

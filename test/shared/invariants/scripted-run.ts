@@ -7,10 +7,9 @@ import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { choiceField, durableField, peerField, requestField } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
+import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
-import { EMPTY_PLAY, EMPTY_STAGES, EMPTY_STORY } from '../missions/empty-play.ts'
 
 /** All facts of a run, and its cluster. */
 export interface RunFacts {
@@ -21,7 +20,7 @@ export interface RunFacts {
 /** A run with its recording and its steps in order. */
 export interface RecordedRun extends RunFacts {
   recording: Recording
-  mission: Mission
+  mission: MissionModel
   steps: readonly object[]
 }
 
@@ -101,14 +100,12 @@ function scriptedMission(
   invariants: { readonly [id: string]: InvariantCheck },
   steps: readonly Step[],
   options: ScriptOptions = {},
-): Mission {
+): MissionModel {
   const { requests = [], timings = {}, latencyMs = 100 } = options
   const text = choiceField('Text', textsOf(steps))
-  const mission: Mission<ScriptedShape> = {
+  const mission: MissionModel<ScriptedShape> = {
     id: 'puppets',
-    title: 'Puppets',
     version: 1,
-    lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
     workload: {
       clientCount: () => requests.length,
       thinkTimeMs: () => [1_000, 1_000],
@@ -120,28 +117,22 @@ function scriptedMission(
     setup: {
       nodes: { min: 1, defaultCount: 3, max: 9 },
       timings: () => timings,
-      speed: () => 1,
       latency: { shape: 'constant', ms: latencyMs },
     },
     protocol: {
-      refusals: {},
       initialState: () => ({ disk: { page: null }, memory: {} }),
       messages: {
-        told: { label: 'told', family: 'order', subject: message => JSON.stringify(message.payload) },
+        told: { family: 'order', subject: message => JSON.stringify(message.payload) },
       },
       onDelivery() {},
       actions: {
-        note: { fields: { text }, label: () => 'Note', isOffered: () => true, perform() {} },
+        note: { fields: { text }, perform() {} },
         tell: {
           fields: { to: peerField(), text },
-          label: () => 'Tell',
-          isOffered: () => true,
           perform: (_self, action, out) => out.send(action.to, { kind: 'told', payload: read(action.text) }),
         },
         write: {
           fields: { text, durable: durableField() },
-          label: () => 'Write',
-          isOffered: () => true,
           perform(self, action, out) {
             self.disk.page = read(action.text)
             if (action.durable) out.sync()
@@ -149,8 +140,6 @@ function scriptedMission(
         },
         answer: {
           fields: { request: requestField(), text },
-          label: () => 'Answer',
-          isOffered: () => true,
           perform(self, action, out) {
             const on = self.requests.find(candidate => candidate.n === action.request)
             if (on !== undefined) out.reply(on, { kind: 'answered', payload: read(action.text) })
@@ -158,8 +147,6 @@ function scriptedMission(
         },
         pass: {
           fields: { request: requestField(), to: peerField() },
-          label: () => 'Pass on',
-          isOffered: () => true,
           perform(self, action, out) {
             const on = self.requests.find(candidate => candidate.n === action.request)
             if (on !== undefined) out.redirect(on, action.to)
@@ -170,31 +157,14 @@ function scriptedMission(
       rules: {},
       levels: { L0: [], L1: [], L2: [], L3: [] },
       misconceptions: {},
-      judge: () => null,
     },
-    scoring: {
-      invariants: Object.fromEntries(Object.entries(invariants).map(([id, check]) => [id, withPlaceholderText(check)])),
-      metrics: {},
-    },
-    view: {
-      describeMessage: () => '',
-      describeRequest: () => '',
-      describeReply: () => '',
-      badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
-      describeComplaint: ({ code }) => code,
-      describeBadge: () => '',
-      describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
-    },
-    play: EMPTY_PLAY,
-    story: EMPTY_STORY,
-    stages: EMPTY_STAGES,
+    scoring: { invariants },
     faults: {
       allowsClockFaults: true,
-      plan: [],
       randomLimits: {},
     },
   }
-  return mission as unknown as Mission
+  return mission as unknown as MissionModel
 }
 
 /**

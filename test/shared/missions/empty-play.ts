@@ -23,5 +23,7 @@ export const EMPTY_STAGES = {
 export const EMPTY_STORY = {
   labels: () => ({ state: () => ({ label: '', tone: 'idle' }), message: () => '', request: () => '', reply: () => '' }),
   describeKnowledge: () => '',
+  describeContext: () => [],
+  describeAlternative: () => null,
   safeguardOf: () => null,
 } satisfies MissionStory

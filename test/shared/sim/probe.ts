@@ -8,7 +8,7 @@ import {
 } from '#shared/sim/model/fields.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Level, MissionTypes, PlayedBy, Seed, Settings } from '#shared/sim/model/types.ts'
-import type { Workload } from '#shared/sim/model/workload.ts'
+import type { MissionWorkload } from '#shared/sim/model/workload.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -73,6 +73,8 @@ export const probe: Mission<Probe> = {
     clientCount: () => 1,
     thinkTimeMs: () => [1_000, 1_000],
     deadlineMs: 5_000,
+    findAnomaly: () => null,
+    guarantee: { name: '', invariants: [] },
     redirectMs: 50,
     stickyPercent: 100,
     operation: (_client, n) => ({ kind: 'ask', n }),
@@ -169,10 +171,14 @@ export const probe: Mission<Probe> = {
   scoring: {
     invariants: {},
     metrics: {},
+    couldCause: () => true,
+    involvedFacts: (_incident, defaults) => defaults,
   },
   view: {
     describeMessage: () => '',
     describeRequest: () => '',
+    describeOperation: ({ kind }) => kind,
+    describeFact: () => null,
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
     describeComplaint: ({ code }) => code,
@@ -186,6 +192,7 @@ export const probe: Mission<Probe> = {
     allowsClockFaults: true,
     adversary: ({ heldMs }) => (heldMs < 1_000 ? 'hold' : 'deliver'),
     plan: [],
+    suggested: [],
     randomLimits: {},
   },
 }
@@ -207,7 +214,7 @@ export function withOverrides<S extends MissionTypes>(
     ...mission,
     setup: { ...mission.setup, ...overrides.setup },
     protocol: { ...mission.protocol, ...overrides.protocol },
-    workload: { ...mission.workload, ...overrides.workload } as Workload<S>,
+    workload: { ...mission.workload, ...overrides.workload } as MissionWorkload<S>,
     faults: { ...mission.faults, ...overrides.faults },
     scoring: { ...mission.scoring, ...overrides.scoring },
     view: { ...mission.view, ...overrides.view },

@@ -3,7 +3,7 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
-import { groupByFaultGroup, suggestedFaultsOf } from '../../../model/faults/groups.ts'
+import { groupByFaultGroup } from '../../../model/faults/groups.ts'
 import { disallowedReason } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
 import { ProjectorFaultsSwitch } from '../class/projector-faults-switch.tsx'
@@ -22,7 +22,7 @@ interface MoreFaultsProps extends SessionProps {
 export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProps) {
   const panel = useRef<HTMLElement>(null)
   useKeyboardFocus(panel, '.fault-key')
-  const suggested = suggestedFaultsOf(mission)
+  const { suggested } = mission.faults
   const others = Object.keys(faults).filter(type => !suggested.includes(type))
   const renderButton = (type: string) => {
     const refusal = faults[type] && disallowedReason(faults[type], mission)

@@ -24,7 +24,9 @@ export const createPlay = ({ play: t, debrief }: ByzantineText): PlayDefinition<
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
   explainCause: cause => explainCause(cause, t.cause),
-  unmask: (facts, context) => unmask(facts, context, t.unmask),
-  illustrate: (size, position) => illustrateLimits(size, position, t.limits),
+  illustrate: (facts, context) => [
+    unmask(facts, context, t.unmask),
+    ...illustrateLimits(context.size, context.position, t.limits),
+  ],
   closing: t.closing,
 })

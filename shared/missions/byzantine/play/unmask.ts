@@ -5,7 +5,7 @@ import type { PlayText } from '#text/missions/byzantine'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
-import type { Illustration, UnmaskingContext } from '../../../sim/model/view/play.ts'
+import type { Illustration, IllustrationContext } from '../../../sim/model/view/play.ts'
 import { mark, nodeMark, rect, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
 import { NOBODY } from '../state.ts'
 import type { ByzantineTypes, Order } from '../state.ts'
@@ -86,7 +86,7 @@ function gridOf(size: BoardSize, rowCount: number, battleCount: number) {
 }
 type Grid = ReturnType<typeof gridOf>
 
-function drawTable(battles: readonly Battle[], ranking: readonly NodeId[], context: UnmaskingContext, t: Text) {
+function drawTable(battles: readonly Battle[], ranking: readonly NodeId[], context: IllustrationContext, t: Text) {
   const { size, ownNode } = context
   const grid = gridOf(size, ranking.length, battles.length)
   const { nodeX, left, scoreX, headingY, top, rowHeight, columnWidth } = grid
@@ -123,7 +123,7 @@ function drawTable(battles: readonly Battle[], ranking: readonly NodeId[], conte
   ]
 }
 
-export function unmask(facts: readonly Fact<ByzantineTypes>[], context: UnmaskingContext, t: Text): Illustration {
+export function unmask(facts: readonly Fact<ByzantineTypes>[], context: IllustrationContext, t: Text): Illustration {
   const { nodes, ownNode, names } = context
   const battles = battlesOf(facts)
   const ranking = nodes.toSorted(

@@ -4,7 +4,7 @@ import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { SecretRoleDraw } from '../../../sim/model/secret-roles.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import type { ByzantineTypes, Variant } from '../state.ts'
 
 const SLOW_LINK = { from: 'C', to: 'A' }
@@ -29,7 +29,7 @@ const slowLinkFault: PlanStep = {
 const setupOf = (
   variant: Variant,
   { nodes, minutes }: { nodes: number; minutes: number },
-): PositionSetup<ByzantineTypes> => ({
+): PositionModel<ByzantineTypes> => ({
   nodes,
   minutes,
   seats: NODE_IDS.slice(0, nodes),

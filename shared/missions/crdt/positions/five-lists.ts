@@ -3,7 +3,7 @@
 
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { add, correctVerdict, merge, nextTag, remove } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
 import { GROCERIES, initialDisk, stateOf } from '../state.ts'
@@ -37,7 +37,7 @@ export const diskAfterOutage = (id: NodeId): Disk => ({
   items: Object.fromEntries(GROCERIES.map(item => [item, stateAfterOutage(id, item)])),
 })
 
-export const fiveLists: PositionSetup<CrdtTypes> = {
+export const fiveLists: PositionModel<CrdtTypes> = {
   nodes: NODES.length,
   minutes: 3,
   seats: NODES,

@@ -4,7 +4,7 @@
 
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { add, nextTag, remove } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'
 import type { CrdtTypes, Disk, Item } from '../state.ts'
@@ -36,7 +36,7 @@ export function diskOf(id: NodeId): Disk {
     : { items: { ...before.items, milk: removed('milk', -20_000), eggs: added('eggs', 'D', -25_000) } }
 }
 
-export const heal: PositionSetup<CrdtTypes> = {
+export const heal: PositionModel<CrdtTypes> = {
   nodes: NODES.length,
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],

@@ -1,14 +1,14 @@
 // What a merge cannot do. The set holds the bookings of a flight's last seat, and a node sells the seat if its replica
 // has none. During a partition both sides sell it. The replicas then converge, on two bookings.
 
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { NEVER_ADDED } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
 
 export const SEAT_HEAL_AT_MS = 34_000
 
-export const lastSeat: PositionSetup<CrdtTypes> = {
+export const lastSeat: PositionModel<CrdtTypes> = {
   nodes: 5,
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],

@@ -1,7 +1,7 @@
 // What the start positions (scripted initial states) of Paxos share: each is about one flight and one decision of A.
 
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import type { AcceptorState, Message, PaxosTypes } from '../state.ts'
 
 export const START_POSITION_FLIGHT = 1
@@ -9,7 +9,7 @@ export const START_POSITION_FLIGHT = 1
 export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
 
 /** A start position without its text, which play/positions.ts adds. */
-export interface PositionScript extends PositionSetup<PaxosTypes> {
+export interface PositionScript extends PositionModel<PaxosTypes> {
   closing: {
     /** The states that the closing question's picture shows. */
     acceptors: AcceptorStates

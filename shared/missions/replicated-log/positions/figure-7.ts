@@ -3,7 +3,7 @@
 
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../log.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
@@ -27,7 +27,7 @@ const COMMON_PREFIX = FIGURE_7_LOGS['B'] ?? []
 /** A head start on the election timer for two nodes that cannot win, so that every voter has to compare logs. */
 const HEAD_START_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const initialState: PositionSetup<ReplicatedLogTypes>['initialState'] = (id, { memory, clockMs }) => {
+const initialState: PositionModel<ReplicatedLogTypes>['initialState'] = (id, { memory, clockMs }) => {
   const disk = createDisk(FIGURE_7_LOGS[id] ?? [], INITIAL_TERM, null)
   const headStartMs = HEAD_START_MS[id]
   if (headStartMs === undefined) return { disk, memory }
@@ -64,7 +64,7 @@ export function watchFigure7() {
   }
 }
 
-export const figure7: PositionSetup<ReplicatedLogTypes> = {
+export const figure7: PositionModel<ReplicatedLogTypes> = {
   nodes: 7,
   minutes: 3,
   seats: ['F', 'G', 'A', 'E', 'C'],

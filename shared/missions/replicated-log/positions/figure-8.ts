@@ -9,7 +9,7 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../log.ts'
 import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
@@ -52,7 +52,7 @@ const faultPlanE: readonly PlanStep[] = [
 ]
 
 /** Delays the first requests until `node` can serve them, so that A loses no client by waiting to commit. */
-const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup<ReplicatedLogTypes>['firstRequests']> =>
+const firstRequestsTo = (node: NodeId): NonNullable<PositionModel<ReplicatedLogTypes>['firstRequests']> =>
   [1, 2, 3].map(client => ({
     atMs: SHORT_PARTITION_MS + client * 5_000,
     node,
@@ -63,7 +63,7 @@ const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup<ReplicatedLogT
  * E times out as its partition heals in (d), and then waits a minute for votes. B, C and D wait two minutes. With the
  * default timeouts, students who take 20 s to vote would keep starting elections of their own before E had won.
  */
-const initialState: PositionSetup<ReplicatedLogTypes>['initialState'] = (
+const initialState: PositionModel<ReplicatedLogTypes>['initialState'] = (
   id,
   { memory: defaults, clockMs, timings },
 ) => {
@@ -143,7 +143,7 @@ export function watchFigure8() {
   }
 }
 
-export const figure8: PositionSetup<ReplicatedLogTypes> = {
+export const figure8: PositionModel<ReplicatedLogTypes> = {
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
@@ -157,7 +157,7 @@ export const figure8: PositionSetup<ReplicatedLogTypes> = {
   },
 }
 
-export const figure8e: PositionSetup<ReplicatedLogTypes> = {
+export const figure8e: PositionModel<ReplicatedLogTypes> = {
   ...figure8,
   minutes: 3,
   seats: ['A', 'B', 'C', 'D'],

@@ -1,7 +1,7 @@
 // A and B have long been without a time master, and commit wait takes much longer there.
 
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionSetup } from '../../kit/protocol.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import type { Bounds } from '../clock.ts'
 import { MASTER_COUNT } from '../state.ts'
 import type { TrueTimeTypes } from '../state.ts'
@@ -20,7 +20,7 @@ export function afterOutage(id: NodeId, bounds: Bounds): Bounds {
 
 export const OUTAGE_MS = 70_000
 
-export const outage: PositionSetup<TrueTimeTypes> = {
+export const outage: PositionModel<TrueTimeTypes> = {
   nodes: OWNERS.length + MASTER_COUNT,
   minutes: 3,
   seats: OWNERS,

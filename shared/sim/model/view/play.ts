@@ -150,10 +150,12 @@ export interface DecisionExplanation {
   advice: DebriefPanel
 }
 
-/** What the screen that reveals the secret roles depends on, apart from the facts. */
-export interface UnmaskingContext extends Pick<BoardContext, 'size' | 'names'> {
+/** What an illustration depends on, apart from the facts. */
+export interface IllustrationContext extends Pick<BoardContext, 'size' | 'names'> {
   nodes: readonly NodeId[]
   ownNode: NodeId
+  /** The id of the round's start position. */
+  position?: string | undefined
 }
 
 /** A screen of the debrief with one large picture. */
@@ -229,9 +231,10 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   explainCause(cause: TracedCause<S>): CauseExplanation<S> | null
   /** The liveness invariants whose violations `explainCause` also pictures, if a class had no unsafe one to discuss. */
   discussedLiveness?: readonly string[]
-  /** Reveals the secret roles after the round, given all its facts. A mission with secret roles must have it. */
-  unmask?(this: void, facts: readonly Fact<S>[], context: UnmaskingContext): Illustration
-  /** Draws what the exam asks about but a round cannot show. `position` is the id of the round's start position. */
-  illustrate?(size: BoardSize, position: string | undefined): readonly Illustration[]
+  /**
+   * Draws further screens of the debrief from all facts of the round: the secret roles, if there were any, and what the
+   * exam asks about but a round cannot show.
+   */
+  illustrate?(this: void, facts: readonly Fact<S>[], context: IllustrationContext): readonly Illustration[]
   closing: ClosingCard
 }

@@ -70,7 +70,7 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
   /** Says what the node could see, without a verdict. `self` is its state just before the decision. */
   describeKnowledge(self: Self<S>, incident: Incident<S>): string
   /** Returns up to two other events that one must know, such as the write that a read missed. */
-  describeContext?(incident: Incident<S>): readonly Statement<S>[]
+  describeContext(incident: Incident<S>): readonly Statement<S>[]
   /**
    * Replaces the invariant's sentence, if the facts can say more than its values do. The last reply among the
    * statement's facts is marked as wrong.
@@ -78,9 +78,9 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
   describeHarm?(incident: Incident<S>): Statement<S> | null
   /**
    * Completes "Had A waited, …" from the facts of a fork without the violation, in which those before `firstChanged`
-   * are the round's own. Default: what the harmed client got instead, or else that the violation is gone.
+   * are the round's own. After null, the story says what the harmed client got instead, or that the violation is gone.
    */
-  describeAlternative?(incident: Incident<S>, fork: readonly Fact<S>[], firstChanged: number): Statement<S> | null
+  describeAlternative(incident: Incident<S>, fork: readonly Fact<S>[], firstChanged: number): Statement<S> | null
   /** Called for each correct action and each expired request of a safe round, with the node's state just before it. */
   safeguardOf(self: Self<S>, fact: FactOf<'acted' | 'expired', S>): Safeguard | null
 }

@@ -245,7 +245,9 @@ test.each([
 
 test('the debrief illustrates both limits, or only that of the start position', () => {
   const headlinesAfter = (position?: string) =>
-    mission.play.illustrate!(WIDE_BOARD, position).map(({ headline }) => headline)
+    mission.play.illustrate!([], { size: WIDE_BOARD, position, nodes: ['A'], ownNode: 'A', names: {} })
+      .slice(1)
+      .map(({ headline }) => headline)
   expect(headlinesAfter()).toEqual([expect.stringContaining('three generals'), expect.stringContaining('both lie')])
   expect(headlinesAfter('two-traitors')).toEqual(headlinesAfter().slice(1))
   expect(headlinesAfter('signed')).toEqual([])
@@ -265,7 +267,7 @@ describe('the unmasking', tierOf(mission), () => {
 
   test('names the traitor of every battle', () => {
     const { facts, context } = play(undefined, 300_000)
-    const { headline, board } = mission.play.unmask!(facts, context)
+    const { headline, board } = mission.play.illustrate!(facts, context)[0]!
     const draws = facts.filter(fact => fact.kind === 'secret-roles')
     expect(headline).toBe(texts.play.unmask.nobodyWon)
     expect(board.summary).toBe(
@@ -277,20 +279,25 @@ describe('the unmasking', tierOf(mission), () => {
     const { facts, context } = play('three-generals', 300_000)
     const winners = facts.flatMap(fact => (fact.kind === 'violated' ? [fact.values['traitors']].flat() : []))
     const winsOf = (node: string): number => winners.filter(winner => winner === node).length
-    const { headline, board } = mission.play.unmask!(facts, context)
+    const { headline, board } = mission.play.illustrate!(facts, context)[0]!
     const wins = board.marks.flatMap(({ node }) => (node === undefined ? [] : [winsOf(node)]))
     expect(new Set(wins).size).toBeGreaterThan(1)
     expect(wins).toEqual(wins.toSorted((a, b) => b - a))
     expect(headline).toContain(`with ${wins[0]} wins`)
   })
 
-  test.each([2_000, 900_000])('fits both sizes and languages after %i ms with seven generals', durationMs => {
-    const { facts, context } = play('two-traitors', durationMs)
-    const errors = LANGUAGES.flatMap(language =>
-      SIZES.flatMap(size =>
-        findBoardErrors(language.play.unmask!(facts, { ...context, size, names: PLAYER_NAMES }).board, size),
-      ),
-    )
-    expect(errors).toEqual([])
-  })
+  test.each([2_000, 900_000])(
+    'fits, as do the other illustrations, both sizes and languages after %i ms with seven generals',
+    durationMs => {
+      const { facts, context } = play('two-traitors', durationMs)
+      const errors = LANGUAGES.flatMap(language =>
+        SIZES.flatMap(size =>
+          language.play.illustrate!(facts, { ...context, size, names: PLAYER_NAMES }).flatMap(({ board }) =>
+            findBoardErrors(board, size),
+          ),
+        ),
+      )
+      expect(errors).toEqual([])
+    },
+  )
 })

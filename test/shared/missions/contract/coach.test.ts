@@ -22,12 +22,6 @@ const cases = Object.keys(missions).flatMap(id =>
 )
 
 describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
-  test('the illustrations fit both sizes', () => {
-    const errorsAt = (size: typeof WIDE_BOARD) =>
-      (play.illustrate?.(size, undefined) ?? []).flatMap(({ board }) => findBoardErrors(board, size))
-    expect(SIZES.flatMap(errorsAt)).toEqual([])
-  })
-
   test('the closing card has five terms and three exam questions', () => {
     const { terms, exams } = play.closing
     expect(terms).toHaveLength(5)

@@ -13,7 +13,6 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
-import { suggestedFaultsOf } from '#client/model/faults/groups.ts'
 import { disallowedReason } from '#client/model/faults/preview.ts'
 
 const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length
@@ -32,7 +31,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
   })
 
   test('suggests three to five faults, and allows them', () => {
-    const suggested = suggestedFaultsOf(mission)
+    const { suggested } = mission.faults
     expect(new Set(suggested).size).toBeOneOf([3, 4, 5])
     for (const type of suggested) expect(disallowedReason(labelledFaults[type]!, mission), type).toBeNull()
   })

@@ -13,7 +13,8 @@ import type {
   Timestamp,
 } from '#shared/missions/logical-clocks/state.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
-import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
+import type { ActionSpec } from '#shared/sim/model/mission.ts'
+import type { Effects } from '#shared/sim/model/mission-model.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 

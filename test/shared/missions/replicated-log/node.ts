@@ -10,7 +10,8 @@ import type {
 } from '#shared/missions/replicated-log/state.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
-import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
+import type { ActionSpec } from '#shared/sim/model/mission.ts'
+import type { Effects } from '#shared/sim/model/mission-model.ts'
 
 export const mission = missions['replicated-log']!
 
