@@ -2,7 +2,6 @@
 
 import { signal } from '@preact/signals'
 import { missionRegistry } from '#shared/missions/registry.ts'
-import { loadRecordedMission } from '#shared/puzzles/recorded-mission.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionsById } from '#shared/sim/model/missions-by-id.ts'
 
@@ -13,7 +12,7 @@ const loaded = signal<MissionsById>({})
 const loading = new Map<string, Promise<Mission | null>>()
 
 async function load(id: string): Promise<Mission | null> {
-  const mission = await loadRecordedMission(id)
+  const mission = missionIds.includes(id) ? ((await missionRegistry[id]?.load()) ?? null) : null
   if (mission !== null) loaded.value = { ...loaded.value, [id]: mission }
   return mission
 }

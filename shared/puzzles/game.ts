@@ -1,19 +1,16 @@
-// Derives the mission that a puzzle runs from the real one. Only the setup differs: the protocol's code is the same.
-// The derived mission has an id of its own, under which the replay finds it again.
+// Derives the model that a puzzle runs from the real one. Only the setup differs: the protocol's code is the same.
 
 import { missionRegistry } from '../missions/registry.ts'
-import { PUZZLE_MISSION_PREFIX } from '../recording/format.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import { fail } from '../sim/model/assert.ts'
-import type { Misconception, Mission } from '../sim/model/mission.ts'
+import type { MisconceptionModel, MissionModel } from '../sim/model/mission-model.ts'
 import type { MissionTypes, NodeId, Settings, Timings } from '../sim/model/types.ts'
-import { formatPuzzleText } from './puzzle.ts'
 import type { Puzzle, PuzzleSetup } from './puzzle.ts'
 
 /** A puzzle that is ready to run. */
 export interface Game {
   puzzle: Puzzle
-  mission: Mission
+  mission: MissionModel
   settings: Settings
   nodes: readonly NodeId[]
 }
@@ -25,36 +22,25 @@ const DEADLINE_MS = 120_000
 /** The id of the misconception that combines a puzzle's changes to the rules. */
 const FLAW = 'puzzle'
 
-export const missionIdOf = ({ id, isFixed }: Puzzle): string =>
-  `${PUZZLE_MISSION_PREFIX}${id}${isFixed ? '.fixed' : ''}`
-
 /** Returns null if the puzzle's nodes follow the mission's own rules. */
-function combineFlaws(puzzle: Puzzle, { id, protocol }: Mission): Misconception<MissionTypes> | null {
-  const { setup, text } = puzzle
+function combineFlaws({ setup }: Puzzle, { id, protocol }: MissionModel): MisconceptionModel<MissionTypes> | null {
   const held = setup.misconceptions.map(
     name => protocol.misconceptions[name] ?? fail(`${id} has no misconception ${name}`),
   )
   const patched = Object.entries(setup.replaces?.(protocol) ?? {})
   if (held.length + patched.length === 0) return null
-  const statement = held.map(flaw => flaw.statement).join(' ') || formatPuzzleText(puzzle, text.patch ?? text.title)
   return {
-    statement,
-    replaces: Object.fromEntries([
-      ...held.flatMap(({ replaces }) => Object.entries(replaces)),
-      ...patched.map(([name, rule]) => [name, rule && { ...rule, sentence: statement }]),
-    ]),
+    replaces: Object.fromEntries([...held.flatMap(({ replaces }) => Object.entries(replaces)), ...patched]),
     violates: held.flatMap(({ violates }) => violates),
     heldBy: 'all',
   }
 }
 
-function deriveMission(puzzle: Puzzle, base: Mission, flaw: Misconception<MissionTypes> | null): Mission {
+function deriveModel(puzzle: Puzzle, base: MissionModel, flaw: MisconceptionModel<MissionTypes> | null): MissionModel {
   const { nodes, timings, roles, prepareNode, requests, invariant } = puzzle.setup
   const { setup, protocol, workload, faults, scoring } = base
   return {
     ...base,
-    id: missionIdOf(puzzle),
-    title: puzzle.text.title,
     setup: {
       ...setup,
       nodes: { min: nodes, defaultCount: nodes, max: nodes },
@@ -79,7 +65,6 @@ function deriveMission(puzzle: Puzzle, base: Mission, flaw: Misconception<Missio
     faults: { ...faults, allowsClockFaults: true },
     // Other invariants can be violated by the prepared state alone, or without harm to a client.
     scoring: {
-      ...scoring,
       invariants: Object.fromEntries(Object.entries(scoring.invariants).filter(([id]) => id === invariant)),
     },
   }
@@ -92,7 +77,7 @@ export function latencyBetween({ nodes, latenciesMs }: PuzzleSetup, from: NodeId
 }
 
 /** Prepares a puzzle for running. `base` is the mission that the puzzle names. */
-export function createGame(puzzle: Puzzle, base: Mission): Game {
+export function createGame(puzzle: Puzzle, base: MissionModel): Game {
   const { setup } = puzzle
   const nodes = nodeIds(setup.nodes)
   const flaw = combineFlaws(puzzle, base)
@@ -109,7 +94,7 @@ export function createGame(puzzle: Puzzle, base: Mission): Game {
     playedBy: nodes.map(() => 'bot'),
     beliefs: flaw === null ? {} : Object.fromEntries(nodes.map((_, seat) => [seat, FLAW])),
   }
-  return { puzzle, mission: deriveMission(puzzle, base, flaw), settings, nodes }
+  return { puzzle, mission: deriveModel(puzzle, base, flaw), settings, nodes }
 }
 
 /** Loads a puzzle's mission in the page's language. Rejects if its file does not arrive. */

@@ -6,7 +6,7 @@ import { formatText } from '../i18n/message.ts'
 import type { TextMessage } from '../i18n/message.ts'
 import type { RuleDefinition } from '../missions/kit/protocol.ts'
 import { fail } from '../sim/model/assert.ts'
-import type { Protocol } from '../sim/model/mission.ts'
+import type { ProtocolModel } from '../sim/model/mission-model.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { ClockMs, MissionTypes, NodeId, Roles, Self, TimingsOf } from '../sim/model/types.ts'
 import type { LaneState } from '../sim/model/view/sequence.ts'
@@ -82,7 +82,7 @@ export interface PuzzleSetup<S extends MissionTypes = MissionTypes> {
   /** The ids of the mission's misconceptions that all nodes hold. */
   misconceptions: readonly string[]
   /** Returns rules to replace or add, for a patch that is none of the misconceptions. Null removes a rule. */
-  replaces?: (protocol: Protocol<S>) => { readonly [rule: string]: RuleDefinition<S> | null }
+  replaces?: (protocol: ProtocolModel<S>) => { readonly [rule: string]: RuleDefinition<S> | null }
   timings: Partial<TimingsOf<S>>
   /** Further numbers that the text mentions. */
   parameters?: { readonly [name: string]: number }

@@ -1,8 +1,5 @@
 // All puzzles, in the order in which they are played.
 
-import type { Mission } from '../sim/model/mission.ts'
-import type { MissionsById } from '../sim/model/missions-by-id.ts'
-import { createGame, loadGame, missionIdOf } from './game.ts'
 import type { Puzzle, Series } from './puzzle.ts'
 import { brokenPromise } from './series/broken-promise.ts'
 import { causalOrder } from './series/causal-order.ts'
@@ -43,20 +40,3 @@ export const findPuzzle = (id: string): Puzzle | undefined => puzzles.find(puzzl
 
 export const findSeries = (puzzleId: string): Series | undefined =>
   allSeries.find(series => series.puzzles.some(({ id }) => id === puzzleId))
-
-/** Returns the puzzle, with or without its fix, whose mission the recording of an attack names. */
-const findRecordedPuzzle = (missionId: string): Puzzle | undefined =>
-  [...puzzles, ...allSeries.flatMap(({ fixed }) => fixed)].find(puzzle => missionIdOf(puzzle) === missionId)
-
-/** Loads the mission that the recording of an attack names, or resolves to null if no puzzle has that mission. */
-export async function loadPuzzleMission(missionId: string): Promise<Mission | null> {
-  const puzzle = findRecordedPuzzle(missionId)
-  return puzzle === undefined ? null : (await loadGame(puzzle)).mission
-}
-
-/** Like `loadPuzzleMission`, for a caller that has all missions. Adds nothing if `missionId` is not a puzzle's. */
-export function withPuzzleMission(missions: MissionsById, missionId: string): MissionsById {
-  const puzzle = findRecordedPuzzle(missionId)
-  const base = missions[puzzle?.missionId ?? '']
-  return puzzle && base ? { ...missions, [missionId]: createGame(puzzle, base).mission } : missions
-}

@@ -32,9 +32,6 @@ export interface RecordingHeader {
   whatIf?: { fromMs: SimMs; description: string }
 }
 
-/** The start of `missionId` in the recording of an attack on a puzzle. `shared/puzzles` derives that mission. */
-export const PUZZLE_MISSION_PREFIX = 'puzzle.'
-
 /** The simulation version that made a recording, and this program's. */
 export interface SimVersions {
   recorded: number

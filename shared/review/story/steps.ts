@@ -7,7 +7,6 @@ import type { Disturbance, TracedFault, TracedMessage, TracedRequest } from '../
 import { describeFact, describeViolation } from '../../describe/facts.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
 import { linkEffectOf, nodeEffectOf } from '../../faults/effects.ts'
-import { PUZZLE_MISSION_PREFIX } from '../../recording/format.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
 import type { LaneMark } from '../../sim/model/view/sequence.ts'
@@ -33,9 +32,8 @@ function describeNodeFault({ mission, trace }: TracedRun, { start, endMs }: Trac
   return effect?.power === undefined ? describeFact(start, mission) : t.fault.nodes[effect.power](values)
 }
 
-function agentOf({ mission, trace: { nodes: ids } }: TracedRun, { fault, message: { sent } }: Disturbance) {
-  // In a puzzle, the player is the network.
-  if (fault === null) return mission.id.startsWith(PUZZLE_MISSION_PREFIX) ? 'network' : 'instructor'
+function agentOf({ trace: { nodes: ids } }: TracedRun, { fault, message: { sent } }: Disturbance) {
+  if (fault === null) return 'instructor'
   return linkEffectOf(fault.start, sent.node, sent.to, { ids, phase: 0 })?.partitioned ? 'partition' : 'network'
 }
 

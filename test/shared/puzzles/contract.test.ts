@@ -2,17 +2,12 @@
 
 import { describe, expect, test } from 'vitest'
 import { findUnlabelled, layoutSequence } from '#client/model/sequence/layout.ts'
-import { missions } from '#shared/missions/index.ts'
 import type { Game } from '#shared/puzzles/game.ts'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { formatPuzzleText } from '#shared/puzzles/puzzle.ts'
-import { chapters, puzzles, withPuzzleMission } from '#shared/puzzles/registry.ts'
-import { PUZZLE_SEED } from '#shared/puzzles/game.ts'
+import { chapters, puzzles } from '#shared/puzzles/registry.ts'
 import { checkAttack, isOffered, replyTo, runAttack } from '#shared/puzzles/run.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
-import { recordInputs } from '#shared/recording/play-headless.ts'
-import { isVerified, parseRecording, replay } from '#shared/recording/replay.ts'
 import { tierOf } from '../../missions.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { findDisagreements } from './disagreements.ts'
@@ -88,18 +83,6 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
     for (const one of games)
       for (const attack of [[], puzzle.attack])
         expect(findUnlabelled(layoutSequence(drawAttack(one, attack).diagram, LAPTOP))).toEqual([])
-  })
-
-  test('replays an attack as version 1.1 recorded it, with the same facts', () => {
-    const run = runAttack(game, puzzle.attack)
-    const parsed = parseRecording(
-      withPuzzleMission(missions, game.mission.id),
-      encodeRecording(recordInputs(game.mission, PUZZLE_SEED, game.settings, run.inputs, puzzle.text.title)),
-    )
-    if (!parsed.ok) throw new Error(parsed.error)
-    const replayed = replay(parsed.mission, parsed.recording)
-    expect([parsed.damage, isVerified(replayed)]).toEqual([null, true])
-    expect(replayed.facts).toEqual(run.facts)
   })
 
   test(
