@@ -37,8 +37,8 @@ const { instructor } = stored
 const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
-/** Version 1.0 also exported the time played, after the help level. */
-const withoutTimePlayed = (row: string): string => row.replace(',L3,100,', ',L3,')
+/** Version 1.0 exported the help level and the time played, where the stage is now. */
+const withStage = (row: string): string => row.replace(',L3,100,', ',Guided,')
 
 let server: TestServer
 
@@ -83,9 +83,7 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
       await uploadCachedResults(instructor)
       const { term, exercises } = await buildTerm()
       const { rows } = termTables(term, DEFAULT_POINTS, exercises)[table]
-      expect(rows.slice(1).map(row => formatRow(row, csvDialectFor('en')))).toEqual(
-        stored.csv[table].map(withoutTimePlayed),
-      )
+      expect(rows.slice(1).map(row => formatRow(row, csvDialectFor('en')))).toEqual(stored.csv[table].map(withStage))
     },
   )
 
