@@ -82,17 +82,17 @@ const metricsOf = (rounds: readonly SeatedRound[]) =>
 
 /**
  * Returns a class's finished rounds, or null until they have loaded, and uploads the results that only this browser
- * has. The array's identity changes only when its content does. The page shows errors above all tabs.
+ * has. The array's identity changes only when its content does.
  */
-function useFinishedRounds(access: ClassAccess): readonly SeatedRound[] | null {
+function useFinishedRounds(access: ClassAccess): { rounds: readonly SeatedRound[] | null; errorText: string | null } {
   const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS.complete)
-  const { value, refresh } = usePolled(fetchSeatings, access, intervalMs)
+  const { value, errorText, refresh } = usePolled(fetchSeatings, access, intervalMs)
   const state = value && (metricsOf(value.rounds).includes(undefined) ? 'scoring' : 'complete')
   useEffect(() => {
     if (state !== null) setIntervalMs(POLL_INTERVAL_MS[state])
     if (state === 'complete') void uploadCachedResults(access).then(count => (count > 0 ? refresh() : undefined))
   }, [state])
-  return value?.rounds ?? null
+  return { rounds: value?.rounds ?? null, errorText }
 }
 
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
@@ -100,8 +100,8 @@ const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
 export function TermTab(props: GradesTabProps) {
   const { access, work } = props
-  const rounds = useFinishedRounds(access)
-  if (rounds === null) return null
+  const { rounds, errorText } = useFinishedRounds(access)
+  if (rounds === null) return errorText === null ? null : <Notice kind="error">{errorText}</Notice>
   const isEmpty = rounds.length + work.pieces.length === 0
   if (!isEmpty && work.students.length > 0) return <TermTable {...props} rounds={rounds} />
   return (
