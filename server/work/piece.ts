@@ -55,8 +55,8 @@ const bytesOf = (...texts: (string | null)[]): number =>
 
 /** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
-  const { student, item, version, last, handed: submission, draft, content } = piece
-  const head = JSON.stringify({ ...toOwnPieceSummary(piece), last } satisfies Head)
+  const { student, item, version, last, handed: submission, mark, draft, content } = piece
+  const head = JSON.stringify({ ...toOwnPieceSummary(piece), mark, last } satisfies Head)
   const bytes = bytesOf(head, draft, content)
   return {
     student,
