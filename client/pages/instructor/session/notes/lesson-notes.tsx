@@ -19,6 +19,7 @@ import { notesIn, slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes
 import { FORMULA } from '#shared/lesson/markup/formulas.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { voteKeysOf } from '../../../../model/vote-keys.ts'
+import { hasMarkup } from '../../../../components/slides/instructor-text.tsx'
 import './lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
@@ -89,12 +90,17 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
   )
 }
 
+/** Like `InstructorText`, but complete at its first rendering, which is what gets printed. */
+function PrintedText({ text }: { text: string }) {
+  return hasMarkup(text) ? <InlineMarkdown source={text} /> : <>{text}</>
+}
+
 function Material({ cue }: { cue: TextSlide | QuestionCue }) {
   const notes = notesIn(textsOf(cue))
   return (
     <section>
       <h2>
-        <InlineMarkdown source={cue.kind === 'text' ? cue.title || texts.cues.text : cue.text} />
+        <PrintedText text={cue.kind === 'text' ? cue.title || texts.cues.text : cue.text} />
       </h2>
       {cue.kind === 'text' ? <Markdown source={slideWithoutNotes(cue).markdown} /> : <Answers {...cue} />}
       {notes !== '' && <Markdown source={`**${controlTexts.material.notes}**\n\n${notes}`} />}
@@ -108,14 +114,13 @@ function Answers({ options, right }: QuestionCue) {
       <ol>
         {options.map((option, index) => (
           <li key={option} style={{ listStyleType: `'${voteKeysOf(options)[index]}. '` }}>
-            <InlineMarkdown source={option} />
+            <PrintedText text={option} />
           </li>
         ))}
       </ol>
       {right !== undefined && (
         <p>
-          <b>{voteTexts.right}:</b> <InlineMarkdown source={options[right.option] ?? ''} />.{' '}
-          <InlineMarkdown source={right.why} />
+          <b>{voteTexts.right}:</b> <PrintedText text={options[right.option] ?? ''} />. <PrintedText text={right.why} />
         </p>
       )}
     </div>
@@ -140,16 +145,16 @@ function StepRows({ plan, step }: { plan: SessionPlan; step: number }) {
             )}
             <td>
               <b>
-                <InlineMarkdown source={cueName(plan, cue)} />
+                <PrintedText text={cueName(plan, cue)} />
               </b>
               {cue.kind !== 'card' && cue.kind !== 'text' && (
                 <small>
-                  <InlineMarkdown source={students} />
+                  <PrintedText text={students} />
                 </small>
               )}
             </td>
             <td>
-              <InlineMarkdown source={frameTexts.quote({ sentence: talkingPoints })} />
+              <PrintedText text={frameTexts.quote({ sentence: talkingPoints })} />
             </td>
           </tr>
         )
