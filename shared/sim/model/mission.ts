@@ -1,5 +1,5 @@
-// What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens and a
-// lesson. See docs/contributors/writing-a-mission.md.
+// What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens
+// and a lesson. See docs/contributors/writing-a-mission.md.
 
 import type { NodeBadge, Lesson, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
@@ -64,7 +64,7 @@ export interface Rule<S extends MissionTypes> extends RuleModel<S> {
 }
 
 /** A misconception with its text in one language. */
-export interface Misconception<S extends MissionTypes> extends MisconceptionModel<S> {
+interface Misconception<S extends MissionTypes> extends MisconceptionModel<S> {
   replaces: { readonly [rule: string]: Rule<S> | null }
   /** The misconception, phrased as a student who holds it would state it. */
   statement: string
