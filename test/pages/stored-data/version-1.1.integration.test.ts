@@ -1,0 +1,143 @@
+import { describe, expect, test } from 'vitest'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { texts as homeText } from '#text/class-home'
+import { texts as instructorText } from '#text/instructor'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as faultText } from '#text/faults'
+import { texts as resultText } from '#text/results'
+import { texts as sessionText } from '#text/session'
+import { texts as soloText } from '#text/solo'
+import browsers from '../../server/store/version-1.1/browsers.json' with { type: 'json' }
+import stored from '../../server/store/version-1.1/classes.json' with { type: 'json' }
+import { createDataFolder } from '../../server/store/version-1.1/data-folder.ts'
+import { setUpSite } from '../harness/site.ts'
+import type { Tab } from '../harness/tab.ts'
+import { showAllMessages } from '../replay/steps.ts'
+
+const site = setUpSite(() => ({ folder: createDataFolder() }))
+const { instructor, student } = browsers
+const { code } = stored.graded
+const { choose, edit } = sessionText
+
+type Items = Readonly<Record<string, string>>
+
+async function visitAs(browser: { localStorage: Items; sessionStorage?: Items }, path: string): Promise<Tab> {
+  const tab = site.newProfile().newTab()
+  for (const [key, value] of Object.entries(browser.localStorage)) tab.profile.localStorage.setItem(key, value)
+  for (const [key, value] of Object.entries(browser.sessionStorage ?? {})) tab.sessionStorage.setItem(key, value)
+  await tab.goto(path)
+  return tab
+}
+
+describe("an instructor's browser of version 1.1", () => {
+  const EMPTY_CLASS = `/instructor#${stored.empty.code}`
+
+  test('lists all four classes on the start page', async () => {
+    const tab = await visitAs(instructor, '/')
+    await expect
+      .poll(() => tab.texts('a[href*="/instructor#"]'))
+      .toEqual(['Next term', 'Last term', 'Long round', 'Graded course'])
+  })
+
+  test('returns to the slide of the lesson in progress, and does not project its comment', async () => {
+    const view = await visitAs(instructor, `/instructor#${code}`)
+    await view.find('.preview', 'Majorities')
+    await view.find('.notes', 'The exam asks this.')
+    expect(view.all('.preview', 'The exam')).toEqual([])
+  })
+
+  test('shows the past lesson on the class home', async () => {
+    const view = await visitAs(instructor, `/instructor#${code}`)
+    await view.click('button', frameText.home)
+    await view.find('.past-lessons article', new RegExp(`Week 1.*${homeText.unsafe({ count: 1 })}`))
+  })
+
+  test('returns to the round in progress, with a fault that no menu offers', async () => {
+    const view = await visitAs(instructor, `/instructor#${stored.playing.code}`)
+    await view.find('.fault-label', faultText.types.bridge.title)
+  })
+
+  test('has the lesson that it saved, with its unsaved edits', async () => {
+    const view = await visitAs(instructor, EMPTY_CLASS)
+    const title = 'Saved in the browser'
+    await view.click('button', choose.other)
+    await view.findControl('button', choose.removeOne({ title }))
+    await view.click('button', choose.changeOne({ title }))
+    await view.findByDisplayValue('An unsaved title')
+  })
+
+  test('opens the link to a lesson, and can save it', async () => {
+    const view = await visitAs(instructor, instructor.lessonLink)
+    await view.waitForText(choose.comesAlong)
+    await view.goto(EMPTY_CLASS)
+    await view.click('button', edit.save)
+    await view.waitForText(edit.saved)
+  })
+
+  test('opens the link to a fault plan', async () => {
+    const view = await visitAs(instructor, instructor.planLink)
+    await view.waitForText(instructorText.plans.comesAlong({ title: 'Rare faults' }))
+  })
+
+  test('has the points for both kinds of homework in the term table', async () => {
+    const tab = await visitAs(instructor, `/grades?class=${code}&tab=term`)
+    await tab.find('.term tbody tr', /^Ana.*93\.33/)
+  })
+
+  test.each([
+    ['an exercise', `h${stored.work.exercises[0]!.id}`, 'Shards hold different data.', 'Very clear.'],
+    ['a lesson', 'r1', 'Replicas hold the same data.', 'Good.'],
+  ])('opens the graded worksheet that %s set', async (_title, occasion, answer, feedback) => {
+    const piece = `item=sheet.explain.${occasion}&student=${stored.work.students[0]!.id}`
+    const tab = await visitAs(instructor, `/grades?class=${code}&tab=sheets&${piece}`)
+    await tab.waitForText(answer)
+    await tab.findByDisplayValue(feedback)
+  })
+
+  test('has the class list', async () => {
+    const tab = await visitAs(instructor, `/instructor?students#${code}`)
+    await expect.poll(() => tab.texts('.student-rows bdi')).toEqual(stored.work.students.map(({ name }) => name))
+  })
+
+  test.each(['survey', 'students'])('opens the grades from a link to the former tab %s', async name => {
+    await (await visitAs(instructor, `/grades?class=${code}&tab=${name}`)).waitForText('Graded course')
+  })
+
+  test('replays the round', async () => {
+    const tab = await visitAs(instructor, `/replay/${stored.recordingId}`)
+    await tab.find('.story-step-sentence')
+    await showAllMessages(tab)
+    await tab.find('.seq-drawing')
+  })
+
+  test('reports on the round', async () => {
+    const tab = await visitAs(instructor, `/report/${stored.recordingId}`)
+    await tab.waitForText(resultText.safety.violated({ violations: 1 }))
+  })
+})
+
+describe("a student's browser of version 1.1", () => {
+  test('has its seat in the lesson, and does not show the comment of the slide', async () => {
+    const tab = await visitAs(student, `/play?code=${code}`)
+    await tab.waitForText('Majorities')
+    expect(tab.body.innerHTML).not.toContain('The exam')
+  })
+
+  test('lists the homework of both kinds', async () => {
+    const tab = await visitAs(student, `/sheet?class=${code}`)
+    await tab.find(`a[href*="exercise=${stored.work.exercises[0]!.id}"]`)
+    await tab.find('a[href*="round=1"]', sheetTitle('explain'))
+  })
+
+  test('resumes a homework round at L1 that has a bet', async () => {
+    const tab = await visitAs(student, `/homework?class=${code}&exercise=${stored.work.exercises[0]!.id}`)
+    await tab.find('.live-board')
+  })
+
+  test('keeps its stars, and starts an ordinary round from the link of a misconception hunt', async () => {
+    const tab = await visitAs(student, student.soloLink)
+    await tab.find(`.is-chosen [aria-label="${resultText.stars({ stars: 3 })}"]`)
+    for (const name of [soloText.start, soloText.briefing.go]) await tab.click('button', name)
+    await tab.find('.live-board')
+  })
+})
