@@ -2,7 +2,6 @@
 // its own key. A class may be open in several tabs, so a press is offered to all and granted to the first claim.
 
 import { openTabChannel } from '../link/page/tab-channel.ts'
-import { handlerOf } from './bindings.ts'
 
 /** The actions whose effect shows on the projector. */
 export const RELAYED_ACTIONS = ['next', 'back', 'blank', 'shorten', 'askCard', 'extend'] as const
@@ -38,7 +37,10 @@ export function relayPress(code: string, action: Press['action'], key: string): 
 }
 
 /** Takes the relayed presses of a class whenever this tab has a next step. Returns a function that stops this. */
-export function acceptRelayedPresses(code: string): () => void {
+export function acceptRelayedPresses(
+  code: string,
+  handlerOf: (action: Press['action']) => ((key: string) => void) | undefined,
+): () => void {
   const tabId = Math.random()
   const channel = openTabChannel<RelayMessage>(`keys-${code}`, message => {
     const { press } = message

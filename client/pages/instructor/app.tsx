@@ -15,7 +15,7 @@ import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from
 import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-dialog.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/projector-menu.tsx'
-import { useKeyActions } from '../../keys/bindings.ts'
+import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
 import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
@@ -79,7 +79,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     setSession(newSession)
     return () => newSession.close()
   }, [])
-  useEffect(() => acceptRelayedPresses(code), [])
+  useEffect(() => acceptRelayedPresses(code, handlerOf), [])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value

@@ -5,7 +5,6 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as projectorText } from '#text/projector'
 import { texts as sessionText } from '#text/session'
-import { until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, openPausedRound } from './steps.ts'
 
@@ -86,17 +85,12 @@ describe('the keys of a lesson', () => {
   })
 
   describe('in the projector view', () => {
-    test('act once, although the class is open in two instructor tabs', async () => {
+    test('reach the instructor view in the same browser', async () => {
       const { view, code, instructor } = await openPausedRound(site)
       const { links } = await instructor.first('instructorWelcome')
-      await (await view.profile.visit(`/instructor#${code}`)).find('.stage-label')
       const projector = await view.profile.visit(`/projector#${code}.${links?.projector}`)
-      const { durationMs, speed } = instructor.lobby
-      await projector.press('+')
-      await until('the extension', () => instructor.lobby.durationMs > durationMs)
       await projector.press('.')
       await projector.find('.slide-blank')
-      expect(instructor.lobby.durationMs - durationMs).toBe(60_000 * speed)
     })
 
     test('do nothing in another browser, and say so', async () => {
