@@ -26,7 +26,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
     await page.getByRole('radio', { name: 'Quorums' }).check()
     await page.getByRole('button', { name: 'Move up: Quorums' }).click()
     await page.getByRole('button', { name: 'Save', exact: true }).click()
-    await page.getByText('Saved with this class').waitFor()
+    await page.getByText('Saved under').waitFor()
     const download = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Export a file' }).click()
     await page.getByRole('button', { name: 'All lessons' }).click()
