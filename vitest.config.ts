@@ -28,8 +28,8 @@ const fast = without(tests, integration)
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
 const withSlowTests = (files: string[]): string[] =>
   containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
-/** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
-const isolated = containing(find('test/server/**/*.test.ts'), /\bresetModules\b/)
+/** Tests that reset the module cache, which would break the harness for later files in a shared worker. */
+const isolated = containing(fast, /\bresetModules\b/)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
 const soak = [
   ...find('test/**/*.soak.ts'),
