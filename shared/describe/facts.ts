@@ -15,14 +15,6 @@ import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { isCardNote, isWait } from '../sim/model/wait.ts'
 import { describeRefusal } from './refusals.ts'
 
-/** Formats a JSON body as its kind followed by field names and values, e.g. `request id 1004`. */
-export function formatBody(body: { readonly kind: string }): string {
-  const fields = Object.entries(body)
-    .filter(([name]) => name !== 'kind')
-    .map(([name, value]) => `${name} ${typeof value === 'string' ? value : JSON.stringify(value)}`)
-  return [body.kind.replaceAll('-', ' '), ...fields].join(' ')
-}
-
 const isWaitFact = (fact: Fact): fact is FactOf<'acted'> & { rule: null } =>
   fact.kind === 'acted' && isWait(fact.action)
 

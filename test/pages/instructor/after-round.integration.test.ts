@@ -8,11 +8,9 @@ import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
-import { texts as sheetTitles } from '#text/lesson/sheets/titles'
 import { texts as electionText } from '#text/missions/election'
 import { texts as projectorText } from '#text/projector'
 import { texts as sessionText } from '#text/session'
-import { texts as sheetText } from '#text/sheet'
 import { texts as voteText } from '#text/vote'
 import { pausedLesson, startGuidedRound } from '../../server/harness/lesson.ts'
 import { setUpSite } from '../harness/site.ts'
@@ -135,12 +133,12 @@ describe('the instructor view after a round', () => {
       await view.find('[data-dialog="poll"] form')
     })
 
-    test('lists the worksheet that the last slide assigned, to which students are led', async () => {
+    test('offers to set homework after a lesson with a practice round and a challenge', async () => {
       const { command, endRound, join, openView } = await openClass(site)
       const [student, view] = [await join(), await openView()]
       const positions = cuePositionsOf(firstLesson)
       await command({ kind: 'session', plan: firstLesson })
-      // A practice round has no number, so it must not shift the round for which the worksheet is handed in.
+      // A practice round has no number.
       const practice = positions.find(at => cueAt(firstLesson, at)?.kind === 'round')!
       await command({ kind: 'session-go', ...practice }, { kind: 'start', chaos: true })
       await endRound()
@@ -152,18 +150,10 @@ describe('the instructor view after a round', () => {
       await advanceUntilShown(site, view, 'h2', viewText.attention.onTarget({ count: 0, all: 1 }))
       await endRound()
       await command({ kind: 'session-go', ...positions.at(-1)! })
-      const { href } = await student.find<HTMLAnchorElement>('.shown-words a')
+      await student.find('.shown-words')
       await pressSpaceFor(view, sessionText.next.end)
-      await view.find('.home-work p', new RegExp(`${sheetTitles.reflection}.*0 of 1`))
+      await view.find('.home-work a', homeText.setHomework)
       await student.waitForNone('.shown-words')
-      expect(await student.findControl('link', sheetTitles.reflection)).toHaveProperty('href', href)
-      await student.goto(href)
-      await student.user.click(await student.find('.ws-questions input'))
-      await student.fill(await student.find('textarea'), 'Any two majorities overlap.')
-      for (const name of [sheetText.handIn.first, sheetText.handIn.anyway]) await student.click('button', name)
-      await student.waitForText(new RegExp(sheetText.handIn.at({ time: '.+' })))
-      await view.advance(10_000)
-      await view.find('.home-work p', new RegExp(`${sheetTitles.reflection}.*1 of 1`))
     })
   })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatBody, describeFact } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -32,8 +32,4 @@ test('describes direct, redirected, queued and dequeued requests with their node
     'Client 1 asks C: request 1004. It has to wait.',
     'C handles the request of client 1: request 1004.',
   ])
-})
-
-test('formats a body as its kind followed by its fields', () => {
-  expect(formatBody({ kind: 'request', id: 1_004 } as { kind: string })).toBe('request id 1004')
 })

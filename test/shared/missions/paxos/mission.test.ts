@@ -6,8 +6,9 @@ import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
-import { decisionOf, phaseOf } from '#shared/missions/paxos/protocol.ts'
-import type { Action, Message, Self } from '#shared/missions/paxos/state.ts'
+import { decisionIn } from '#shared/missions/paxos/blame.ts'
+import { phaseOf } from '#shared/missions/paxos/protocol.ts'
+import type { Message } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -244,9 +245,9 @@ test('a student has to adopt a reported value, and to reject a ballot, several t
     playWithStudents(mission, {
       seed,
       seats,
-      onFact(fact, sim) {
+      onFact(fact) {
         if (fact.kind !== 'acted' || fact.rule !== null) return
-        const decision = decisionOf(sim.self(sim.ids.indexOf(fact.node)) as Self, fact.action as Action)
+        const decision = decisionIn(fact as Parameters<typeof decisionIn>[0])
         if (decision?.kind === 'reject') counts.rejections++
         if (decision?.kind === 'propose' && decision.value !== decision.requestedValue) counts.adoptions++
       },
