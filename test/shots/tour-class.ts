@@ -12,7 +12,7 @@ import { textsIn as projectorTextIn } from '#text/projector'
 import { textsIn as voteTextIn } from '#text/vote'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
-import { hideAdvanced, showAdvanced } from '../e2e/instructor/steps.ts'
+import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { storeSeat } from '../e2e/lesson/partitioned-class.ts'
 import { pressUntil, waitForRound, waitForDebrief } from '../e2e/student/steps.ts'
 import { createTestClass, expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
@@ -66,14 +66,10 @@ export async function tourClass(tour: TourContext): Promise<void> {
     await part(classTour)
 }
 
-async function tourLobby({ student, view, command, stop, stopInLight }: ClassTour): Promise<void> {
+async function tourLobby({ student, command, stop, stopInLight }: ClassTour): Promise<void> {
   await stop('student', 'lobby', '.meet')
   await stop('instructor', 'lobby', '.instructor-lobby')
   await stopInLight('student', 'lobby')
-  await view.locator('select:has([value="course-map"])').selectOption('course-map')
-  await stop('instructor', 'course', '[data-dialog="course"] input', [...PAGE_SCREENS, ...SMALL_LAPTOPS.slice(1)])
-  await stopInLight('instructor', 'course')
-  await view.keyboard.press('Escape')
   await stop('projector', 'lobby', '.projector-crowd h2')
   await command({ kind: 'show', slide: { kind: 'card', card: 'cap' } })
   await stop('student', 'slide', 'dialog .concept-card')
@@ -142,9 +138,6 @@ async function tourControls({ view, stop, captureLayout }: ClassTour): Promise<v
     await showSection(view, section)
     await captureLayout(`class-instructor-${section}`, view, SMALL_LAPTOPS)
   }
-  await (await showAdvanced(view)).getByRole('button', { name: /enlace/i }).click()
-  await stop('instructor', 'plan-link', 'dialog')
-  await view.keyboard.press('Escape')
   await hideAdvanced(view)
 }
 

@@ -100,7 +100,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   )
   const { code, secret } = opened
   const page = await visit(`/grades?class=${code}#${secret}`)
-  await page.getByText('No worksheet is handed in yet').waitFor()
+  await page.getByText('No worksheet from a lesson').waitFor()
   await capture('grades-none', page)
   const sheet = partitionTableWorksheet
   const content = {

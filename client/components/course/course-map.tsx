@@ -4,11 +4,9 @@ import type { CourseEntry } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseEntries } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { readFontScale } from '../../style/rem.ts'
-import { nextMission } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
 import { texts } from '#text/course'
 import { useSize } from '../hooks/use-size.ts'
-import { Icon } from '../icon.tsx'
 import { Stars } from '../stars.tsx'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
 import { STAGES } from '#shared/sim/model/types.ts'
@@ -29,8 +27,6 @@ export interface CourseMapProps {
   progress: CourseProgress
   /** The id of the selected mission. */
   selectedId: string
-  /** Returns the duration, in minutes, to display for a mission. Absent in solo play, which shows stars. */
-  minutesOf?: (entry: CourseEntry) => number
   onChoose: (entry: CourseEntry) => void
 }
 
@@ -83,7 +79,6 @@ function MapTile({
   area,
   progress,
   selectedId,
-  minutesOf,
   onChoose,
 }: CourseMapProps & { entry: CourseEntry; area: string }) {
   const status = getMissionStatus(entry, progress)
@@ -103,22 +98,15 @@ function MapTile({
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           <i>{number}</i>{' '}
-          {minutesOf === undefined ? (
-            STAGES.map(stage => (
-              <span key={stage} class="course-stage">
-                <span class="sr-only">{stageTexts.names[stage]}</span>
-                <Stars stars={progress.bestStars?.get(entry.id)?.[stage] ?? 0} />
-              </span>
-            ))
-          ) : (
-            <>
-              {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
-              {status === 'played' ? texts.played : texts.minutes({ minutes: minutesOf(entry) })}
-            </>
-          )}
+          {STAGES.map(stage => (
+            <span key={stage} class="course-stage">
+              <span class="sr-only">{stageTexts.names[stage]}</span>
+              <Stars stars={progress.bestStars?.get(entry.id)?.[stage] ?? 0} />
+            </span>
+          ))}
         </small>{' '}
         <small class="course-unseen">
-          {status === 'played' && minutesOf === undefined && `${texts.played}.`}
+          {status === 'played' && `${texts.played}.`}
           {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}
         </small>
       </span>
@@ -135,18 +123,4 @@ function describePrerequisites({ prerequisites }: CourseEntry, { played }: Cours
   return missing.length === 0
     ? texts.needsPlayed({ names: namesOf(prerequisites) })
     : texts.needsFirst({ names: namesOf(missing) })
-}
-
-/** Shows the selected mission and its prerequisites below the map. */
-export function SelectedMissionSummary({ entry, progress }: { entry: CourseEntry; progress: CourseProgress }) {
-  const { name, question } = missionHeading(entry.id)
-  const next = nextMission(courseEntries, progress)
-  return (
-    <p class="course-chosen">
-      <b>
-        {entry !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith({ name }) : texts.next({ name })}
-      </b>{' '}
-      {question} <span>{describePrerequisites(entry, progress)}</span> {next === null && <span>{texts.through}</span>}
-    </p>
-  )
 }

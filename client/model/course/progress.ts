@@ -1,6 +1,4 @@
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
@@ -9,7 +7,7 @@ import type { StageStars } from '../../link/storage/course.ts'
 /** The ids of the missions played so far. */
 export interface CourseProgress {
   played: ReadonlySet<string>
-  /** The most stars in a whole practice round, by mission id. Absent for a class, whose clusters differ. */
+  /** The most stars in a whole practice round, by mission id. */
   bestStars?: ReadonlyMap<string, StageStars>
 }
 
@@ -23,6 +21,3 @@ export const finishesStage = (stars: RoundResult['stars'] | null = null): boolea
 /** Returns a mission's first unfinished stage, or the challenge if all are finished. */
 export const nextStage = (missionId: string, { bestStars }: CourseProgress): Stage =>
   STAGES.find(stage => !finishesStage(bestStars?.get(missionId)?.[stage])) ?? 'challenge'
-
-/** Returns the duration of the session plan for a course entry. */
-export const classMinutes = (entry: CourseEntry): number => plannedMinutes(lessonOfClass(entry))

@@ -143,6 +143,8 @@ export const SAVED_LESSONS_MAX = 50
 export const STEPS_MAX = 16
 export const CUES_MAX = 60
 export const STEP_MINUTES_MAX = 120
+/** The time for a worksheet, unless the instructor sets another. */
+export const SHEET_MINUTES_DEFAULT = 7
 /** Maximum length of an instructor's text for a step, in characters. */
 export const STEP_TEXT_LENGTH_MAX = 200
 /** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */

@@ -2,13 +2,11 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { texts as faultText } from '#text/faults'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { leadWithoutMajority } from '../../server/harness/large-class.ts'
-import { expectLayoutFits, setUpApp } from '../browser.ts'
+import { setUpApp } from '../browser.ts'
 import { openPausedRound } from './paused-round.ts'
 import { healButton, showSection } from './round-steps.ts'
-import { showDrawerSection } from './steps.ts'
 
 const focused = (page: Page): Promise<string> => page.evaluate(() => document.activeElement?.textContent ?? '')
 
@@ -86,28 +84,5 @@ describe.skipIf(isMissing('chromium'))('the focus in the instructor view', () =>
     await panel.waitFor({ state: 'detached' })
     await expect.poll(() => focused(page)).toContain('Show the witness')
     await page.getByText('Every node votes for at most one candidate').waitFor()
-  })
-
-  test('chooses a mission on the course map, which knows what was played, and returns to its field', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 0)
-    await startRound(instructor, 5, false, { mission: 'quorum-store' })
-    await expectOk(instructor.command({ kind: 'end' }))
-    await clock.advanceUntil('the end', () => instructor.all('recordings')[0])
-    const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
-    await showDrawerSection(page, 'Next round')
-    const opener = page.getByRole('combobox', { name: 'Mission' })
-    await opener.click({ trial: true })
-    await opener.press('Home')
-    await page.getByText('Next: Heartbeat.').waitFor()
-    await page.getByRole('radio', { name: /^Quorum store .* played/ }).waitFor()
-    await page.getByRole('radio', { name: /^Election .* 50 min .* easier after Heartbeat/ }).waitFor()
-    await expectLayoutFits(page, [{ width: 1024, height: 600 }])
-    await page.getByRole('radio', { name: /^Heartbeat/, checked: true }).press('ArrowDown')
-    await page.getByRole('radio', { name: /^Logical clocks/, checked: true }).waitFor()
-    expect(instructor.lobby.missionId).toBe('quorum-store')
-    await page.keyboard.press('Enter')
-    await until('the mission to be set up', () => instructor.lobby.missionId === 'logical-clocks')
-    await page.getByRole('dialog').waitFor({ state: 'hidden' })
-    await opener.and(page.locator(':focus')).waitFor()
   })
 })

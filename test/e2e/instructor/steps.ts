@@ -28,13 +28,6 @@ export function visibleControls(page: Page): Promise<string[]> {
     )
 }
 
-/** Switches Advanced on outside a round, shows one section of its drawer, and returns the drawer. */
-export async function showDrawerSection(page: Page, section: string): Promise<Locator> {
-  const drawer = await showAdvanced(page)
-  await drawer.getByRole('radio', { name: section, exact: true }).click()
-  return drawer
-}
-
 export async function hideAdvanced(page: Page): Promise<void> {
   await page.locator('.frame-switch').setChecked(false)
   await page.locator('.frame-switch').blur()
@@ -71,8 +64,6 @@ export async function chooseSingleRound(page: Page, missionId: string): Promise<
   await page.getByRole('checkbox', { name: 'Only you' }).check()
 }
 
-/** Opens the dialog with the session plans, outside a round. */
-export async function openSessionPlans(page: Page): Promise<void> {
-  const drawer = await showAdvanced(page)
-  await drawer.getByRole('button', { name: 'Lessons', exact: true }).click()
-}
+/** Opens the list of lessons from the lobby. */
+export const openSessionPlans = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'Open another lesson' }).click()

@@ -5,7 +5,6 @@ import { texts as allTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
 import { openPoll } from '../lesson/poll/open-poll.ts'
-import { ProjectorConceptCards } from '../lesson/projector-cards.tsx'
 import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
 import { selectMission } from '../setup/round-setup.ts'
@@ -14,6 +13,7 @@ import { StageField } from '../setup/stage-field.tsx'
 import type { SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 import { DiscussionQuestions, ResultDetails } from './result-details.tsx'
+import { SlidePicker } from './slide-picker.tsx'
 
 const texts = allTexts.drawer
 
@@ -21,7 +21,7 @@ type Section = keyof typeof texts.sections
 
 interface DrawerProps extends SessionProps {
   played: PlayedRound | null
-  /** The lobby has its own fields for the mission and the stage. */
+  /** The lobby has its own controls for the lesson, the mission and the stage. */
   isInLobby?: boolean
 }
 
@@ -44,7 +44,7 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
           onChange={setChosen}
           options={sections.map(value => ({ value, label: texts.sections[value] }))}
         />
-        <SessionPlansButton session={session} />
+        {!props.isInLobby && <SessionPlansButton session={session} />}
         <Button kind="quiet" icon="help" opensDialog onClick={() => openPoll(session)}>
           {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
         </Button>
@@ -69,11 +69,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
         <>
           {!isInLobby && (
             <>
-              <MissionField
-                session={session}
-                current={lobby.missionId}
-                onChoose={missionId => selectMission(props, missionId)}
-              />
+              <MissionField current={lobby.missionId} onChoose={missionId => selectMission(props, missionId)} />
               <StageField {...props} />
             </>
           )}
@@ -90,7 +86,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
         <>
           {running !== null && <SessionStrip {...props} />}
           {running !== null && <ShortenControls {...props} running={running} />}
-          <ProjectorConceptCards session={session} missionId={played?.mission.id ?? lobby.missionId} />
+          <SlidePicker onShow={slide => void session.command({ kind: 'show', slide })} />
           {lobby.shown?.slide.kind === 'card' && <LazyCardTools {...props} />}
         </>
       )

@@ -14,7 +14,6 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { texts } from '#text/between-rounds'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { texts as viewTexts } from '#text/instructor-view'
-import { ProjectorLink } from '../class/class-actions.tsx'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
 import { SetHomeworkLink } from '../home/set-homework-link.tsx'
@@ -126,7 +125,7 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
     if (slideKind === 'home') return <SetHomeworkLink code={session.code} secret={session.secret} />
     if (slideKind === 'sheet') return <GradesLink code={session.code} secret={session.secret} />
   }
-  if (lobby.phase !== 'debrief') return <ProjectorLink session={session} />
+  if (lobby.phase !== 'debrief') return null
   const path = played && replayPath(session, played, selected)
   return path === null ? null : link(path, texts.openReplay)
 }

@@ -75,15 +75,14 @@ export function ClassSection(props: SessionProps) {
 }
 
 /**
- * Opens the projector view in a new tab. It is a plain link, or a button of the given `kind`. Renders nothing for a
- * co-instructor, who does not have the projector's key.
+ * Opens the projector view in a new tab. Renders nothing for a co-instructor, who does not have the projector's key.
  */
-export function ProjectorLink({ session, kind }: { session: InstructorSession; kind?: 'light' | 'quiet' }) {
+export function ProjectorLink({ session, kind }: { session: InstructorSession; kind: 'light' | 'quiet' }) {
   const key = session.links.value?.projector
   if (key === undefined) return null
   return (
     <a
-      class={kind && `button button-${kind}`}
+      class={`button button-${kind}`}
       href={pathTo(`/projector#${session.code}.${key}`)}
       target="_blank"
       rel="noreferrer"

@@ -37,7 +37,7 @@ export function ActivityPanel({ session, lobby }: SessionProps) {
           <ActivityOption key={activity} activity={activity} lobby={lobby} />
         ))}
       </div>
-      <MissionField session={session} current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
+      <MissionField current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
       {plan === null ? (
         <>
           <StageField session={session} lobby={lobby} />

@@ -1,37 +1,26 @@
-import { useRef, useState } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { MissionIcon } from '../../../components/course/mission-icon.tsx'
 import { Icon } from '../../../components/index.ts'
 import { courseEntries, findCourseEntry } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
-import { texts as courseTexts } from '#text/course'
 import { texts } from '#text/instructor'
-import type { InstructorSession } from '../state/session.ts'
-import { CourseSheet } from './course-sheet.tsx'
-
-/** The value of the option that opens the course map. */
-const COURSE_MAP = 'course-map'
 
 interface MissionFieldProps {
-  session: InstructorSession
   current: string
   onChoose(id: string): void
 }
 
-/** Selects a mission, from a list or from the course map. The list lies invisibly over a picture of the choice. */
-export function MissionField({ session, current, onChoose }: MissionFieldProps) {
-  const [showsMap, setShowsMap] = useState(false)
+/** Selects a mission. The list lies invisibly over a picture of the choice. */
+export function MissionField({ current, onChoose }: MissionFieldProps) {
   const isOpenedByPointer = useRef(false)
   // Choosing a mission applies its defaults immediately, so start loading all missions in the background.
   const isLoading = courseEntries.map(({ id }) => getMissionIfLoaded(id)).includes(null)
   const currentEntry = findCourseEntry(current)
   const choose = (list: HTMLSelectElement): void => {
-    const id = list.value
-    if (id === COURSE_MAP) list.value = current
     // A focused list would take the next Space.
     if (isOpenedByPointer.current) list.blur()
-    if (id === COURSE_MAP) setShowsMap(true)
-    else onChoose(id)
+    onChoose(list.value)
   }
   return (
     <div class="mission-field">
@@ -56,7 +45,6 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
           onBlur={() => (isOpenedByPointer.current = false)}
           onChange={event => choose(event.currentTarget)}
         >
-          <option value={COURSE_MAP}>{courseTexts.title}…</option>
           {courseEntries.map(entry => (
             <option key={entry.id} value={entry.id}>
               {`${missionHeading(entry.id).name}: ${missionHeading(entry.id).question}`}
@@ -64,14 +52,6 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
           ))}
         </select>
       </div>
-      {showsMap && (
-        <CourseSheet
-          session={session}
-          currentMissionId={current}
-          onConfirm={onChoose}
-          onClose={() => setShowsMap(false)}
-        />
-      )}
     </div>
   )
 }

@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextMission } from '#client/model/course/progress.ts'
+import { nextMission } from '#client/model/course/progress.ts'
 import { fourteenStops } from './stop-fixtures.ts'
-
-test('the first class takes an hour, and the next ones 50 minutes', () => {
-  expect(fourteenStops.slice(0, 3).map(classMinutes)).toEqual([60, 50, 50])
-})
 
 test.each<[string[], string | undefined]>([
   [[], 'quorum-store'],

@@ -1,7 +1,7 @@
 // Immutable edits to the draft of a lesson. Each returns the new draft, in which the affected entry is selected.
 
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { CUES_MAX, STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
+import { CUES_MAX, SHEET_MINUTES_DEFAULT, STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
 import type { Cue, CueOrigins, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/sessions/cues.ts'
 import { LESSON_PUZZLES, PUZZLE_MINUTES } from '#shared/lesson/sessions/puzzle-step.ts'
@@ -10,7 +10,6 @@ import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { DraftCue, LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
 import { EMPTY_QUESTION, withoutEmptyOptions } from '../../lesson/material/question-draft.ts'
 
-export const SHEET_MINUTES_DEFAULT = 7
 const PUZZLE_DEFAULT = 'stale-read'
 
 /** Starts a draft of `base` under the given title. */

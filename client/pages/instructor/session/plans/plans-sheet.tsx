@@ -1,10 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import type { Slide } from '#shared/classroom/session/slides.ts'
-import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
-import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
 import { readSessionFile, decodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { lessonDrafts } from '../../../../link/storage/lesson-drafts.ts'
@@ -14,17 +11,16 @@ import { texts } from '#text/session'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
 import { editedLesson } from '../edit-link.tsx'
-import { conceptCardName, planName, planNameAndLength, sheetName } from '../names.ts'
+import { planName, planNameAndLength } from '../names.ts'
 import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
 import { SessionPlanEditor } from './editor.tsx'
 import { formatSessionPlanError } from './format-error.ts'
-import { SHEET_MINUTES_DEFAULT } from './edits.ts'
 import './plans.css'
 
 const t = texts.choose
 
-/** Modal dialog for choosing, importing and editing session plans. It can also project any card or worksheet. */
-export function PlansSheet({ session, lobby }: SessionProps) {
+/** Modal dialog for choosing, importing and editing session plans. */
+export function PlansSheet({ session }: SessionProps) {
   const edited = editedLesson.value
   const setEdited = (plan: SessionPlan | null): void => void (editedLesson.value = plan)
   const [error, setError] = useState<string | null>(null)
@@ -35,12 +31,8 @@ export function PlansSheet({ session, lobby }: SessionProps) {
     session.sheet.value = null
     setEdited(null)
   }
-  const command = async (...args: Parameters<typeof session.command>): Promise<void> => {
-    await session.command(...args)
-    // Close even on failure: the dialog would cover the error notice.
-    close()
-  }
-  const start = (plan: SessionPlan): void => void command({ kind: 'session', plan })
+  // Closes even on failure: the dialog would cover the error notice.
+  const start = (plan: SessionPlan): void => void session.command({ kind: 'session', plan }).then(close)
   const save = async (plan: SessionPlan): Promise<void> => {
     const result = await saveLesson(session, plan)
     setError(result.ok ? null : result.reason)
@@ -125,12 +117,6 @@ export function PlansSheet({ session, lobby }: SessionProps) {
             <summary>{t.course}</summary>
             <ul>{courseEntries.map(({ id }) => renderRow(missionLesson(id)))}</ul>
           </details>
-          {lobby.phase !== 'round' && (
-            <details>
-              <summary>{t.showOne}</summary>
-              <SlidePicker onShow={slide => void command({ kind: 'show', slide })} />
-            </details>
-          )}
         </div>
       )}
     </Dialog>
@@ -166,44 +152,5 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
         {t.begin}
       </Button>
     </li>
-  )
-}
-
-/**
- * Projects a card or worksheet only when its button is pressed. Otherwise arrow keys in the list would project every
- * entry.
- */
-function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
-  const [card, setCard] = useState<string>(CONCEPT_CARD_IDS[0])
-  const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
-  return (
-    <div class="session-any">
-      <select
-        class="field"
-        aria-label={texts.edit.card}
-        value={card}
-        onChange={event => setCard(event.currentTarget.value)}
-      >
-        {CONCEPT_CARD_IDS.map(id => (
-          <option key={id} value={id}>
-            {conceptCardName(id)}
-          </option>
-        ))}
-      </select>
-      <Button onClick={() => onShow({ kind: 'card', card })}>{t.card}</Button>
-      <select
-        class="field"
-        aria-label={texts.edit.sheet}
-        value={sheet}
-        onChange={event => setSheet(event.currentTarget.value)}
-      >
-        {SHEET_IDS.map(id => (
-          <option key={id} value={id}>
-            {sheetName(id)}
-          </option>
-        ))}
-      </select>
-      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{t.sheet}</Button>
-    </div>
   )
 }
