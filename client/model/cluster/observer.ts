@@ -51,6 +51,8 @@ export interface ClusterObserver {
   /** Returns only the nodes, for a cluster tile. */
   nodesAt(nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[]
   faultsAt(nowMs: SimMs): ObservedFault[]
+  /** Returns whether a node is neither crashed nor paused, as of the latest fact. */
+  isRunning(node: NodeId): boolean
   /** Returns how far a node's clock is ahead of true time. */
   offsetMs(node: NodeId, nowMs: SimMs): number
   /** Returns the part of `offsetMs` that faults caused. */
@@ -232,6 +234,7 @@ export function createClusterObserver(
       }
     },
     nodesAt,
+    isRunning: node => powerAt(power.get(node) ?? [], Infinity).power === 'ok',
     faultsAt: nowMs => faultTracker.at(nowMs),
     statsOf: fault => faultTracker.statsOf(fault),
   }

@@ -45,6 +45,18 @@ describe('injecting faults', () => {
     }
   })
 
+  test('crashes a node that is still running with each click', async () => {
+    const { view, instructor } = await openPausedRound(site)
+    await showSection(view, 'faults')
+    for (let count = 1; count <= ALL.length; count++) {
+      await view.user.click(await view.find('.quick-fault', crash.title))
+      await view.waitForText(activeIn('Heron', count))
+    }
+    await expect
+      .poll(() => new Set(startedFaults(instructor, 0).map(({ params }) => params)))
+      .toEqual(new Set(ALL.map(node => ({ nodes: [node] }))))
+  })
+
   test("starts a fault from its form and one from a node's menu, and heals each alone", async () => {
     const { view } = await openFaults()
     await openFault(view, 'loss')

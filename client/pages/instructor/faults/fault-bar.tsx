@@ -14,6 +14,7 @@ import {
   nodeFault,
   PARTITION_MS,
   partitionOf,
+  pickRunningNode,
   QUICK_FAULT_MS,
   startFault,
   targetsAllClusters,
@@ -31,7 +32,7 @@ const quickFaultsFor = (cluster: ObservedCluster) => [
   { ...dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
   { ...delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
   // Named by its letter, so that every cluster loses a node on this side of a partition, wherever its leader is.
-  { ...nodeFault('crash', cluster.leaders()[0] ?? 'any'), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
+  { ...nodeFault('crash', pickRunningNode(cluster)), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
 ]
 
 interface FaultBarProps extends SessionProps {

@@ -47,6 +47,13 @@ export function resolveParams(cluster: ObservedCluster, fault: Fault, params: Fa
   return resolveFormValues(fault, params, context)
 }
 
+/** Returns a node that is neither crashed nor paused: a leader, or else a random one. 'any' if no node runs. */
+export function pickRunningNode(cluster: ObservedCluster): string {
+  const running = cluster.nodes.filter(node => cluster.observer.isRunning(node))
+  const leader = cluster.leaders().find(node => running.includes(node))
+  return leader ?? running[selectorSeed.value % running.length] ?? 'any'
+}
+
 /** A fault to start. Its parameters may contain node selectors, and a null duration means until healed. */
 export interface FaultRequest {
   type: string
