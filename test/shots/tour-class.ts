@@ -150,7 +150,7 @@ async function tourQuestion({ student, view, command, stop }: ClassTour): Promis
   await stop('student', 'question', '.question')
   await pressUntil(student, '.question-options button', '.question-options [aria-pressed="true"]')
   await stop('student', 'answered', '.question', [])
-  await view.getByRole('button', { name: voteTextIn('es').more }).click()
+  await view.getByRole('button', { name: voteTextIn('es').voteButton, exact: true }).click()
   await stop('instructor', 'tally', 'dialog', [])
   await view.keyboard.press('Escape')
   await command({ kind: 'close-question', disclosure: 'answer' })

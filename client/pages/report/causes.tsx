@@ -80,7 +80,7 @@ function ReplayLink({
       rel="noreferrer"
       aria-label={texts.watchViolation({ invariant: invariantName, clock: formatClock(atMs) })}
     >
-      {texts.watchIt}
+      {texts.watch}
     </a>
   )
 }

@@ -44,7 +44,7 @@ export function MistakeList({ loaded }: { loaded: LoadedReport }) {
                     rel="noreferrer"
                     aria-label={t.watch({ title, clock: formatClock(atMs) })}
                   >
-                    {texts.watchIt}
+                    {texts.watch}
                   </a>
                 )}
               </li>

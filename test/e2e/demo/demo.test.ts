@@ -50,7 +50,7 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
 
   test('opens the replay of a round inside the demo', async () => {
     await page.getByRole('radio', { name: 'Instructor' }).click()
-    await viewOf(page, 'instructor').getByRole('link', { name: 'Open the replay' }).click()
+    await viewOf(page, 'instructor').getByRole('link', { name: 'Replay', exact: true }).click()
     await page.frameLocator('.demo-linked iframe').locator('.replay-name[data-digest-ok="true"]').waitFor()
     expect(page.context().pages()).toHaveLength(1)
     await page.getByRole('radio', { name: 'Side by side' }).click()

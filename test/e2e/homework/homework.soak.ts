@@ -27,7 +27,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await ana.getByText('Handed in:').waitFor()
     await instructor.getByText('Online,').waitFor()
     const opened = instructor.context().waitForEvent('page')
-    await press(instructor, 'Watch: Ana')
+    await press(instructor, 'Replay: Ana')
     await (await opened).getByText('Homework, round 1').waitFor()
 
     await field.fill('Second thoughts.')
@@ -60,7 +60,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await instructor.getByText('Imported: 40.').waitFor()
     await instructor.locator('.homework-entry').click()
     await instructor
-      .getByRole('button', { name: /^Watch/ })
+      .getByRole('button', { name: /^Replay/ })
       .nth(39)
       .waitFor()
     expect(await instructor.locator('tbody th .homework-flag').allInnerTexts()).toEqual([

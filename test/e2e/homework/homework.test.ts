@@ -54,7 +54,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
       expect.stringMatching(/\d of 3 stars, 1 worksheet\. Imported\./),
     ])
     await instructor.locator('.homework-entry').click()
-    await instructor.getByRole('button', { name: 'Watch: Ana' }).waitFor()
+    await instructor.getByRole('button', { name: 'Replay: Ana' }).waitFor()
     await instructor.getByText(grade).waitFor()
     expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
   })

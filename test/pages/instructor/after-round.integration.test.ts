@@ -71,7 +71,7 @@ describe('the instructor view after a round', () => {
   test('links to the moment of a violation in the replay', async () => {
     const { view } = await openDebrief()
     await setAdvanced(view)
-    await view.user.click(await view.find('a', texts.debrief.watchIt))
+    await view.user.click(await view.find('.debrief-feed a', texts.debrief.replay))
     const replay = view.profile.tabs[1]!
     await replay.find('.seq-drawing')
     await replay.press('{End}{ArrowLeft}')
@@ -86,8 +86,8 @@ describe('the instructor view after a round', () => {
     await site.restart()
     await view.reload()
     await view.findByRole('rowheader', { name: /Heron/ })
-    const { href } = await view.findControl<HTMLAnchorElement>('link', texts.debrief.watchOf({ cluster: 'Heron' }))
-    expect((await fetch(href.replace('/replay/', '/api/recordings/'))).status).toBe(200)
+    const { href } = await view.findControl<HTMLAnchorElement>('link', texts.debrief.reportOf({ cluster: 'Heron' }))
+    expect((await fetch(href.replace('/report/', '/api/recordings/'))).status).toBe(200)
     await showDrawerSection(view, 'round')
     await view.click('button', sessionText.next.brief)
     await view.find('.frame-next', sessionText.next.start)

@@ -71,7 +71,7 @@ describe('the report page', () => {
     expect(tab.all('.report-strip i')).toHaveLength(answered)
     await tab.find(`[aria-label^="${texts.strip}"][aria-label*="p50: ${formatMs(latencyMs['50'])}"]`)
     const { invariantName, fact, sentence } = heron.violations[0]!
-    expect(await hrefOf(tab, `${texts.watchIt}: ${invariantName}`)).toBe(`/replay/heron#violation=${fact}`)
+    expect(await hrefOf(tab, `${texts.watch}: ${invariantName}`)).toBe(`/replay/heron#violation=${fact}`)
     await tab.user.click(await tab.findByText(resultText.consequences({ violations: 1 })))
     await tab.find('.violation p', sentence)
     expect(tab.texts('.report-name')).toEqual([ada, '', '', '', ''])

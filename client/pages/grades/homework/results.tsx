@@ -285,8 +285,8 @@ function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
     )
   return (
     <td>
-      <button type="button" class="link" aria-label={`${texts.watch}: ${name}`} onClick={() => onWatch(checked)}>
-        {texts.watch}
+      <button type="button" class="link" aria-label={`${texts.replay}: ${name}`} onClick={() => onWatch(checked)}>
+        {texts.replay}
       </button>
     </td>
   )

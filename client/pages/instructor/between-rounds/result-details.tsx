@@ -118,7 +118,7 @@ function ViolationList({ session }: { session: InstructorSession }) {
                   {n === item.cause.effect.n && mission.scoring.invariants[invariant]?.prevention}{' '}
                   {id !== undefined && (
                     <a href={pathTo(`/replay/${id}#cause=${n}`)} target="_blank" rel="noreferrer">
-                      {t.watchIt}
+                      {t.replay}
                     </a>
                   )}
                 </p>
@@ -149,7 +149,6 @@ function MetricsTable({ session }: { session: InstructorSession }) {
               {formatObjective(metric) !== null && <small>{formatObjective(metric)}</small>}
             </th>
           ))}
-          <th scope="col">{t.replay}</th>
           <th scope="col">{t.report}</th>
         </tr>
       </thead>
@@ -177,18 +176,6 @@ function MetricsTable({ session }: { session: InstructorSession }) {
                 {id === undefined ? (
                   <span class="quiet">{t.saving}</span>
                 ) : (
-                  <a
-                    href={pathTo(`/replay/${id}`)}
-                    target="_blank"
-                    rel="noreferrer"
-                    aria-label={t.watchOf({ cluster: cluster.name })}
-                  >
-                    {t.watch}
-                  </a>
-                )}
-              </td>
-              <td>
-                {id !== undefined && (
                   <a
                     href={pathTo(`/report/${id}`)}
                     target="_blank"

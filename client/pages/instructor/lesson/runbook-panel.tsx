@@ -2,7 +2,6 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
-import { Button } from '../../../components/index.ts'
 import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -134,8 +133,8 @@ export const describeEntryStatus = ({ state, atMs, when }: RunbookEntryStatus): 
   formatText(texts.already[state], { when: when === undefined ? formatClock(atMs, 'm:ss') : describeCondition(when) })
 
 /**
- * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
- * injects, so that the instructor does not repeat them.
+ * Shows what to say and ask at this point in the round. Notes faults that the plan injects, so that the instructor
+ * does not repeat them.
  */
 export function RunbookPanel({
   session,
@@ -154,7 +153,6 @@ export function RunbookPanel({
       </div>
     )
   const { nowMs, entry, next, findCause } = currentRunbookState(session, lobby, cluster)
-  const question = session.question.value
   const cause = entry === null ? null : findCause(entry)
   const nextCause = next === null || next.atMs !== null ? null : findCause(next.entry)
   return (
@@ -176,14 +174,6 @@ export function RunbookPanel({
       )}
       {entry?.question !== undefined && <p class="runbook-ask">{entry.question}</p>}
       {entry?.table !== undefined && <RunbookTable table={entry.table} />}
-      <Button
-        icon="pause"
-        onClick={() => {
-          session.sheet.value = 'ask'
-        }}
-      >
-        {question === null ? texts.poll.button : question.open ? texts.poll.open : texts.poll.closed}
-      </Button>
       {next !== null && (
         <p class="runbook-next quiet">
           {texts.next({ instruction: firstSentence(next.entry.cue) })}{' '}

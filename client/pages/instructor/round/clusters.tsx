@@ -1,12 +1,10 @@
-import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { MiniTopology, ObjectiveVerdict } from '../../../components/index.ts'
+import { MiniTopology } from '../../../components/index.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
-import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import type { MetricReading, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import { formatNames } from '../class/seat-text.ts'
 import { ClusterList, isViolated } from '../frame/cluster-list.tsx'
@@ -62,7 +60,6 @@ export function LiveClusterList(props: LiveClusterListProps) {
       <>
         {clusters.length <= DRAWN_CLUSTERS_MAX && renderNodes(cluster, nowMs)}
         <span class="cluster-status">
-          <MissedObjectiveIcon metrics={cluster.missionMetrics(nowMs)} />
           {need === null ? percent !== null && texts.served({ percent }) : <b class="needs-help">{need}</b>}
         </span>
       </>
@@ -114,16 +111,6 @@ function describeNeed(alert: AttentionItem | undefined, idleCount: number, awayC
   if (alert?.kind === 'leaders') return texts.leaders({ count: alert.leaders.length })
   if (awayCount > 0 && awayCount >= idleCount) return texts.away({ count: awayCount })
   return idleCount > 0 ? texts.idle({ count: idleCount }) : null
-}
-
-/** Shows a cross if the cluster misses an objective. The tooltip names the objective. */
-function MissedObjectiveIcon({ metrics }: { metrics: readonly MetricReading[] }) {
-  const missed = metrics.find(metric => meetsObjective(metric, metric.value) === false)
-  return missed === undefined ? null : (
-    <span title={`${missed.title}: ${formatMetric(missed, '')}, ${formatObjective(missed)}`}>
-      <ObjectiveVerdict objective={missed.objective} value={missed.value} />
-    </span>
-  )
 }
 
 /** Returns the smaller side of a two-way partition that covers all nodes. Empty if there is no such partition. */

@@ -15,7 +15,7 @@ import { currentGuidance, headlineOf } from '../session/names.ts'
 import { nextPollAction, withProjectorRestored } from '../session/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { subscribeToTicks } from '../state/session.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { isWaitingToRun, pauseAction } from './time-controls.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { tryOrReport } from '../../../link/page/report-errors.ts'
@@ -74,14 +74,11 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
 }
 
 /** Shows the votes in place of the stage. Unlike a dialog, it leaves Space to the bottom bar. */
-export function RoundVote({ session, question }: { session: InstructorSession; question: QuestionView }) {
+export function RoundVote({ question }: { question: QuestionView }) {
   return (
     <section class="stage-cover round-vote" aria-label={voteTexts.result}>
       <h2>{question.open ? texts.poll.open : texts.poll.closed}</h2>
       <VoteStatus question={question} />
-      <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'ask')}>
-        {voteTexts.more}
-      </button>
     </section>
   )
 }

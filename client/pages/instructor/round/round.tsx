@@ -150,7 +150,7 @@ function CentreColumn(props: ToolProps) {
       )}
       {isVoting && (
         <ErrorBoundary>
-          <RoundVote session={session} question={question} />
+          <RoundVote question={question} />
         </ErrorBoundary>
       )}
       <ErrorBoundary>

@@ -43,7 +43,7 @@ export function TimeControls({ session, lobby }: SessionProps) {
     <>
       <TimeLeft session={session} lobby={lobby} />
       <Button icon="speech" opensDialog onClick={() => (session.sheet.value = 'ask')}>
-        {voteTexts.key}
+        {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
       </Button>
       <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
         {allowedSpeeds(lobby.level).map(speed => (
