@@ -25,7 +25,10 @@ type Section = (typeof SECTIONS)[number]
 /** Maximum number of causes shown at once. The debrief lists more. */
 const FEED_ITEMS_MAX = 8
 const SHORTCUTS = [
-  [frameTexts.space, 'next'],
+  [`${frameTexts.space}, ${texts.advanced.pageDown}, →, ↓`, 'next'],
+  [`${texts.advanced.pageUp}, ←, ↑`, 'back'],
+  [KEY_MAP.blank[0], 'blank'],
+  [KEY_MAP.oneScreen[0], 'oneScreen'],
   ['1–9', 'select'],
   ['Tab', 'stage'],
   ...(['cycle', 'step', 'partition', 'nodeView', 'ask', 'students', 'extend', 'close'] as const).map(
