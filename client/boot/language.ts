@@ -68,7 +68,15 @@ export function chooseLanguage(next: string): void {
   }
   const url = new URL(location.href)
   url.searchParams.set('lang', next)
-  location.replace(url)
-  // Replacing a URL that has a fragment with itself does not reload the page.
-  if (url.href === location.href) location.reload()
+  // A navigation would lose the history entry's state, which may hold the only copy of a key.
+  history.replaceState(history.state, '', url)
+  location.reload()
+}
+
+/** Reloads the page when another tab chooses a different language, unless the URL of this page names one. */
+export function followChosenLanguage(): void {
+  addEventListener('storage', ({ key, newValue }) => {
+    const isChanged = key === LANGUAGE_KEY && newValue !== null && newValue !== language
+    if (isChanged && !new URLSearchParams(location.search).has('lang')) location.reload()
+  })
 }

@@ -1,5 +1,6 @@
 import '../../style/index.css'
 import './projector.css'
+import { followChosenLanguage } from '../../boot/language.ts'
 import { connectProjector } from '../../link/room/projector-connection.ts'
 import { texts } from '#text/projector'
 import { ProjectorPage, ProjectorNotice } from './projector.tsx'
@@ -16,6 +17,7 @@ document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
 const key = findUrlKey()
 reloadOnNewCredential()
+followChosenLanguage()
 startPollingOrigins()
 listenForKeys()
 mount(

@@ -29,6 +29,18 @@ describe('the projector view', () => {
     await projector.waitForNone(mark)
   })
 
+  test('follows the language that is chosen in the class menu', async () => {
+    const { code, instructor, openView } = await openClass(site)
+    const view = await openView()
+    const { links } = await instructor.first('instructorWelcome')
+    const projector = await view.profile.visit(`/projector#${code}.${links?.projector}`)
+    await projector.find('.projector-lobby')
+    await view.user.click(await view.find('.topbar .menu > button'))
+    await view.click('button', 'Español')
+    await view.waitForText('Sala de espera')
+    await projector.waitForText('y escribe')
+  })
+
   test('keeps the place of the pictures while no fault is active', async () => {
     const { command, openProjector } = await openPausedRound(site, 1)
     await command({ kind: 'projector-faults', hidden: false })

@@ -1,4 +1,6 @@
 import type { ComponentChildren } from 'preact'
+import { LANGUAGES } from '#text/languages'
+import { chooseLanguage, language } from '../../../boot/language.ts'
 import { useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
 import { Menu } from '../../../components/menu.tsx'
 import { Button, ConnectionBadge, Icon } from '../../../components/index.ts'
@@ -17,6 +19,8 @@ const SLOW_RTT_MS = 400
 export function ClassMenu({ session, lobby, children }: SessionProps & { children?: ComponentChildren }) {
   const isLinkSaved = useIsLinkSaved(session.code, session.secret)
   const needsSaving = session.links.value !== null && !isLinkSaved
+  // A frame of the demo class has the language of its page.
+  const otherLanguages = window.frameElement ? [] : Object.entries(LANGUAGES).filter(([tag]) => tag !== language)
   return (
     <>
       <Menu label={lobby.title}>
@@ -26,6 +30,11 @@ export function ClassMenu({ session, lobby, children }: SessionProps & { childre
           </Button>
         )}
         {children}
+        {otherLanguages.map(([tag, name]) => (
+          <Button key={tag} kind="quiet" onClick={() => chooseLanguage(tag)}>
+            <span lang={tag}>{name}</span>
+          </Button>
+        ))}
         <ClassActions session={session} lobby={lobby} />
       </Menu>
       {needsSaving && <small class="lobby-save-hint">{texts.bar.saveLinkHint}</small>}
