@@ -1,5 +1,8 @@
-import { findGrouping, layOutGroups } from './groups.ts'
+import { findGrouping, layOutGroups, SIDE_LABEL_PX } from './groups.ts'
 import type { NodePosition, StagePartition, StageNode, StageScene } from './scene.ts'
+
+/** The smallest half-width of the ellipse that may remain between labels at its sides. */
+const LABELLED_REACH_PX_MIN = 170
 
 interface LaidOutScene {
   nodes: readonly Pick<StageNode, 'id'>[]
@@ -55,12 +58,16 @@ function layOutConnected(nodes: LaidOutScene['nodes'], width: number, height: nu
   // Two nodes go left and right. No node is directly above another, because its label would cover that node on a short
   // stage.
   const phase = nodes.length === 2 ? 0 : nodes.length > 4 ? 0.25 : 0.5
+  // With more than five, the nodes at either end are too close for a label between them.
+  const labelledReachPx = width / 2 - SIDE_LABEL_PX - r * 1.3 - 12
+  const hasSideLabels = nodes.length > 5 && labelledReachPx >= LABELLED_REACH_PX_MIN
   return Object.fromEntries(
-    nodes.map(({ id }, index) => {
+    nodes.map(({ id }, index): [string, NodePosition] => {
       const angle = (Math.PI * 2 * (index + phase)) / nodes.length - Math.PI
-      const x = center.x + Math.cos(angle) * Math.min(reach.x, 340)
+      const x = center.x + Math.cos(angle) * Math.min(hasSideLabels ? labelledReachPx : reach.x, 340)
       const y = center.y + Math.sin(angle) * Math.min(reach.y, 230)
-      return [id, { x, y, r }]
+      const isAtSide = Math.abs(Math.cos(angle)) > 0.4
+      return [id, { x, y, r, ...(hasSideLabels && isAtSide && { labelSide: x < center.x ? 'left' : 'right' }) }]
     }),
   )
 }

@@ -54,6 +54,19 @@ test.each([3, 5, 7, 9])('%i nodes stay on the stage and do not overlap', count =
   }
 })
 
+test.each([6, 7])("none of %i nodes is under another's label on a laptop's stage", count => {
+  const spots = Object.values(layoutNodes({ nodes: [...'ABCDEFG'.slice(0, count)].map(id => ({ id })) }, 790, 366))
+  const label = { width: 120, height: 60 }
+  const covered = spots
+    .filter(({ labelSide }) => labelSide === undefined)
+    .flatMap(({ x, y, r }) =>
+      spots.filter(
+        other => Math.abs(other.x - x) < label.width / 2 + r && other.y > y && other.y - r < y + r + label.height,
+      ),
+    )
+  expect(covered).toEqual([])
+})
+
 const square = {
   A: { x: 10, y: 10, r: 5 },
   B: { x: 90, y: 10, r: 5 },
