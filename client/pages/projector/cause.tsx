@@ -92,14 +92,14 @@ interface ProjectorCauseProps {
 
 /** Asks which node broke a rule. The answer names the mistake and marks the evidence. The story tells the rest. */
 export function ProjectorCause({ cause, vote, isAnswered }: ProjectorCauseProps) {
-  const { invariant, ballot, mistake } = cause.slide
+  const { invariant, isLiveness, ballot, mistake } = cause.slide
   return (
     <Screen
       class={isAnswered ? 'projector-cause is-answer' : 'projector-cause is-question'}
       title={isAnswered ? mistake : cause.slide.symptom}
       subtitle={
         <>
-          <b>{t.invariant}</b> {invariant}
+          <b>{isLiveness ? t.liveness : t.invariant}</b> {invariant}
         </>
       }
       footer={

@@ -67,7 +67,7 @@ export interface ChartLayout {
 }
 
 export const percentServed = ({ served, ended }: ClusterResult['availability']): number =>
-  Math.round((100 * served) / Math.max(1, ended))
+  Math.floor((100 * served) / Math.max(1, ended))
 
 export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 0 && !safety.isTooShort
 

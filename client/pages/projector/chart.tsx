@@ -136,10 +136,11 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   const note = describeBriefly(result)
   const nameY = note === '' ? y : y - (NOTE_SIZE * fontSize) / 2
   const anchor = isLeft ? 'end' : 'start'
+  const hasPercent = result.availability.ended > 0
   const summary = [
     result.name,
     describeRow(row, [result]),
-    texts.percent({ percent }),
+    ...(hasPercent ? [texts.percent({ percent })] : []),
     ...(note === '' ? [] : [note]),
     resultText.stars(result),
   ].join(', ')
@@ -147,8 +148,8 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
     <g class={row === 0 ? 'result-mark is-safe' : 'result-mark'} role="img" aria-label={summary}>
       <circle cx={x} cy={y} r={radius} />
       <text class="result-percent" x={x} y={y} font-size={(percent === 100 ? 0.72 : 0.84) * radius}>
-        {percent}
-        <tspan font-size={0.5 * radius}>%</tspan>
+        {hasPercent ? percent : '–'}
+        {hasPercent && <tspan font-size={0.5 * radius}>%</tspan>}
       </text>
       <text class="result-name" x={nameX} y={nameY} font-size={fontSize} text-anchor={anchor}>
         {hasExtraFaults ? `${result.name}*` : result.name}
@@ -240,11 +241,17 @@ export function describeSharedFaults(current: RoundResults, previous: RoundResul
 }
 
 /** Returns the question below the chart. */
-export function describeQuestion(clusters: readonly ClusterResult[], isCompared: boolean, hasClients: boolean): string {
+export function describeQuestion(
+  clusters: readonly ClusterResult[],
+  isCompared: boolean,
+  hasClients: boolean,
+  discussesLiveness = false,
+): string {
   if (isRoundTooShort(clusters)) return t.questions['too-short']
   const question = chooseChartQuestion(clusters, isCompared)
   if (question === 'lucky') return t.luckyQuestion({ name: clusters.find(({ safety }) => safety.isLucky)?.name ?? '' })
   const isAboutClients = question !== 'broken-assumption' && question !== 'none-safe'
+  if (isAboutClients && discussesLiveness && clusters.every(isSafe)) return t.questions.liveness
   return t.questions[isAboutClients && !hasClients ? 'without-clients' : question]
 }
 
@@ -261,6 +268,7 @@ export function ResultChart({ current, previous, mission, isUncounted }: ResultC
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { bars, marks, radius, fontSize } = layout
   const labels = mission?.play.resultLabels
+  const discussesLiveness = mission?.play.discussedLiveness !== undefined
   const faultNote = describeSharedFaults(current, previous)
   return (
     <Screen
@@ -275,7 +283,7 @@ export function ResultChart({ current, previous, mission, isUncounted }: ResultC
         </>
       }
       aside={<span>{mission && missionName(mission)}</span>}
-      footer={<h2>{describeQuestion(clusters, previous !== null, labels === undefined)}</h2>}
+      footer={<h2>{describeQuestion(clusters, previous !== null, labels === undefined, discussesLiveness)}</h2>}
     >
       <svg class="result-chart" viewBox={`0 0 ${CHART.width} ${CHART.height}`}>
         <Axes {...layout} caption={labels?.served ?? t.axis} clusters={clusters} previous={previous} />

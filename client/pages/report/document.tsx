@@ -73,10 +73,10 @@ function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports 
 /** The report to show: the cluster, the class, or one node. */
 export type ReportView = 'cluster' | 'class' | { node: NodeId }
 
-/** Returns the student's own seat if the URL's hash asks for it, otherwise the cluster. */
+/** Returns the seat that the URL's hash names (the reader's own, or `#node=B`), otherwise the cluster. */
 export function initialView(hash: string, seats: readonly VisibleSeat[]): ReportView {
-  const own = hash === OWN_SEAT_HASH ? seats.find(seat => seat.isOwn) : undefined
-  return own === undefined ? 'cluster' : { node: own.seat.node }
+  const named = seats.find(({ seat, isOwn }) => (hash === OWN_SEAT_HASH ? isOwn : hash === `#node=${seat.node}`))
+  return named === undefined ? 'cluster' : { node: named.seat.node }
 }
 
 /** A report with its navigation, print and download controls. */

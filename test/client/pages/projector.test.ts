@@ -9,6 +9,7 @@ import {
   describeSafety,
   describeSharedFaults,
 } from '#client/pages/projector/chart.tsx'
+import { percentServed } from '#client/pages/projector/chart-layout.ts'
 import { chooseExamples } from '#client/pages/projector/challenge-results.tsx'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
 import { ResultBand } from '#client/screens/debrief/result-band.tsx'
@@ -132,6 +133,16 @@ test('sums up the clients of a large class by requests, with the highest and the
   expect(JSON.stringify(ServedShares({ clusters }))).toMatch(/Overall.*"60%".*Highest.*"75%".*Lowest.*"0%"/)
 })
 
+test('asks about liveness if every cluster was safe in a mission that discusses it', () => {
+  const violated = { ...result, safety: { ...result.safety, causes: 1 } }
+  expect(describeQuestion([result], false, true, true)).toContain('liveness')
+  expect(describeQuestion([result, violated], false, true, true)).not.toContain('liveness')
+})
+
+test("rounds the share served down, as the missions' metrics do", () => {
+  expect(percentServed({ served: 11, ended: 17 })).toBe(64)
+})
+
 test('counts the lucky clusters of a large class, and those without a star by reason', () => {
   const lucky = { ...result, stars: 2, safety: { ...result.safety, isLucky: true } } as const
   const starless = (['away', 'under-half', 'away'] as const).map(shortfall => ({
@@ -140,7 +151,7 @@ test('counts the lucky clusters of a large class, and those without a star by re
     shortfall,
   }))
   expect(describeLargeClass([lucky, ...starless])).toContain(
-    'Safe by luck: 1. No star: students away (2), mostly mistakes (1).',
+    'Safe by luck: 1. No star: idle or away (2), mostly mistakes (1).',
   )
 })
 

@@ -26,7 +26,7 @@ describe.skipIf(isMissing('chromium'))('the projector view', () => {
       if (screen !== 'chart' || lang !== 'en') continue
       const notes = (await page.locator('.result-note').allTextContents()).join()
       expect(notes).toContain('safe by luck')
-      expect(notes).toContain('students away')
+      expect(notes).toContain('idle or away')
     }
   })
 

@@ -130,7 +130,7 @@ describe('the term table', () => {
     const piece = { student: studentIdOf(tokens[1]!), item: ITEM }
     await unwrap(gradeSubmission({ code, key: secret }, piece, { of: 1, level: 'target', line: '' }))
     const tab = await site.visit(path)
-    await tab.find(`a[href="/replay/${recordings[0]}"]`)
+    await tab.find(`a[href^="/report/${recordings[0]}"]`)
     await tab.click('button', termText.summary.pointsMean)
     return tab
   }
@@ -160,6 +160,24 @@ describe('the term table', () => {
     profile.intercept = undefined
     await tab.advance(2_000)
     await expectRows(tab, SCORED)
+  })
+
+  test("links a round's cell to that student's report", async () => {
+    const tab = await site.visit((await playRound()).path)
+    const link = await tab.find('.term-round a', '100%')
+    await tab.goto(link.getAttribute('href')!)
+    await tab.find('.report-seat h1', 'B of Heron')
+  })
+
+  test('explains a zero that is not for wrong answers', async () => {
+    const { path, fetchSeatings } = await playRound()
+    const zeros = JSON.stringify(await fetchSeatings(), (key, value) => (key === 'percent' ? 0 : value))
+    const profile = site.newProfile()
+    profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(zeros)) : undefined)
+    await expectRows(await profile.visit(path), [
+      [ONE, '0%', '0%'],
+      [ONE, '0%', `0% ${texts.away}`],
+    ])
   })
 
   test('exports all tables in one file', async () => {

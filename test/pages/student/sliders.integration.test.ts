@@ -43,7 +43,7 @@ describe('the sliders of help level L3', () => {
     const { a, b, runUntil, runToElement } = await startAtL3('heartbeat')
     const label = 'All timeouts'
     const timeout = sliderOf(a, label)
-    const mistakes = () => metricOf(a, 'False suspicions a minute')
+    const mistakes = () => metricOf(a, 'Avoidable suspicions a minute')
     const before = await runUntil('a metric', mistakes)
     // Bo's heartbeat interval then exceeds Ada's timeout, so she keeps suspecting him.
     move(timeout, timeout.min)

@@ -131,10 +131,13 @@ function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): Compon
   const value = part[measure]
   if (value === null) return quiet(part.moves === null ? t.parts.unscored : texts.noDecisions)
   if (measure === 'stars') return texts.of({ count: value, all: 3 })
-  const late = part.moves?.late ?? 0
+  const { right = 0, wrong = 0, late = 0 } = part.moves ?? {}
+  // The reason for a zero is not stored, but only absence gives one that the answers do not explain.
+  const wasAway = part.percent === 0 && (right > 0 || wrong === 0)
+  const note = wasAway ? texts.away : late > 0 && texts.lateCount({ count: late })
   return (
     <>
-      {value}%{late > 0 && <small> {texts.lateCount({ count: late })}</small>}
+      {value}%{note && <small> {note}</small>}
     </>
   )
 }
@@ -152,7 +155,7 @@ const formatTooltip = ({ cluster, node, stage, moves, ownStars, result }: Played
           `${resultText.availabilityLabel}: ${resultText.availability(result.availability)}`,
           `${resultText.safetyLabel}: ${formatSafety(result.safety)}`,
         ]),
-    texts.watch,
+    texts.openReport,
   ].join('\n')
 
 export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): TermColumn[] =>
@@ -170,7 +173,7 @@ export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): 
       if (part.status !== 'played') return part.status === 'pending' ? pending() : quiet(t.parts[part.status])
       return (
         <a
-          href={pathTo(`/replay/${part.recording}`)}
+          href={pathTo(`/report/${part.recording}#node=${part.node}`)}
           target="_blank"
           rel="noreferrer"
           tabIndex={-1}

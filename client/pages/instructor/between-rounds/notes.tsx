@@ -17,7 +17,6 @@ import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/between-rounds'
-import { texts as common } from '#text/common'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts as sessionTexts } from '#text/session'
@@ -147,7 +146,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           )}
           <Note title={resultText.safetyLabel} text={texts.chart.safety} />
           <Note title={resultText.availabilityLabel} text={texts.chart.availability} />
-          <Note title={texts.chart.stars} text={common.starRule} />
+          <Note title={texts.chart.stars} text={texts.chart.starRule} />
         </div>
       )}
       {slideKind === 'home' && <Note title={sessionTexts.cues.home} text={texts.homework} />}

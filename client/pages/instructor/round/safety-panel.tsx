@@ -25,7 +25,7 @@ const NEEDS_RIVAL_CANDIDATES: ReadonlySet<string> = new Set(['one-vote', 'electi
 
 /** Returns the percentage of requests that were served, or null before the first has ended. */
 export const servedPercent = ({ availability: { served, ended } }: RoundResult): number | null =>
-  ended === 0 ? null : Math.round((100 * served) / ended)
+  ended === 0 ? null : Math.floor((100 * served) / ended)
 
 interface SafetyPanelProps {
   session: InstructorSession

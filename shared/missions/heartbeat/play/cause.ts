@@ -97,7 +97,7 @@ function explainMissedCrash(cause: Cause, peer: NodeId, t: Text): Explanation | 
   return {
     symptom: text.symptom,
     invariant: text.invariant(values),
-    legend: text.legend(values),
+    legend: text.legend,
     ...beliefsAbout(cause, peer, t),
     fault: { title: text.fault(values), fact: fault ?? factAfter(cause, crash) },
     decision: { fact: timeout, notes: { [node]: linesOf(t.timeoutExpires) } },

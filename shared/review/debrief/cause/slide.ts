@@ -24,6 +24,8 @@ interface SlideMoment extends Pick<CauseScene, 'title'> {
 }
 
 export interface CauseSlide extends Pick<CauseExplanation, 'symptom' | 'invariant' | 'legend' | 'mistake'> {
+  /** Whether `invariant` is a liveness property, which a safe cluster can violate. */
+  isLiveness: boolean
   /** Three, in time order. */
   moments: readonly SlideMoment[]
   /** Three exclusive options. The nodes are in alphabetical order, so that their place does not give the answer. */
@@ -104,5 +106,6 @@ export function buildCauseSlide(mission: Mission, cause: TracedCause): CauseSlid
   const nodes = [cause.node, otherNode].toSorted()
   const options = [...nodes.map(node => t.node({ node })), t.noNode]
   const ballot = { question: t.question, options, nodes, rightIndex: nodes.indexOf(cause.node) }
-  return { symptom, invariant, legend, mistake, moments, ballot }
+  const isLiveness = cause.violation.severity === 'liveness'
+  return { symptom, invariant, isLiveness, legend, mistake, moments, ballot }
 }
