@@ -33,6 +33,7 @@ import {
   blankProjector,
   editSession,
   goToCue,
+  repeatRound,
   shortenStep,
   showSlide,
 } from '#shared/lesson/sessions/transitions.ts'
@@ -82,6 +83,8 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
       return editSession(record, command, moment)
     case 'session-go':
       return goToCue(record, { step: command.step, cue: command.cue }, moment)
+    case 'session-repeat':
+      return repeatRound(record, moment)
     case 'session-shorten':
       return shortenStep(record, command.step, command.on, moment)
   }
@@ -166,6 +169,7 @@ export async function runCommand(
     case 'session':
     case 'session-edit':
     case 'session-go':
+    case 'session-repeat':
     case 'session-shorten':
       return runSessionCommand(context, commandId, command)
     case 'close': {

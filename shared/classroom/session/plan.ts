@@ -132,8 +132,10 @@ export interface RunningSession {
   sinceMs: number
   /** Indices of the shortened steps. */
   shortened: readonly number[]
-  /** Cues whose round has started. Returning to one of them does not start another briefing. */
+  /** The cue of each round that has started. Returning to one of them does not start another briefing. */
   played: readonly CuePosition[]
+  /** A cue of `played` that is to be played again. It counts as unplayed until the next round starts. */
+  repeating?: CuePosition | undefined
   /** The state of the class when the session was last synchronised with it. */
   seen: { round: number; isPlaying: boolean }
 }

@@ -82,8 +82,8 @@ export function homeworkSheetIds({ plan, shortened }: PlanWithShortenedSteps): s
   return [...new Set([...unfinished, ...planned])]
 }
 
-export const wasPlayed = ({ played }: Pick<RunningSession, 'played'>, position: CuePosition): boolean =>
-  played.some(playedCue => isSameCue(playedCue, position))
+export const wasPlayed = ({ played, repeating }: RunningSession, position: CuePosition): boolean =>
+  played.some(playedCue => isSameCue(playedCue, position)) && !(repeating && isSameCue(repeating, position))
 
 /** Returns the first unplayed round at or after `from`, if any. */
 export const nextUnplayedRound = (running: RunningSession, from: CuePosition): CuePosition | undefined =>
@@ -148,9 +148,13 @@ export function roundNumberOfStep(running: RunningSession, step: number, roundNu
     const cue = roundCueAt(running.plan, position)
     return cue !== undefined && cue.isPractice !== true
   }
-  const ordinalIn = (positions: readonly CuePosition[]): number =>
-    positions.filter(isCounted).findIndex(position => position.step === step) + 1
-  const played = ordinalIn(running.played)
+  // A round that was repeated has the number of its latest attempt.
+  const ordinalIn = (positions: readonly CuePosition[]): number => {
+    const counted = positions.filter(isCounted)
+    const first = counted.find(position => position.step === step)
+    return first === undefined ? 0 : counted.findLastIndex(position => isSameCue(position, first)) + 1
+  }
+  const played = running.repeating?.step === step ? 0 : ordinalIn(running.played)
   if (played > 0) return earlierRoundsOf(running, roundNumber) + played
   const ahead = ordinalIn(
     [running.at, ...cuePositionsFrom(running, running.at, 1)].filter(at => !wasPlayed(running, at)),

@@ -150,6 +150,7 @@ export function editSession(
     plan,
     at: follow((_, index) => index <= currentIndex).at(-1) ?? { step: 0, cue: 0 },
     played: before.played.flatMap(round => follow(old => isSameCue(old, round))),
+    repeating: follow(old => before.repeating !== undefined && isSameCue(old, before.repeating))[0],
     shortened: [...new Set(shortenedCues.map(({ step }) => step))],
   }
   const isBriefing = record.phase === 'briefing' && record.shown === undefined
@@ -268,6 +269,14 @@ export function goToCue(
   return change.ok && cue.kind === 'question' ? askPrepared(change.record, cue) : change
 }
 
+/** Returns to the briefing of the session's latest round, so that the class plays it again. */
+export function repeatRound(record: ClassRecord, context: SessionContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_SESSION)
+  const repeating = record.session.played.at(-1)
+  if (repeating === undefined) return rejectChange(NO_CUE)
+  return goToCue({ ...record, session: { ...record.session, repeating } }, repeating, context)
+}
+
 function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide | null {
   const { late, ...slide } = cue
   const isShort = late === 'short' && running.shortened.includes(running.at.step)
@@ -374,7 +383,7 @@ export function syncSession(missions: MissionsById, record: ClassRecord, nowMs: 
       session:
         position === undefined
           ? running
-          : { ...movedTo(running, position, nowMs), played: [...running.played, position] },
+          : { ...movedTo(running, position, nowMs), played: [...running.played, position], repeating: undefined },
     }
   }
   const [next] = cuePositionsFrom(running, running.at, 1)

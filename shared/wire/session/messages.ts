@@ -19,6 +19,8 @@ export type SessionCommand =
   | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
   /** Moves to a cue and performs it, between rounds. */
   | ({ kind: 'session-go' } & CuePosition)
+  /** Briefs the session's latest round again, between rounds. */
+  | { kind: 'session-repeat' }
   /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */
   | { kind: 'session-shorten'; step: number; on: boolean }
 

@@ -133,6 +133,7 @@ export const sessionCommandSchemas = [
     origins: z.array(indexBelow(STEPS_MAX * CUES_MAX).nullable()).max(STEPS_MAX * CUES_MAX),
   }),
   variant('session-go').extend({ step: indexBelow(STEPS_MAX), cue: indexBelow(CUES_MAX) }),
+  variant('session-repeat'),
   variant('predict-attack'),
   variant('session-shorten').extend({ step: indexBelow(STEPS_MAX), on: z.boolean() }),
 ] as const

@@ -1,5 +1,6 @@
 // Steps that the browser tests of the instructor view share.
 import type { Locator, Page } from 'playwright-core'
+import { texts as betweenTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
 
 /** Switches Advanced on, unless it is on already, and returns its drawer. The browser remembers the switch. */
@@ -44,13 +45,13 @@ export async function pressSpaceFor(page: Page, label: string | RegExp): Promise
  * until `projector` shows the instructor's sentence.
  */
 export async function stepThroughStory(page: Page, projector: Page, nextLabel?: string): Promise<void> {
-  const skipButton = page.locator('button', { hasText: sessionTexts.next.skipStory })
+  const endNote = page.getByText(betweenTexts.story.end)
   let sentences = page.locator('.on-projector:has(.projector-story) .read-aloud p')
   await pressSpaceFor(page, sessionTexts.results.story)
   for (;;) {
     const sentence = await sentences.innerText()
     await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
-    if (!(await skipButton.isVisible())) return
+    if (await endNote.isVisible()) return
     if (nextLabel !== undefined && (await nextButton(page).innerText()).includes(nextLabel)) return
     sentences = page.locator('.read-aloud p', { hasNotText: sentence })
     await page.keyboard.press('Space')
@@ -66,4 +67,4 @@ export async function chooseSingleRound(page: Page, missionId: string): Promise<
 
 /** Opens the list of lessons from the lobby. */
 export const openSessionPlans = (page: Page): Promise<void> =>
-  page.getByRole('button', { name: 'Open another lesson' }).click()
+  page.getByRole('button', { name: sessionTexts.label, exact: true }).click()

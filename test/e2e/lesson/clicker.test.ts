@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { texts as betweenText } from '#text/between-rounds'
 import { texts as homeText } from '#text/class-home'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
@@ -46,7 +47,7 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
       await pressFor(results.story)
       await projector.locator('.projector-story').waitFor()
       let sentence = await view.locator('.read-aloud p').innerText()
-      while (await view.getByText(next.skipStory).isVisible()) {
+      while (await view.getByText(betweenText.story.end).isHidden()) {
         await press()
         sentence = await view.locator('.read-aloud p', { hasNotText: sentence }).innerText()
       }

@@ -29,7 +29,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
     await page.getByText('Saved under').waitFor()
     const download = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Export a file' }).click()
-    await page.getByRole('button', { name: 'All lessons' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Lessons', exact: true }).click()
     await page.getByRole('button', { name: 'Delete: Tuesday, 55 minutes' }).waitFor()
 
     const other = await app.visit(`/instructor#${theirs.code}.${theirs.secret}`)

@@ -143,7 +143,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await instructorView.locator('.frame-next', { hasText: 'What silence means' }).waitFor()
     await cards('Concepts 1', 'silence', 'replication-sharding', 'quorum')
 
-    await instructorView.getByRole('button', { name: 'Skip the vote' }).click()
+    await instructorView.getByRole('button', { name: 'Skip this step' }).click()
     for (const student of students) await skipCoach(student)
     await Promise.all([projector, ...students].map(page => page.getByText('Your mission').waitFor()))
     expect(await instructorView.locator('.runbook-list time').allTextContents()).toEqual(['1:00'])
@@ -206,7 +206,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await shoot('terms')
     await next('What the class learnt')
     await next('Homework')
-    await projector.getByText('Nothing is due so far').waitFor()
+    await projector.getByText('Any homework will appear').waitFor()
     await shoot('home')
 
     await next('End the lesson')

@@ -108,6 +108,49 @@ describe('a lesson', () => {
     await view.find('.instructor-lobby')
   })
 
+  async function endFirstRoundEarly() {
+    const created = await openClass(site, 1)
+    await created.command(
+      { kind: 'session', plan: missionLesson('quorum-store') },
+      { kind: 'session-go', step: 4, cue: 0 },
+      { kind: 'start', chaos: true },
+    )
+    const view = await created.openView()
+    await view.find('.stage')
+    await created.endRound()
+    await view.find('.frame-step b', steps.debrief)
+    return { ...created, view }
+  }
+
+  test('repeats a round that ended too early, and goes on to its debrief', async () => {
+    const { view, instructor, endRound } = await endFirstRoundEarly()
+    const secondRound = frameText.phases.round({ n: 2 })
+    await view.click('button', next.repeat)
+    await view.find('.frame-step b', secondRound)
+    await pressSpaceFor(view, next.start)
+    await view.find('.stage')
+    await view.find('.frame-step b', secondRound)
+    expect(instructor.lobby.stage).toBe('guided')
+    await endRound()
+    await view.find('.frame-step b', steps.debrief)
+  })
+
+  test('offers no setting that it would override, and no briefing outside its plan', async () => {
+    const { view } = await endFirstRoundEarly()
+    await showDrawerSection(view, 'round')
+    await view.findByRole('radiogroup', { name: texts.setup.nodes })
+    for (const label of [controlText.minutes.label, texts.setup.breaker, stageText.names.challenge, next.brief])
+      expect(view.texts('.drawer-round').join()).not.toContain(label)
+  })
+
+  test('announces an own slide that follows the lobby', async () => {
+    const view = await (await openClass(site)).openView()
+    for (const name of [edit.open, edit.addSlide]) await view.click('button', name)
+    await view.user.paste('Welcome')
+    await view.click('button', edit.save)
+    await view.find('.frame-next', next.text)
+  })
+
   test('shows the instructor what a worksheet asks', async () => {
     const { command, openView } = await openClass(site)
     await command({ kind: 'show', slide: { kind: 'sheet', sheet: 'reflection', minutes: 5, question: 2 } })
@@ -231,7 +274,7 @@ describe('a lesson', () => {
     const { join, openView, openProjector } = await openClass(site)
     const [student, view, projector] = [await join(), await openView(), await openProjector()]
     const upload = async (chosen: File) => view.user.upload(await view.find('dialog input[type=file]'), chosen)
-    await view.click('button', choose.other)
+    await view.click('button', sessionText.label)
     await upload(file)
     await view.waitForText(choose.material({ slides: 1, questions: 1 }))
     const { badLine, inCue, max } = sessionText.wrong
@@ -261,7 +304,9 @@ describe('a lesson', () => {
     await pressSpaceFor(view, next.votes, next.answer)
     for (const tab of [projector, student]) await tab.waitForText(why)
     await pressSpaceFor(view, next.puzzle)
-    await view.click('button', next.skipVote)
+    await view.find('.frame-next', next.predict)
+    expect(view.all('button', next.skipVote)).toEqual([])
+    await view.click('button', next.skipStep)
     await pressSpaceFor(view, next.practice)
     await view.find('.stage')
     await view.press('f')

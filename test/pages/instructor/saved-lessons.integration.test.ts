@@ -42,10 +42,10 @@ describe('an instructor’s lesson', () => {
   test('of 1.1 does not come back after it was deleted', async () => {
     const { path, saved } = await openClassWith({ ...monday, title: 'Friday' })
     const view = await profileOfVersion1(monday).visit(path)
-    for (const name of [choose.other, choose.removeOne({ title: 'Monday' })]) await view.click('button', name)
+    for (const name of [texts.label, choose.removeOne({ title: 'Monday' })]) await view.click('button', name)
     await view.waitForText(choose.restore({ title: 'Monday' }))
     await view.reload()
-    await view.click('button', choose.other)
+    await view.click('button', texts.label)
     await view.find('dialog li', 'Friday')
     expect(await saved()).toHaveLength(1)
   })
@@ -66,7 +66,7 @@ describe('an instructor’s lesson', () => {
     view.profile.intercept = ({ method }) => (method === 'POST' ? Promise.reject(new TypeError('offline')) : undefined)
     await view.click('button', edit.save)
     await view.waitForText(edit.notSaved({ why: common.link.noAnswerTry }))
-    await view.click('button', edit.back)
+    await view.click('button', texts.label, 'dialog')
     await view.waitForText(choose.draft({ title: 'Monday' }))
   })
 

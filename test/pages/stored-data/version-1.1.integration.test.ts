@@ -60,7 +60,7 @@ describe("an instructor's browser of version 1.1", () => {
   test('has the lesson that it saved, with its unsaved edits', async () => {
     const view = await visitAs(instructor, EMPTY_CLASS)
     const title = 'Saved in the browser'
-    await view.click('button', choose.other)
+    await view.click('button', sessionText.label)
     await view.findControl('button', choose.removeOne({ title }))
     await view.click('button', choose.changeOne({ title }))
     await view.findByDisplayValue('An unsaved title')

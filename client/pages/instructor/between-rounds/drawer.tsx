@@ -67,14 +67,14 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
     case 'round':
       return (
         <>
-          {!isInLobby && (
+          {!isInLobby && running === null && (
             <>
               <MissionField current={lobby.missionId} onChoose={missionId => selectMission(props, missionId)} />
               <StageField {...props} />
             </>
           )}
           <SetupForm {...props} />
-          {lobby.phase === 'debrief' && (
+          {lobby.phase === 'debrief' && running === null && (
             <Button iconAfter="right" onClick={() => void session.command({ kind: 'brief' })}>
               {sessionTexts.next.brief}
             </Button>

@@ -58,8 +58,7 @@ export function setLessonFaults(session: InstructorSession, faults: SessionFault
 
 /** Chooses a single round for a setting that a lesson would override, and says so if that replaces a lesson. */
 export function switchToSingleRound({ session, lobby }: SessionProps): void {
-  if (session.runningPlan.value === null && lessonInLobby({ session, lobby }) !== null)
-    session.showNotice(texts.activities.switched)
+  if (lessonInLobby({ session, lobby }) !== null) session.showNotice(texts.activities.switched)
   chooseActivity('single')
 }
 

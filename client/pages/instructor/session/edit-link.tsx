@@ -30,7 +30,7 @@ export function EditLessonLink({ session, plan, label = texts.edit.open }: EditL
 export function AllLessonsLink({ session }: { session: InstructorSession }) {
   return (
     <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'session')}>
-      {texts.choose.other}
+      {texts.label}
     </button>
   )
 }

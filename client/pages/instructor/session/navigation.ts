@@ -2,9 +2,10 @@
 // is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
 // for each of its frames.
 
-import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
+import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
+import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
 import { causeVoteCommand, isVoteOn } from '#shared/review/debrief/cause/vote.ts'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import {
@@ -31,6 +32,7 @@ import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts'
 import { updateSetup } from '../setup/round-setup.ts'
+import { subscribeToFacts } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
@@ -43,8 +45,9 @@ export interface NavAction {
 
 export interface Navigation {
   next: NavAction
+  /** Goes back or, on the chart of a lesson's round that has no result, repeats the round. Keys only go back. */
   back: NavAction | null
-  /** Omits the vote or the story, or the rest of it. Null if `next` leads to neither. */
+  /** Omits the vote or the story, or the rest of it. Null if `next` leads to neither, or `skipStep` does the same. */
   skip: NavAction | null
   /** Leaves the current step. Null without a session plan. */
   skipStep: NavAction | null
@@ -67,7 +70,13 @@ export function useNavigation({ session, lobby }: SessionProps): Navigation {
     },
   })
   const skipStep = running && skipStepAction(session, running)
-  return { next: withProjectorRestored(props, next), back, skip, skipStep, played: props.played }
+  return {
+    next: withProjectorRestored(props, next),
+    back: repeatAction(props) ?? back,
+    skip,
+    skipStep,
+    played: props.played,
+  }
 }
 
 /** Makes an action also end any blanking, so that the class sees its effect. */
@@ -158,7 +167,7 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   if (question === null && lobby.shown?.slide.kind === 'puzzle')
     return {
       next: commandAction(session, texts.next.predict, { kind: 'predict-attack' }),
-      skip: { ...advance, label: texts.next.skipVote },
+      skip: skipAction(props, texts.next.skipVote),
     }
   if (question?.puzzle !== undefined) {
     const uncover = commandAction(session, texts.next.uncover, { kind: 'close-question', disclosure: 'answer' })
@@ -169,15 +178,15 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
     const running = session.runningPlan.value
     if (running !== null && isAtQuestion(running)) {
       const next = nextPollAction(session, question, advance)
-      return { next, skip: question.open ? { ...advance, label: texts.next.skipVote } : null }
+      return { next, skip: question.open ? skipAction(props, texts.next.skipVote) : null }
     }
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
   const isStoryPending = part === 'story' && projectedStory(played) === null
   const nextFrame = isStoryPending ? waitAction() : frameAction(props, 1)
-  if (nextFrame !== null) return { next: nextFrame, skip: { ...advance, label: texts.next.skipStory } }
-  const skip = { ...advance, label: texts.next.skipVote }
+  if (nextFrame !== null) return { next: nextFrame, skip: skipAction(props, texts.next.skipStory) }
+  const skip = skipAction(props, texts.next.skipVote)
   if (part === 'cause' && played?.cause === 'pending') return { next: waitAction(), skip }
   if (part === 'cause' && slide !== undefined)
     return { next: commandAction(session, texts.next.vote, causeVoteCommand(slide)), skip }
@@ -225,8 +234,8 @@ function advanceAction(props: NavigationProps): NavAction {
   if (slide === null) {
     const plan = chosenPlan(lobby)
     const first = plan && cueAfterJoining(plan)
-    const isPuzzle = first && cueAt(plan, first)?.kind === 'puzzle'
-    return { label: isPuzzle ? texts.next.puzzle : texts.next.brief, run: () => void startActivity(props) }
+    const cue = first && cueAt(plan, first)
+    return { label: cue ? cueLabel(plan, cue) : texts.next.brief, run: () => void startActivity(props) }
   }
   const next = adjacentPart(slide, 1, hasQuestion(played))
   return next === null
@@ -247,12 +256,22 @@ function advancePlanAction({ session, lobby }: SessionProps, running: RunningSes
   }
   if (isUnplayedRound(position)) return moveAction(session, texts.next.brief, { kind: 'session-go', ...position })
   const cue = next && cueAt(plan, next)
-  if (next !== undefined && cue !== undefined) {
-    const name = isOwnMaterial(cue) || cue.kind === 'puzzle' ? texts.next[cue.kind] : cueName(plan, cue)
-    const label = cue.kind === 'rules' ? texts.next.brief : name
-    return moveAction(session, label, { kind: 'session-go', ...next })
-  }
+  if (next !== undefined && cue !== undefined)
+    return moveAction(session, cueLabel(plan, cue), { kind: 'session-go', ...next })
   return commandAction(session, texts.next.end, { kind: 'session', plan: null })
+}
+
+/** Returns the label of the button that goes to a cue. */
+function cueLabel(plan: SessionPlan, cue: Cue): string {
+  if (cue.kind === 'rules') return texts.next.brief
+  return isOwnMaterial(cue) || cue.kind === 'puzzle' ? texts.next[cue.kind] : cueName(plan, cue)
+}
+
+/** Passes over a vote or a story. Null at the end of a step, where skipping the step does the same. */
+function skipAction(props: NavigationProps, label: string): NavAction | null {
+  const running = props.session.runningPlan.value
+  const endsStep = running !== null && presentableCuesFrom(running, 1)[0]?.step !== running.at.step
+  return endsStep ? null : { ...advanceAction(props), label }
 }
 
 /** Goes to the next step that has anything to show. At the last step, offers to end the lesson. */
@@ -262,6 +281,15 @@ function skipStepAction(session: InstructorSession, running: RunningSession): Na
   return next === undefined
     ? { label, run: () => void (session.sheet.value = 'end-lesson') }
     : moveAction(session, label, { kind: 'session-go', ...next })
+}
+
+/** Repeats a lesson's round from its chart, if the round ended too early or does not count. */
+function repeatAction({ session, lobby }: SessionProps): NavAction | null {
+  const hasPlayed = (session.runningPlan.value?.played.length ?? 0) > 0
+  if (!hasPlayed || currentResultPart(lobby) !== 'chart') return null
+  subscribeToFacts(session)
+  const isTooShort = isRoundTooShort(session.classView.value?.clusters.map(({ result }) => result) ?? [])
+  return isTooShort || lobby.isUncounted ? moveAction(session, texts.next.repeat, { kind: 'session-repeat' }) : null
 }
 
 function backAction(props: NavigationProps): NavAction | null {

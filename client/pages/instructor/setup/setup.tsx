@@ -24,7 +24,7 @@ const t = texts.setup
 /** Selectable round lengths, in real minutes. */
 const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10]
 
-/** Form for the next round: start position, cluster size, length, parameters and source of faults. */
+/** Form for the coming rounds. While a lesson runs, it has only the settings that the lesson does not override. */
 export function SetupForm({ session, lobby }: SessionProps) {
   const mission = session.selectedMission()
   const update = (change: Partial<RoundSetup>): void => updateSetup({ session, lobby }, change)
@@ -52,6 +52,22 @@ export function SetupForm({ session, lobby }: SessionProps) {
       <div class="setup">
         {sizeField}
         <small>{stageTexts.fixed}</small>
+      </div>
+    )
+  const parameters = mission !== null && (
+    <ClusterParameters
+      mission={mission}
+      nodeCount={nodeCountOf(mission, lobby.clusterSize)}
+      chosen={lobby.chosen}
+      onChoose={chosen => update({ chosen })}
+    />
+  )
+  if (session.runningPlan.value !== null)
+    return (
+      <div class="setup">
+        {sizeField}
+        {parameters}
+        <small>{t.setByLesson}</small>
       </div>
     )
   return (
@@ -86,14 +102,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
           </select>
         </label>
       </div>
-      {mission !== null && (
-        <ClusterParameters
-          mission={mission}
-          nodeCount={nodeCountOf(mission, lobby.clusterSize)}
-          chosen={lobby.chosen}
-          onChoose={chosen => update({ chosen })}
-        />
-      )}
+      {parameters}
       <FaultSourceField session={session} lobby={lobby} />
     </div>
   )

@@ -52,6 +52,7 @@ const commandBuilders: {
   session: () => ({ kind: 'session', plan: null }),
   'session-go': () => ({ kind: 'session-go', step: 0, cue: 0 }),
   'session-edit': () => ({ kind: 'session-edit', plan: conceptsLecture, origins: [] }),
+  'session-repeat': () => ({ kind: 'session-repeat' }),
   'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
   'predict-attack': () => ({ kind: 'predict-attack' }),
   end: () => ({ kind: 'end' }),

@@ -166,7 +166,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
             {t.file}
           </Button>
           <Button kind="quiet" icon="left" onClick={onBack}>
-            {t.back}
+            {texts.label}
           </Button>
           {undoDraft !== null ? (
             <Button icon="undo" onClick={() => change(undoDraft)}>
