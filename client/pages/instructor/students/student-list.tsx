@@ -134,8 +134,8 @@ function LoadedList({
                   {where?.place && <SeatControls session={session} lobby={lobby} place={where.place} />}
                 </>
               )}
-              <TickedButtons ticked={ticked} onOpen={setDialog} />
               <div class="list-line">
+                <TickedButtons ticked={ticked} onOpen={setDialog} />
                 <Button
                   kind="quiet"
                   onClick={() => setTickedIds(withLaterStudents(students, ticked).map(({ id }) => id))}
@@ -232,7 +232,7 @@ function WhereaboutsNote({ where }: { where: Whereabouts | undefined }) {
 function TickedButtons({ ticked, onOpen }: { ticked: readonly RosterEntry[]; onOpen: (dialog: OpenDialog) => void }) {
   const [older, newer] = ticked
   return (
-    <div class="list-line">
+    <>
       {older && !newer && (
         <Button opensDialog onClick={() => onOpen({ is: 'link', student: older })}>
           {texts.links.open}
@@ -246,7 +246,7 @@ function TickedButtons({ ticked, onOpen }: { ticked: readonly RosterEntry[]; onO
       <Button icon="cross" opensDialog onClick={() => onOpen({ is: 'remove', students: ticked })}>
         {texts.remove.button}
       </Button>
-    </div>
+    </>
   )
 }
 
