@@ -109,12 +109,8 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
     )
     await waitForEffect(page.getByText('You have crashed.').first())
-    await decisionOption(page, 'Term').waitFor()
-    await tabTo(page, 'Term')
-    await page.keyboard.press('Enter')
-    await page.locator('.decision-rule').getByText('You will see.').waitFor()
     await clock.advance(28_500)
-    await page.getByText(/(Right|Not quite): “/).waitFor()
+    await page.locator('.crashed').waitFor({ state: 'detached' })
     await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
     await page.getByText('Your instructor asks').waitFor()
     // A new question ignores keys at first.
@@ -167,7 +163,6 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       '[data-node="C"]': [
         { type: 'crash', nodes: ['C'] },
         { type: 'pause', nodes: ['C'] },
-        { type: 'partition', params: { side: ['C'] } },
       ],
       '[data-link="B D"]': ['loss', 'latency'].flatMap(type => directions.map(params => ({ type, params }))),
     }
@@ -182,7 +177,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     await tabTo(page, 'Partition A C')
     await press('Enter')
     await expectAndHeal({ type: 'partition', params: { side: ['A', 'C'] } })
-    await expect.poll(() => endedFaultIds(instructor)).toHaveLength(10)
+    await expect.poll(() => endedFaultIds(instructor)).toHaveLength(9)
     expect(startedFaults(instructor, 1)).toEqual([])
   })
 

@@ -16,7 +16,7 @@ describe('the built-in lessons', () => {
     const titles = new Set<string | null>()
     async function expectOnePage(): Promise<void> {
       for (const format of ['A4', 'Letter']) {
-        await page.locator('.lesson-links > :last-child').click()
+        await page.locator('.lesson-links > button:last-of-type').click()
         const title = await page.locator('.lesson-notes h1').textContent()
         titles.add(title)
         const pdf = (await page.pdf({ format })).toString('latin1')

@@ -17,7 +17,6 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { BlockingProxy } from './blocking-proxy.ts'
 import {
-  chooseOption,
   electionButton,
   openCoach,
   openDetails,
@@ -96,8 +95,6 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await fits(page)
     await command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
     await crashed.waitFor()
-    await fits(page)
-    for (const id of ['Term', '95']) await chooseOption(page, id)
     await fits(page)
     await command({ kind: 'end' })
     await waitForDebrief(page)

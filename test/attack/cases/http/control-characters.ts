@@ -37,7 +37,9 @@ export const controlCharacters: Attack = {
       plan: { format: 'netsplit-plan/1', title: INVISIBLE, missionId: null, seed: null, steps: [] },
     })
     assertBlocked(!plan.ok, 'a plan may be called so')
-    const displayedTexts = [...names, renamed, text, question?.text ?? '', ...(question?.options ?? [])].filter(
+    // Only a question may have several lines.
+    const questionLines = question?.text.replaceAll('\n', ' ') ?? ''
+    const displayedTexts = [...names, renamed, text, questionLines, ...(question?.options ?? [])].filter(
       item => item !== '',
     )
     const bad = displayedTexts.filter(item => HOSTILE.test(item))

@@ -64,7 +64,8 @@ export const pages: Attack = {
       ]
       await startRound(instructor, 3)
       await expectOk(instructor.command({ kind: 'message', student: null, text: TEXT }))
-      await expectOk(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
+      // A question leaves pictures out, so only the option that is code remains as text.
+      await expectOk(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, `\`${NAME}\``] }))
       await student.waitForTimeout(SETTLE_MS)
       for (const [, page] of open)
         await page.getByText('<img src=').or(page.locator('img[src*="//"]')).first().waitFor({ state: 'attached' })

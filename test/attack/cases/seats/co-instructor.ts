@@ -1,6 +1,6 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -20,9 +20,10 @@ export const coInstructor: Attack = {
       const co = await joinAt(url, code, { role: 'instructor', secret: links?.coInstructor ?? '', ...named })
       assertBlocked((await co.first('instructors')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
+      // Each plan replaces the one before, so both commands were done if two names appear.
       for (const page of [co, instructor]) await expectOk(page.command(runPlan, 100))
-      const { plans } = await instructor.first('plans', message => message.plans.length === 2)
-      assertBlocked(plans[0]?.name !== plans[1]?.name, 'the plans of both have one name')
+      const planNames = () => new Set(instructor.all('plans').flatMap(({ plans }) => plans.map(({ name }) => name)))
+      await until('plans with two names', () => planNames().size === 2)
       await expectOk(instructor.command({ kind: 'end' }))
     }
     return 'both pages stayed, and the commands of each were done'
