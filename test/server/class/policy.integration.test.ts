@@ -58,6 +58,17 @@ describe('help level L3', () => {
     await startRound(instructor, 3, true, { mission: mission.id, level: 'L3' })
     await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
     expect(instructor.lobby.clusters.length).toBe(2)
+    // The clusters share a seed, so only a fault makes their metrics differ.
+    const params = {
+      from: ['all'],
+      to: ['all'],
+      extraMs: 1_000,
+      spreadMs: 0,
+      share: 100,
+      shape: 'uniform',
+      correlation: 0,
+    }
+    await server.apply(instructor.command({ kind: 'fault', cluster: 1, type: 'latency', params, durationMs: null }))
     const clusterOf = (name: string): number =>
       [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
     await server.clock.advanceUntil('answers in both clusters', () =>
