@@ -2,6 +2,7 @@ import type { CourseEntry } from '#shared/missions/meta.ts'
 import { courseEntries } from '../../localized/course.ts'
 import { nextMission } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
+import './mission-icon.css'
 
 /** A mission's place in the student's progress, which sets the colour of its icon. */
 export type MissionStatus = 'played' | 'next' | 'ahead'
