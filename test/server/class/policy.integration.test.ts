@@ -60,8 +60,8 @@ describe('help level L3', () => {
     expect(instructor.lobby.clusters.length).toBe(2)
     // The clusters share a seed, so only a fault makes their metrics differ.
     const params = {
-      from: ['all'],
-      to: ['all'],
+      from: ['A', 'B', 'C'],
+      to: ['A', 'B', 'C'],
       extraMs: 1_000,
       spreadMs: 0,
       share: 100,

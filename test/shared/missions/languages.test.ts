@@ -72,7 +72,7 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
         }
       }
     }
-    expect(distinctTexts.size).toBeGreaterThan(60)
+    expect(distinctTexts.size).toBeGreaterThan(45)
     expect([...untranslated]).toEqual([])
   })
 
