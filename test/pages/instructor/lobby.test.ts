@@ -9,7 +9,7 @@ import { texts as sessionText } from '#text/session'
 import { texts as stageText } from '#text/stages'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
-import { openClass, pressSpaceFor, setAdvanced } from './steps.ts'
+import { openClass, pressSpaceFor, setAdvanced, showDrawerSection } from './steps.ts'
 
 const { share } = controlText
 const { live, remove } = studentText
@@ -135,6 +135,13 @@ describe("the instructor's lobby", () => {
     const { view } = await openLobby(1)
     await view.click('link', share.openProjector)
     await view.profile.tabs[1]!.waitForText(projectorText.here({ here: 1, seats: 5 }).replaceAll('*', ''))
+  })
+
+  test.each(['card', 'sheet'] as const)('shows the class a %s outside a lesson', async kind => {
+    const { view, instructor } = await openLobby()
+    await showDrawerSection(view, 'lesson')
+    await view.click('button', sessionText.choose[kind])
+    await expect.poll(() => JSON.stringify(instructor.lobby.shown)).toContain(`"kind":"${kind}"`)
   })
 
   test('shows the table that a student enters in the lobby or in the briefing', { tags: 'slow' }, async () => {

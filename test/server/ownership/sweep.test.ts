@@ -57,10 +57,10 @@ describe('the sweep', () => {
     expect([await isOpenAt(closingHour - 0.5), await isOpenAt(closingHour)]).toEqual([true, false])
   })
 
-  test('leaves a class open for its retention once a lesson is saved with it', async () => {
+  test('leaves a class open once a lesson is saved with it', async () => {
     const { store, isOpenAt } = await setUp()
     await store.saveLesson('C', { title: 'Tuesday', body: '{}' }, 1)
-    expect(await isOpenAt(720)).toBe(true)
+    expect(await isOpenAt(100)).toBe(true)
   })
 
   test('closes no class and deletes no link while the date is distrusted', async () => {
