@@ -42,7 +42,7 @@ const isTyped = (focused: Element, key: string): boolean =>
 
 /** Runs the bound actions when their keys are pressed, for as long as the page is open. */
 export function listenForKeys(): void {
-  // A control that was only clicked has no claim to a clicker's keys.
+  // A control that was only clicked does not receive a clicker's keys.
   let isFocusFromPointer = false
   addEventListener('pointerdown', () => (isFocusFromPointer = true), true)
   addEventListener('keydown', event => {

@@ -43,8 +43,8 @@ export function startSweeping(
     const hasWork = (await store.sizeOfWork(classId)).handedIn > 0
     const isCourse =
       record !== null && (hasHomework(record) || record.students.some(isListed) || lessonsOf(record).length > 0)
-    const isPrepared = (await store.listLessons(classId)).length > 0
-    const openDays = hasWork ? workRetentionDays(retentionDays) : isCourse || isPrepared ? retentionDays : 0
+    const meetsAgain = isCourse || (await store.listLessons(classId)).length > 0
+    const openDays = hasWork ? workRetentionDays(retentionDays) : meetsAgain ? retentionDays : 0
     return usedAtMs === null || wallClock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }
 

@@ -10,6 +10,7 @@ import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { Button, FilePicker, InvariantStatusIcon, SegmentedControl, TopBar } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
+import { enterFullScreen } from '../../link/page/full-screen.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { recordingStem } from '../../link/storage/document-name.ts'
 import { findReplayStart } from '../../model/replay/replay-start.ts'
@@ -113,7 +114,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
                 </a>
               )}
               {document.fullscreenEnabled && (
-                <Button kind="quiet" onClick={() => void document.documentElement.requestFullscreen()}>
+                <Button kind="quiet" onClick={enterFullScreen}>
                   {texts.tools.fullScreen}
                 </Button>
               )}

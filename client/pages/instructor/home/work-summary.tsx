@@ -1,4 +1,3 @@
-import { gradingStatusOf } from '#shared/wire/work.ts'
 import { texts } from '#text/class-home'
 import { texts as instructorTexts } from '#text/instructor'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
@@ -6,6 +5,7 @@ import { homeworkOfClass, sheetsDoneInClass } from '../../../components/homework
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
+import { needsGrading } from '../../../model/grading/grading-queues.ts'
 import { SetHomeworkLink } from './set-homework-link.tsx'
 
 const POLL_INTERVAL_MS = 10_000
@@ -20,7 +20,7 @@ export function WorkSummary({ access, onManageStudents }: { access: ClassAccess;
     rel: 'noreferrer',
   })
   const sheets = sheetsDoneInClass(work)
-  const ungraded = sheets.filter(piece => gradingStatusOf(piece) !== 'marked').length
+  const ungraded = sheets.filter(needsGrading).length
   return (
     <>
       <section class="home-work">
