@@ -43,10 +43,10 @@ export const fitStepsToRound = (
 
 /**
  * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round
- * from an earlier replay.
+ * from an earlier replay. The cues are left out, since the result is sent and stored.
  */
 export const jitterSteps = (steps: readonly MissionStep[], seed: Seed): PlanStep[] =>
-  steps.map(({ jitterMs = 0, ...step }, index) => ({
+  steps.map(({ jitterMs = 0, cues: _cues, ...step }, index) => ({
     ...step,
     atMs: step.atMs + 1_000 * drawBetween(seed, 'late step', index, 0, 0, Math.floor(jitterMs / 1_000)),
   }))

@@ -1,13 +1,13 @@
 // Matches the runbook (the lesson's timed list of notes and faults for the instructor) against the fault plans, so that
 // nobody injects by hand a fault that a plan already injects.
 
-import type { Lesson } from '#shared/sim/model/view/screen.ts'
-import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
+import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
+import type { MissionStep, PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
 import { fitsRound } from '#shared/chaos/mission-plan.ts'
 
-export type RunbookEntry = Lesson['runbook'][number]
+export type RunbookEntry = Omit<Cue, 'text'> & { atMs: SimMs; cue: string; faultType?: string }
 
 /** How much earlier than its runbook entry a fault may start and still match it, in simulated ms. */
 const EARLY_MS_MAX = 30_000
@@ -23,30 +23,19 @@ export interface RunbookEntryStatus {
   when?: PlanCondition
 }
 
-/** Returns whether an entry's cue is true of a planned fault. */
-const describes = ({ faultType, targets }: RunbookEntry, { type, params }: PlannedFault): boolean =>
-  type === faultType && (targets?.some(target => Object.values(params).flat().includes(target)) ?? true)
-
-/**
- * Returns the runbook for one of a stage's fault plans. Each entry about a fault moves to the first unused fault that
- * it describes, and an entry about the heal to the end of that fault. Both are dropped if there is no such fault. The
- * other entries keep their times.
- */
-export function fitRunbookToPlan(runbook: readonly RunbookEntry[], steps: readonly PlanStep[]): RunbookEntry[] {
-  const unmatched = new Set(steps.filter(step => step.do === 'fault').toSorted((a, b) => a.atMs - b.atMs))
-  const fitted: RunbookEntry[] = []
-  let fault: PlannedFault | undefined
-  for (const entry of runbook) {
-    if (entry.faultType !== undefined) {
-      fault = [...unmatched].find(step => describes(entry, step))
-      if (fault === undefined) continue
-      unmatched.delete(fault)
-      fitted.push({ ...entry, atMs: fault.atMs })
-    } else if (entry.afterHealMs === undefined) fitted.push(entry)
-    else if (fault !== undefined && fault.durationMs !== null)
-      fitted.push({ ...entry, atMs: fault.atMs + fault.durationMs + entry.afterHealMs })
+/** Returns the cues of a plan's steps, in the order of their times. */
+export function fitRunbookToPlan(cues: Lesson['cues'], steps: readonly MissionStep[]): RunbookEntry[] {
+  const entry = (id: string | undefined, rest: { atMs: SimMs; faultType?: string }): RunbookEntry[] => {
+    const cue = cues[id ?? '']
+    return cue === undefined ? [] : [{ ...cue, cue: cue.text, ...rest }]
   }
-  return fitted.toSorted((a, b) => a.atMs - b.atMs)
+  const ofSteps = steps
+    .filter(step => step.do === 'fault')
+    .flatMap(step => [
+      ...entry(step.cues?.start, { atMs: step.atMs, faultType: step.type }),
+      ...entry(step.cues?.end, { atMs: step.atMs + (step.durationMs ?? Infinity) }),
+    ])
+  return [...entry('opening', { atMs: 0 }), ...ofSteps].toSorted((a, b) => a.atMs - b.atMs)
 }
 
 /** The server gives manually started faults ids such as `h12` or `h12-DEVICE`. */

@@ -1,134 +1,132 @@
 import { texts } from '#text/lesson/answers'
 import type { CorrectAnswer } from '../../classroom/questions/question.ts'
+import { fail } from '../../sim/model/assert.ts'
+import { mapValues } from '../../util/map-values.ts'
+
+type ByQuestion<T> = { readonly [mission: string]: { readonly [question: string]: T } }
+
+/** The index of the correct option of each question that the catalogue explains. */
+const correctOptions: ByQuestion<number> = {
+  byzantine: {
+    opening: 1,
+    duplicatesOver: 2,
+    debrief1: 1,
+    debrief2: 0,
+    debrief3: 2,
+  },
+  cap: {
+    opening: 1,
+    partition: 2,
+    healed: 2,
+    isolated: 2,
+    debrief1: 0,
+    debrief2: 1,
+    debrief3: 2,
+    debrief4: 0,
+    debrief5: 0,
+    debrief6: 0,
+  },
+  crdt: {
+    partition: 2,
+    healed: 1,
+    debrief1: 0,
+    debrief2: 1,
+    debrief3: 2,
+  },
+  election: {
+    leaderCutOff: 1,
+    debrief5: 1,
+    debrief3: 0,
+  },
+  'exactly-once': {
+    partition: 2,
+    burst: 2,
+    bankRestarted: 1,
+    debrief1: 1,
+    debrief2: 2,
+    debrief3: 1,
+    debrief4: 2,
+    debrief5: 1,
+  },
+  heartbeat: {
+    crash: 3,
+    pause: 0,
+    debrief1: 2,
+    debrief3: 0,
+  },
+  'latency-budget': {
+    opening: 2,
+    lateMessages: 1,
+    debrief1: 1,
+    debrief2: 1,
+    debrief3: 0,
+    debrief4: 1,
+    debrief5: 1,
+  },
+  lease: {
+    holderPaused: 2,
+    holderResumed: 2,
+    debrief1: 0,
+    debrief2: 1,
+    debrief3: 1,
+    debrief4: 1,
+  },
+  'logical-clocks': {
+    opening: 2,
+    partition: 0,
+    debrief1: 0,
+  },
+  paxos: {
+    opening: 2,
+    partition: 2,
+    healed: 1,
+    debrief1: 1,
+    debrief2: 1,
+    debrief3: 0,
+    debrief4: 1,
+  },
+  'quorum-store': {
+    opening: 2,
+    partition: 0,
+    powerFailure: 1,
+    debrief2: 0,
+    debrief4: 1,
+  },
+  'replicated-log': {
+    opening: 2,
+    leaderCutOff: 1,
+    followerCutOff: 1,
+    healed: 2,
+    debrief1: 2,
+    debrief2: 1,
+    debrief3: 1,
+    debrief4: 1,
+  },
+  sharding: {
+    opening: 1,
+    partition: 1,
+    crash: 1,
+    debrief1: 0,
+    debrief2: 0,
+    debrief3: 0,
+    debrief4: 1,
+  },
+  truetime: {
+    opening: 2,
+    outage: 0,
+    debrief1: 0,
+    debrief2: 3,
+    debrief3: 1,
+  },
+} satisfies { [M in keyof typeof texts]: Record<keyof (typeof texts)[M], number> }
+
+const explanations: ByQuestion<string> = texts
 
 /**
- * Correct answers by mission id, in the order of `missionQuestions`. An entry is null if the answer depends on the
- * round. They are separate from the missions because every student's page loads one. Only the instructor view may
- * import them.
+ * Correct answers by mission, and then by the id of a cue or by `debrief1`, `debrief2` and so on. A question has none
+ * if its answer depends on the round. They are separate from the missions because every student's page loads one. Only
+ * the instructor view may import them.
  */
-export const missionAnswers: { readonly [mission: string]: readonly (CorrectAnswer | null)[] } = {
-  heartbeat: [
-    null,
-    { option: 3, why: texts.heartbeat.question2 },
-    { option: 0, why: texts.heartbeat.question3 },
-    { option: 2, why: texts.heartbeat.question4 },
-    null,
-    { option: 0, why: texts.heartbeat.question6 },
-    null,
-  ],
-  crdt: [
-    { option: 2, why: texts.crdt.question1 },
-    { option: 1, why: texts.crdt.question2 },
-    { option: 0, why: texts.crdt.question3 },
-    { option: 1, why: texts.crdt.question4 },
-    { option: 2, why: texts.crdt.question5 },
-  ],
-  election: [
-    { option: 1, why: texts.election.question1 },
-    null,
-    { option: 1, why: texts.election.question3 },
-    null,
-    null,
-    { option: 0, why: texts.election.question6 },
-    null,
-  ],
-  'quorum-store': [
-    { option: 2, why: texts['quorum-store'].question1 },
-    { option: 0, why: texts['quorum-store'].question2 },
-    { option: 1, why: texts['quorum-store'].question3 },
-    null,
-    { option: 0, why: texts['quorum-store'].question5 },
-    null,
-    { option: 1, why: texts['quorum-store'].question7 },
-  ],
-  'logical-clocks': [
-    { option: 2, why: texts['logical-clocks'].question1 },
-    { option: 0, why: texts['logical-clocks'].question2 },
-    { option: 0, why: texts['logical-clocks'].question3 },
-    null,
-    null,
-    null,
-  ],
-  cap: [
-    { option: 1, why: texts.cap.question1 },
-    { option: 2, why: texts.cap.question2 },
-    { option: 2, why: texts.cap.question3 },
-    { option: 2, why: texts.cap.question4 },
-    null,
-    { option: 0, why: texts.cap.question6 },
-    { option: 1, why: texts.cap.question7 },
-    { option: 2, why: texts.cap.question8 },
-    { option: 0, why: texts.cap.question9 },
-    { option: 0, why: texts.cap.question10 },
-    { option: 0, why: texts.cap.question11 },
-  ],
-  lease: [
-    { option: 2, why: texts.lease.question1 },
-    { option: 2, why: texts.lease.question2 },
-    { option: 0, why: texts.lease.question3 },
-    { option: 1, why: texts.lease.question4 },
-    { option: 1, why: texts.lease.question5 },
-    { option: 1, why: texts.lease.question6 },
-  ],
-  'exactly-once': [
-    { option: 2, why: texts['exactly-once'].question1 },
-    { option: 2, why: texts['exactly-once'].question2 },
-    { option: 1, why: texts['exactly-once'].question3 },
-    { option: 1, why: texts['exactly-once'].question4 },
-    { option: 2, why: texts['exactly-once'].question5 },
-    { option: 1, why: texts['exactly-once'].question6 },
-    { option: 2, why: texts['exactly-once'].question7 },
-    { option: 1, why: texts['exactly-once'].question8 },
-  ],
-  'replicated-log': [
-    { option: 2, why: texts['replicated-log'].question1 },
-    { option: 1, why: texts['replicated-log'].question2 },
-    { option: 1, why: texts['replicated-log'].question3 },
-    { option: 2, why: texts['replicated-log'].question4 },
-    { option: 2, why: texts['replicated-log'].question5 },
-    { option: 1, why: texts['replicated-log'].question6 },
-    { option: 1, why: texts['replicated-log'].question7 },
-    { option: 1, why: texts['replicated-log'].question8 },
-  ],
-  'latency-budget': [
-    { option: 2, why: texts['latency-budget'].question1 },
-    { option: 1, why: texts['latency-budget'].question2 },
-    { option: 1, why: texts['latency-budget'].question3 },
-    { option: 1, why: texts['latency-budget'].question4 },
-    { option: 0, why: texts['latency-budget'].question5 },
-    { option: 1, why: texts['latency-budget'].question6 },
-    { option: 1, why: texts['latency-budget'].question7 },
-  ],
-  paxos: [
-    { option: 2, why: texts.paxos.question1 },
-    { option: 2, why: texts.paxos.question2 },
-    { option: 1, why: texts.paxos.question3 },
-    { option: 1, why: texts.paxos.question4 },
-    { option: 1, why: texts.paxos.question5 },
-    { option: 0, why: texts.paxos.question6 },
-    { option: 1, why: texts.paxos.question7 },
-  ],
-  truetime: [
-    { option: 2, why: texts.truetime.question1 },
-    { option: 0, why: texts.truetime.question2 },
-    { option: 0, why: texts.truetime.question3 },
-    { option: 3, why: texts.truetime.question4 },
-    { option: 1, why: texts.truetime.question5 },
-  ],
-  sharding: [
-    { option: 1, why: texts.sharding.question1 },
-    { option: 1, why: texts.sharding.question2 },
-    { option: 1, why: texts.sharding.question3 },
-    { option: 0, why: texts.sharding.question4 },
-    { option: 0, why: texts.sharding.question5 },
-    { option: 0, why: texts.sharding.question6 },
-    { option: 1, why: texts.sharding.question7 },
-  ],
-  byzantine: [
-    { option: 1, why: texts.byzantine.question1 },
-    { option: 2, why: texts.byzantine.question2 },
-    { option: 1, why: texts.byzantine.question3 },
-    { option: 0, why: texts.byzantine.question4 },
-    { option: 2, why: texts.byzantine.question5 },
-  ],
-}
+export const missionAnswers: ByQuestion<CorrectAnswer> = mapValues(correctOptions, (options, mission) =>
+  mapValues(options, (option, id) => ({ option, why: explanations[mission]?.[id] ?? fail(`${id} is not explained`) })),
+)

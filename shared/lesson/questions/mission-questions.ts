@@ -9,12 +9,11 @@ export interface PreparedQuestion {
   correctAnswer?: CorrectAnswer
 }
 
-/** Returns a mission's runbook questions, followed by its debrief questions, with any correct answers. */
+/** Returns the questions of a mission's cues, followed by its debrief questions, with any correct answers. */
 export function missionQuestions({ id, lesson }: Pick<Mission, 'id' | 'lesson'>): PreparedQuestion[] {
-  return [...lesson.runbook, ...lesson.questions]
-    .flatMap(({ question, answers: options = [] }) => (question === undefined ? [] : [{ text: question, options }]))
-    .map((question, index) => {
-      const correctAnswer = missionAnswers[id]?.[index] ?? null
-      return correctAnswer === null ? question : { ...question, correctAnswer }
-    })
+  const ofDebrief = lesson.questions.map((question, index) => [`debrief${index + 1}`, question] as const)
+  return [...Object.entries(lesson.cues), ...ofDebrief].flatMap(([key, { question, answers: options = [] }]) => {
+    const correctAnswer = missionAnswers[id]?.[key]
+    return question === undefined ? [] : [{ text: question, options, ...(correctAnswer && { correctAnswer }) }]
+  })
 }

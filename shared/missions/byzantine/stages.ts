@@ -2,7 +2,7 @@
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { scoutingArmies as clients } from './adversary.ts'
 import { SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
@@ -12,11 +12,14 @@ const SUGGESTION_SHIFT_MAX = 15
 const startOf = (battle: number): number => (battle - 1) * SCHEDULE.battleMs
 
 const duplicatesIn = (battle: number, from: string) =>
-  faultBetween(startOf(battle), startOf(battle + 1), 'duplicate', { from: [from], to: ['all'], share: 100 })
+  cued(faultBetween(startOf(battle), startOf(battle + 1), 'duplicate', { from: [from], to: ['all'], share: 100 }), {
+    start: 'duplicates',
+    end: 'duplicatesOver',
+  })
 
 /** A partition breaks synchrony, so it comes late in a class's round, and a battle lost to it is blamed on nobody. */
 const partitionIn = (battle: number) =>
-  partitionBetween(startOf(battle), startOf(battle) + SCHEDULE.relayDeadlineMs, 'student')
+  cued(partitionBetween(startOf(battle), startOf(battle) + SCHEDULE.relayDeadlineMs, 'student'), { start: 'partition' })
 
 export const stages: StagesDefinition<ByzantineTypes> = {
   // C is a lieutenant in the first four battles. E commands the third, most often as the traitor.

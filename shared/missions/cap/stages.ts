@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { requestOnCard } from '../kit/play.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, shoppingClients } from './adversary.ts'
 import { heardAndSilentShares } from './protocol.ts'
 import type { CapTypes } from './state.ts'
@@ -13,14 +13,14 @@ export const stages: StagesDefinition<CapTypes> = {
     clients,
     plans: [
       adversaryAround(
-        partitionBetween(12_000, 55_000, 'students-minority'),
-        partitionBetween(145_000, 185_000, 'student'),
-        partitionBetween(230_000, 270_000, 'half'),
+        cued(partitionBetween(12_000, 55_000, 'students-minority'), { start: 'partition', end: 'healed' }),
+        cued(partitionBetween(145_000, 185_000, 'student'), { start: 'isolated' }),
+        cued(partitionBetween(230_000, 270_000, 'half'), { start: 'halves' }),
       ),
       adversaryAround(
-        partitionBetween(30_000, 75_000, 'students-majority'),
-        partitionBetween(145_000, 185_000, 'students-peer'),
-        partitionBetween(230_000, 270_000, 'half'),
+        cued(partitionBetween(30_000, 75_000, 'students-majority'), { start: 'partition', end: 'healed' }),
+        cued(partitionBetween(145_000, 185_000, 'students-peer'), { start: 'isolated' }),
+        cued(partitionBetween(230_000, 270_000, 'half'), { start: 'halves' }),
       ),
     ],
   },
@@ -28,14 +28,17 @@ export const stages: StagesDefinition<CapTypes> = {
     clients,
     seat: 1,
     plans: [
-      adversaryAround(partitionBetween(55_000, 125_000, 'student'), partitionBetween(210_000, 260_000, 'half')),
       adversaryAround(
-        faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }),
-        partitionBetween(110_000, 180_000, 'students-minority'),
+        cued(partitionBetween(55_000, 125_000, 'student'), { start: 'isolated' }),
+        cued(partitionBetween(210_000, 260_000, 'half'), { start: 'halves' }),
       ),
       adversaryAround(
-        partitionBetween(0, 60_000, 'students-majority'),
-        partitionBetween(135_000, 185_000, 'students-minority'),
+        faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }),
+        cued(partitionBetween(110_000, 180_000, 'students-minority'), { start: 'partition', end: 'healed' }),
+      ),
+      adversaryAround(
+        cued(partitionBetween(0, 60_000, 'students-majority'), { start: 'partition', end: 'healed' }),
+        cued(partitionBetween(135_000, 185_000, 'students-minority'), { start: 'partition', end: 'healed' }),
       ),
     ],
   },

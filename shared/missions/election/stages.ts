@@ -4,7 +4,7 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { onceLeaderExists } from '../kit/defaults.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
 import type { ElectionTypes } from './state.ts'
 
@@ -21,14 +21,14 @@ const crashAndOutages = (outageMs: number): MissionStep[] => [
   ),
 ]
 
+const cutOff = (fromMs: number, toMs: number, side: string) =>
+  cued(partitionBetween(fromMs, toMs, side), { start: 'leaderCutOff', end: 'healed' })
+
 export const stages: StagesDefinition<ElectionTypes> = {
   guided: {
     clients,
     timings,
-    plans: [
-      adversaryAround(partitionBetween(160_000, 185_000, 'leader')),
-      adversaryAround(partitionBetween(40_000, 60_000, 'leader')),
-    ],
+    plans: [adversaryAround(cutOff(160_000, 185_000, 'leader')), adversaryAround(cutOff(40_000, 60_000, 'leader'))],
   },
   unguided: {
     clients,
@@ -36,12 +36,12 @@ export const stages: StagesDefinition<ElectionTypes> = {
     seat: 2,
     favoursPeer: true,
     plans: [
-      adversaryAround(partitionBetween(265_000, 300_000, 'leaders-minority')),
+      adversaryAround(cutOff(265_000, 300_000, 'leaders-minority')),
       [
-        ...adversaryAround(partitionBetween(270_000, 300_000, 'leader')),
-        faultBetween(32_000, 35_000, 'power-cut', { nodes: ['all'] }),
+        ...adversaryAround(cutOff(270_000, 300_000, 'leader')),
+        cued(faultBetween(32_000, 35_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
       ],
-      adversaryAround(partitionBetween(150_000, 175_000, 'leaders-minority')),
+      adversaryAround(cutOff(150_000, 175_000, 'leaders-minority')),
     ],
   },
   challenge: {

@@ -4,7 +4,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
 import { isBank } from './protocol.ts'
 import type { ExactlyOnceTypes } from './state.ts'
@@ -15,33 +15,46 @@ const TO_BANK = { from: ['all'], to: ['bank'] }
 const duplicates: MissionStep[] = [
   faultBetween(0, 1_000, 'duplicate', { ...TO_BANK, share: 100 }),
   faultBetween(0, 1_000, 'duplicate', { ...TO_BANK, share: 100 }),
-  faultBetween(40_000, LAP_MS, 'duplicate', { ...TO_BANK, share: 10 }),
+  cued(faultBetween(40_000, LAP_MS, 'duplicate', { ...TO_BANK, share: 10 }), { start: 'duplicates' }),
 ]
 
 /** Charges and their retries are held back, and then reach the bank all at once. */
-const burstAt = (atMs: SimMs) => faultBetween(atMs - 20_000, atMs, 'hold', TO_BANK)
-const bankCrashAt = (atMs: SimMs) => faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] })
+const burstAt = (atMs: SimMs) => cued(faultBetween(atMs - 20_000, atMs, 'hold', TO_BANK), { end: 'burst' })
+const bankCrashAt = (atMs: SimMs) =>
+  cued(faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] }), { end: 'bankRestarted' })
 
 export const stages: StagesDefinition<ExactlyOnceTypes> = {
   guided: {
     clients,
     role: 'till',
     plans: [
-      adversaryAround(partitionBetween(110_000, 135_000, 'student'), burstAt(240_000)),
-      adversaryAround(burstAt(85_000), partitionBetween(145_000, 170_000, 'student')),
+      adversaryAround(cued(partitionBetween(110_000, 135_000, 'student'), { start: 'partition' }), burstAt(240_000)),
+      adversaryAround(burstAt(85_000), cued(partitionBetween(145_000, 170_000, 'student'), { start: 'partition' })),
     ],
   },
   unguided: {
     clients,
     role: 'bank',
     plans: [
-      [...duplicates, ...adversaryAround(bankCrashAt(80_000), partitionBetween(130_000, 160_000, 'any-till'))],
-      [...duplicates, ...adversaryAround(partitionBetween(60_000, 90_000, 'any-till'), bankCrashAt(140_000))],
       [
         ...duplicates,
         ...adversaryAround(
-          faultBetween(100_000, 112_000, 'one-way', { from: ['bank'], to: ['all'] }),
-          partitionBetween(200_000, 230_000, 'any-till'),
+          bankCrashAt(80_000),
+          cued(partitionBetween(130_000, 160_000, 'any-till'), { start: 'shopCutOff' }),
+        ),
+      ],
+      [
+        ...duplicates,
+        ...adversaryAround(
+          cued(partitionBetween(60_000, 90_000, 'any-till'), { start: 'shopCutOff' }),
+          bankCrashAt(140_000),
+        ),
+      ],
+      [
+        ...duplicates,
+        ...adversaryAround(
+          cued(faultBetween(100_000, 112_000, 'one-way', { from: ['bank'], to: ['all'] }), { start: 'responsesLost' }),
+          cued(partitionBetween(200_000, 230_000, 'any-till'), { start: 'shopCutOff' }),
         ),
       ],
     ],

@@ -5,7 +5,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
-import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { busyClients as clients, usualStallMs } from './adversary.ts'
 import { peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
@@ -24,7 +24,9 @@ const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['a
 /** Stops a peer of a student at each of the given seconds. */
 const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =>
   seconds.map(second => ({
-    ...faultBetween(1_000 * second, 1_000 * second + STOP_MS, type, { nodes: ['students-peer'] }),
+    ...cued(faultBetween(1_000 * second, 1_000 * second + STOP_MS, type, { nodes: ['students-peer'] }), {
+      start: type,
+    }),
     jitterMs: 3_000,
   }))
 
@@ -50,6 +52,9 @@ const openOnSilence =
     }
   }
 
+const partition = (fromMs: number, toMs: number, side: string) =>
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
+
 export const stages: StagesDefinition<HeartbeatTypes> = {
   guided: {
     clients,
@@ -57,12 +62,12 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     prepareNode: openOnSilence('guided'),
     plans: [
       [
-        ...adversaryAround(partitionBetween(135_000, 165_000, 'students-majority')),
+        ...adversaryAround(partition(135_000, 165_000, 'students-majority')),
         ...stopsAt('crash', 24),
         ...stopsAt('pause', 101),
       ],
       [
-        ...adversaryAround(partitionBetween(138_000, 168_000, 'students-peer')),
+        ...adversaryAround(partition(138_000, 168_000, 'students-peer')),
         ...stopsAt('crash', 51),
         ...stopsAt('pause', 103),
       ],
@@ -75,7 +80,7 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     prepareNode: openOnSilence('unguided'),
     plans: [
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 4, 88, 135)],
-      [...adversaryAround(partitionBetween(130_000, 164_000, 'student')), ...stopsAt('crash', 80)],
+      [...adversaryAround(partition(130_000, 164_000, 'student')), ...stopsAt('crash', 80)],
       [
         adversaryBetween(0, LAP_MS),
         faultBetween(5_000, 38_000, 'one-way', { from: ['students-peer'], to: ['all'] }),

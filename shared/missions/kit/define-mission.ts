@@ -40,8 +40,8 @@ export interface InvariantEntry extends Omit<InvariantText, 'sentence' | 'proof'
   proof?: TextMessage<never>
 }
 
-/** The parts of a lesson that join its text with times, faults and facts. */
-export type LessonPlan = Pick<Lesson, 'runbook' | 'questions'>
+/** The parts of a lesson that join its text with numbers and facts. */
+export type LessonPlan = Pick<Lesson, 'cues' | 'questions'>
 
 /** What every mission's catalogue has. The tables use the ids of the rules, misconceptions and metrics. */
 interface MissionText<S extends MissionTypes, M extends Mistake> {

@@ -4,7 +4,7 @@ import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
-import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
+import type { MissionStep, PlannedFault, StepCues } from '../../sim/model/plan.ts'
 import type { MissionTypes, NodeId, Self, SimMs } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 
@@ -15,6 +15,9 @@ export const faultBetween = (
   type: string,
   params: PlannedFault['params'],
 ): PlannedFault => ({ do: 'fault', atMs: fromMs, type, params, durationMs: toMs - fromMs })
+
+/** Returns the step with the instructor's cues for the start and the end of its fault. */
+export const cued = <Step extends MissionStep>(step: Step, cues: StepCues): Step => ({ ...step, cues })
 
 /** Returns a plan step that gives all links to the adversary. */
 export const adversaryBetween = (fromMs: SimMs, toMs: SimMs): MissionStep =>

@@ -2,7 +2,7 @@
 
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { homeClients as clients } from './adversary.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, tunedPolicy } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
@@ -25,6 +25,7 @@ export const faultPlan: readonly MissionStep[] = [
     do: 'fault',
     atMs: 100_000,
     jitterMs: 10_000,
+    cues: { start: 'lateMessages' },
     type: 'latency',
     params: {
       from: ['all'],
@@ -41,6 +42,7 @@ export const faultPlan: readonly MissionStep[] = [
     do: 'fault',
     atMs: 200_000,
     jitterMs: 10_000,
+    cues: { start: 'loss', end: 'policies' },
     type: 'loss',
     params: { from: ['all'], to: ['all'], share: 2 },
     durationMs: 60_000,
@@ -48,7 +50,9 @@ export const faultPlan: readonly MissionStep[] = [
 ]
 
 const slowPeer = (fromMs: number) =>
-  faultBetween(fromMs, fromMs + 50_000, 'slow-node', { nodes: ['students-peer'], workMs: 500 })
+  cued(faultBetween(fromMs, fromMs + 50_000, 'slow-node', { nodes: ['students-peer'], workMs: 500 }), {
+    start: 'slowNode',
+  })
 
 /** The late and the lost messages of the default plan. */
 const networkFaults = faultPlan.slice(1)
@@ -59,17 +63,30 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
   guided: {
     clients,
     plans: [
-      [...adversaryAround(partitionBetween(65_000, 95_000, 'students-peer')), slowPeer(10_000), ...networkFaults],
-      [...adversaryAround(partitionBetween(130_000, 160_000, 'students-majority')), slowPeer(40_000), ...networkFaults],
+      [
+        ...adversaryAround(cued(partitionBetween(65_000, 95_000, 'students-peer'), { start: 'partition' })),
+        slowPeer(10_000),
+        ...networkFaults,
+      ],
+      [
+        ...adversaryAround(cued(partitionBetween(130_000, 160_000, 'students-majority'), { start: 'partition' })),
+        slowPeer(40_000),
+        ...networkFaults,
+      ],
     ],
   },
   unguided: {
     clients,
     seat: 3,
     plans: [
-      [...adversaryAround(partitionBetween(115_000, 170_000, 'student')), slowPeer(20_000)],
-      adversaryAround(partitionBetween(40_000, 80_000, 'students-minority')),
-      adversaryAround(faultBetween(125_000, 165_000, 'one-way', { from: ['students-peer'], to: ['all'] })),
+      [
+        ...adversaryAround(cued(partitionBetween(115_000, 170_000, 'student'), { start: 'partition' })),
+        slowPeer(20_000),
+      ],
+      adversaryAround(cued(partitionBetween(40_000, 80_000, 'students-minority'), { start: 'partition' })),
+      adversaryAround(
+        cued(faultBetween(125_000, 165_000, 'one-way', { from: ['students-peer'], to: ['all'] }), { start: 'loss' }),
+      ),
     ],
   },
   // A late hedge leaves the tail long, and an early one sends too many GETs.

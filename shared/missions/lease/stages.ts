@@ -5,15 +5,20 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
 import type { LeaseTypes } from './state.ts'
 
-const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['file'], share: 100 })
+const duplicates = cued(faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['file'], share: 100 }), {
+  start: 'duplicates',
+})
 
 /** Pauses the next holder that is at work. The second pause of a round follows its check: see `lockTracker`. */
 const pauseHolder = (atMs: SimMs, durationMs: number): MissionStep => ({
-  ...faultBetween(atMs, atMs + durationMs, 'pause', { nodes: ['holder'] }),
+  ...cued(faultBetween(atMs, atMs + durationMs, 'pause', { nodes: ['holder'] }), {
+    start: 'holderPaused',
+    end: 'holderResumed',
+  }),
   when: { kind: 'holder-at-work' },
 })
 

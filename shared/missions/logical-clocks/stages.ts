@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, steadyClient } from './adversary.ts'
 import type { LogicalClocksTypes } from './state.ts'
 
@@ -12,12 +12,12 @@ const CALM_MS = 5_000
 
 const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
   adversaryBetween(0, fromMs - CALM_MS),
-  partitionBetween(fromMs, toMs, side),
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
   adversaryBetween(toMs + CALM_MS, LAP_MS),
 ]
 
 const lossBetween = (fromMs: number, toMs: number, share: number): MissionStep =>
-  faultBetween(fromMs, toMs, 'loss', { from: ['all'], to: ['all'], share })
+  cued(faultBetween(fromMs, toMs, 'loss', { from: ['all'], to: ['all'], share }), { start: 'loss' })
 
 export const stages: StagesDefinition<LogicalClocksTypes> = {
   guided: {

@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { writers, writersAndWatcher } from './adversary.ts'
 import { replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
@@ -11,7 +11,7 @@ import type { QuorumStoreTypes } from './state.ts'
 /** The adversary stops just after the partition begins. What it has held would otherwise reach both sides. */
 const withPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
   adversaryBetween(0, fromMs + 1_000),
-  partitionBetween(fromMs, toMs, side),
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
   adversaryBetween(toMs, LAP_MS),
 ]
 
@@ -41,7 +41,7 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
       ],
       [
         ...withPartition(125_000, 150_000, 'students-minority'),
-        faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }),
+        cued(faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
       ],
     ],
   },

@@ -4,7 +4,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 
@@ -16,14 +16,15 @@ const CATCH_UP_MS = 8_000
 /** The first partition is short, because a lone student is in it. */
 const twoPartitions = (firstAtMs: number, side: string[], secondAtMs: number, secondSide = 'leader'): MissionStep[] => [
   adversaryBetween(0, firstAtMs - CATCH_UP_MS),
-  faultBetween(firstAtMs, firstAtMs + 42_000, 'partition', { side }),
+  cued(faultBetween(firstAtMs, firstAtMs + 42_000, 'partition', { side }), { start: 'leaderCutOff', end: 'healed' }),
   adversaryBetween(firstAtMs + 42_000, secondAtMs - CATCH_UP_MS),
-  partitionBetween(secondAtMs, secondAtMs + 60_000, secondSide),
+  cued(partitionBetween(secondAtMs, secondAtMs + 60_000, secondSide), { start: 'leaderCutOff', end: 'healed' }),
   adversaryBetween(secondAtMs + 60_000, LAP_MS),
 ]
 
 /** A follower misses entries and times out. It returns to ask for votes just after the leader has been partitioned. */
-const outdatedCandidateAt = (atMs: number) => partitionBetween(atMs - 45_000, atMs + 4_000, 'any-other')
+const outdatedCandidateAt = (atMs: number) =>
+  cued(partitionBetween(atMs - 45_000, atMs + 4_000, 'any-other'), { start: 'followerCutOff' })
 
 export const stages: StagesDefinition<ReplicatedLogTypes> = {
   guided: {

@@ -1,32 +1,36 @@
 // The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, rushingClients } from './adversary.ts'
 import type { ShardingTypes } from './state.ts'
 
-const peerCrashesAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] })
+const peerCrashesAt = (atMs: number) =>
+  cued(faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] }), { start: 'crash' })
 const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { from: ['all'], to: ['all'], share: 20 })
+
+const partition = (fromMs: number, toMs: number, side: string) =>
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
 
 export const stages: StagesDefinition<ShardingTypes> = {
   guided: {
     clients,
     seat: 1,
     plans: [
-      [...adversaryAround(partitionBetween(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
-      [...adversaryAround(partitionBetween(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],
+      [...adversaryAround(partition(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
+      [...adversaryAround(partition(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],
     ],
   },
   unguided: {
     clients,
     seat: 2,
     plans: [
-      [...adversaryAround(partitionBetween(135_000, 150_000, 'student')), lossAt(60_000)],
+      [...adversaryAround(partition(135_000, 150_000, 'student')), lossAt(60_000)],
       [
-        ...adversaryAround(partitionBetween(150_000, 170_000, 'students-majority')),
+        ...adversaryAround(partition(150_000, 170_000, 'students-majority')),
         faultBetween(85_000, 89_000, 'power-cut', { nodes: ['student'] }),
       ],
-      [...adversaryAround(partitionBetween(210_000, 230_000, 'students-minority')), peerCrashesAt(70_000)],
+      [...adversaryAround(partition(210_000, 230_000, 'students-minority')), peerCrashesAt(70_000)],
     ],
   },
   // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.

@@ -2,23 +2,28 @@
 // round in the next one.
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { driftStep, opposedDrifts, outageStep } from './positions/faults.ts'
 import type { TrueTimeTypes } from './state.ts'
 import { writingClients } from './workload.ts'
 
 /** Returns a plan in which the adversary rests while all nodes are partitioned from the time masters. */
-const mastersLostAt = (atMs: number) => adversaryAround(partitionBetween(atMs, atMs + 35_000, 'bot-only'))
+const mastersLostAt = (atMs: number) =>
+  adversaryAround(cued(partitionBetween(atMs, atMs + 35_000, 'bot-only'), { start: 'mastersLost' }))
 
 export const stages: StagesDefinition<TrueTimeTypes> = {
   guided: {
     plans: [
-      [...mastersLostAt(215_000), ...opposedDrifts(100_000), outageStep(['student'], 35_000, 40_000)],
+      [
+        ...mastersLostAt(215_000),
+        ...opposedDrifts(100_000),
+        cued(outageStep(['student'], 35_000, 40_000), { start: 'outage' }),
+      ],
       [
         ...mastersLostAt(215_000),
         ...opposedDrifts(70_000),
         outageStep(['even-seats'], 35_000, 40_000),
-        outageStep(['student'], 110_000, 40_000),
+        cued(outageStep(['student'], 110_000, 40_000), { start: 'outage' }),
       ],
     ],
   },
@@ -31,7 +36,10 @@ export const stages: StagesDefinition<TrueTimeTypes> = {
         ...opposedDrifts(110_000),
         faultBetween(135_000, 138_000, 'crash', { nodes: ['student'] }),
       ],
-      [...adversaryAround(partitionBetween(100_000, 135_000, 'student')), ...opposedDrifts(70_000)],
+      [
+        ...adversaryAround(cued(partitionBetween(100_000, 135_000, 'student'), { start: 'outage' })),
+        ...opposedDrifts(70_000),
+      ],
     ],
   },
   // Commit wait is as long as the interval is wide, and that grows with the time since the last poll.

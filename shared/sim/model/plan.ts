@@ -18,8 +18,16 @@ export interface PlannedFault {
   when?: PlanCondition
 }
 
-/** A step of a mission's default fault plan. It starts after a random delay of up to `jitterMs` from `atMs`. */
-export type MissionStep = PlanStep & { jitterMs?: number }
+/** The ids of the instructor's cues that belong to a step. */
+export interface StepCues {
+  /** Shown while the step's fault is active. */
+  start?: string
+  /** Shown once the fault has ended. */
+  end?: string
+}
+
+/** A step of one of a mission's fault plans. It starts after a random delay of up to `jitterMs` from `atMs`. */
+export type MissionStep = PlanStep & { jitterMs?: number; cues?: StepCues }
 
 /**
  * A condition that a step waits for, from its `atMs` on. It is polled twice a second. If it does not hold before the

@@ -74,7 +74,9 @@ describe.each(['en', 'es'] as const)('concept cards in %s', language => {
     const missions = Object.values(missionsIn[language])
     const optionLists = [
       ...all.map(({ vote }) => vote?.options ?? []),
-      ...missions.flatMap(({ lesson }) => [...lesson.runbook, ...lesson.questions]).map(({ answers }) => answers ?? []),
+      ...missions
+        .flatMap(({ lesson }) => [...Object.values(lesson.cues), ...lesson.questions])
+        .map(({ answers }) => answers ?? []),
     ]
     expect(optionLists.filter(hasOverlap)).toEqual([])
   })

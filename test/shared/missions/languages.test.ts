@@ -85,7 +85,11 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
         resolveAtL0(strong, mission),
         resolveAtL0(rest, mission),
       ]),
-      ...mission.lesson.runbook.flatMap(({ cue, question, answers }) => [cue, question ?? '-', ...(answers ?? [])]),
+      ...Object.values(mission.lesson.cues).flatMap(({ text, question, answers }) => [
+        text,
+        question ?? '-',
+        ...(answers ?? []),
+      ]),
       ...mission.lesson.questions.flatMap(({ question, answers }) => [question, ...answers]),
       ...Object.values(mission.protocol.rules).map(({ sentence }) => resolveAtL0(sentence, mission)),
       ...Object.values(mission.scoring.metrics).map(({ title }) => title),
@@ -95,11 +99,8 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
     expect(translated).toHaveLength(englishTexts.length)
     expect(englishTexts.filter((text, index) => text !== '-' && translated[index] === text)).toEqual([])
     expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)
-    expect(spanish.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows])).toEqual(
-      english.lesson.runbook.map(({ atMs, faultType, table }) => [atMs, faultType, table?.rows]),
-    )
     const tableHeadings = (mission: Mission): string[] =>
-      mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))
+      Object.values(mission.lesson.cues).flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))
     expect(tableHeadings(spanish).filter(head => tableHeadings(english).includes(head))).toEqual([])
   })
 

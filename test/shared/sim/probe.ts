@@ -68,7 +68,7 @@ export const probe: Mission<Probe> = {
   id: 'probe',
   title: 'Probe',
   version: 1,
-  lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
+  lesson: { brief: '', ruleCard: { title: '', rules: [] }, cues: {}, questions: [], glossary: {} },
   workload: {
     clientCount: () => 1,
     thinkTimeMs: () => [1_000, 1_000],

@@ -92,9 +92,8 @@ function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
   const position = findStartPosition(mission, lobby.position)
   if (position !== undefined) return position.runbook
   if (lobby.stage === 'challenge') return []
-  const { runbook } = mission.lesson
-  if (lobby.stage === undefined || !runsFaultPlan(session)) return runbook
-  return fitRunbookToPlan(runbook, session.plan.value?.steps ?? missionStepsOf(mission, lobby))
+  if (!runsFaultPlan(session)) return []
+  return fitRunbookToPlan(mission.lesson.cues, session.plan.value?.steps ?? missionStepsOf(mission, lobby))
 }
 
 /** Returns a cluster's current and next runbook entries, each null if there is none. */

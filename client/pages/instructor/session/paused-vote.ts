@@ -13,7 +13,7 @@ export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>
 
 /** Returns the mission's first question about a fault. `answer` is empty if it depends on the round. */
 export function pausedVoteOf(mission: Mission): { question: string; answer: string } | undefined {
-  const entry = mission.lesson.runbook.find(({ faultType, question }) => faultType !== undefined && question)
+  const entry = Object.entries(mission.lesson.cues).find(([id, { question }]) => id !== 'opening' && question)?.[1]
   const prepared = missionQuestions(mission).find(({ text }) => text === entry?.question)
   if (prepared === undefined) return undefined
   const { text, options, correctAnswer } = prepared

@@ -1,4 +1,4 @@
-// When the instructor's cues are due, and what the questions of the debrief are about.
+// The table of a cue, and what the questions of the debrief are about.
 
 import type { LessonText } from '#text/missions/byzantine'
 import type { LessonPlan } from '../../kit/define-mission.ts'
@@ -10,13 +10,8 @@ const COST_BY_TRAITORS = [
   ['f', '3f + 1', 'f + 1'],
 ]
 
-export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
-  runbook: [
-    { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 80_000, faultType: 'duplicate' },
-    { ...runbook[2], atMs: 160_000 },
-    { ...runbook[3], atMs: 240_000, table: { ...runbook[3].table, rows: COST_BY_TRAITORS } },
-  ],
+export const createLesson = ({ cues, questions }: LessonText): LessonPlan => ({
+  cues: { ...cues, partition: { ...cues.partition, table: { ...cues.partition.table, rows: COST_BY_TRAITORS } } },
   questions: [
     { ...questions[0], facts: 'agreement' },
     { ...questions[1], facts: 'validity' },

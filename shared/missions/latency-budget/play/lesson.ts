@@ -1,4 +1,4 @@
-// When the instructor's cues are due, and what the questions of the debrief are about.
+// The table of a cue, and what the questions of the debrief are about.
 
 import type { LessonText } from '#text/missions/latency-budget'
 import type { LessonPlan } from '../../kit/define-mission.ts'
@@ -15,14 +15,8 @@ export const POLICY_RESULTS: readonly (readonly string[])[] = [
   ['2', '6', '60', '11.9', '23'],
 ]
 
-export const createLesson = ({ runbook, questions }: LessonText): LessonPlan => ({
-  runbook: [
-    { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: 10_000, faultType: 'slow-node' },
-    { ...runbook[2], atMs: 100_000, faultType: 'latency' },
-    { ...runbook[3], atMs: 200_000, faultType: 'loss' },
-    { ...runbook[4], atMs: 260_000, table: { ...runbook[4].table, rows: POLICY_RESULTS } },
-  ],
+export const createLesson = ({ cues, questions }: LessonText): LessonPlan => ({
+  cues: { ...cues, policies: { ...cues.policies, table: { ...cues.policies.table, rows: POLICY_RESULTS } } },
   questions: [
     { ...questions[0], facts: 'p99' },
     { ...questions[1], facts: 'asks' },

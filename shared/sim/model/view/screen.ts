@@ -41,6 +41,17 @@ interface RoleText<Timings> {
   ruleCard: RuleCard<Timings>
 }
 
+/** What the instructor is told when something has happened in a round. */
+export interface Cue {
+  /** The first sentence says what has happened, and is also shown alone. */
+  text: string
+  question?: string
+  /** Two to five options, for putting the question to the whole class. */
+  answers?: readonly string[]
+  /** A few numbers that support the text. */
+  table?: SmallTable
+}
+
 export interface Lesson<Timings = never> {
   /** The student's briefing, at most 60 words. */
   brief: string
@@ -51,22 +62,10 @@ export interface Lesson<Timings = never> {
   /** The roles that `setup.assignRoles` assigns, the most common first. */
   roles?: { readonly [role: string]: RoleText<Timings> }
   /**
-   * The instructor's timed cues: what to say or do, and when. `faultType` is the fault that `cue` calls for, if the
-   * default fault plan has one at about that time. `answers` has two to five options for a question to the whole class.
-   * `table` holds a few numbers that support the cue.
+   * The instructor's cues, by the ids that the steps of the stages' plans name. `opening` belongs to the start of every
+   * guided and unguided plan. A lesson pauses for the first question after that of `opening`.
    */
-  runbook: readonly {
-    atMs: number
-    cue: string
-    faultType?: string
-    /** If the cue says whom the fault hits: the node selectors for which it is true. The fault must use one of them. */
-    targets?: readonly string[]
-    /** If the cue is about the end of the preceding cue's fault: how long after that end it is due. May be negative. */
-    afterHealMs?: number
-    question?: string
-    answers?: readonly string[]
-    table?: SmallTable
-  }[]
+  cues: { readonly [id: string]: Cue }
   /** Questions for the debrief. `answers` has two to five options, for polling the class. */
   questions: readonly { question: string; facts: string; answers: readonly string[] }[]
   glossary: { readonly [term: string]: string }

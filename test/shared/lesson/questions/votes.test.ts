@@ -75,8 +75,8 @@ describe('a question with a correct answer', () => {
 test.each(Object.keys(missionAnswers))('%s has matching correct answers for its questions', id => {
   const mission = missions[id]!
   const questions = missionQuestions(mission)
-  expect(missionAnswers[id]).toHaveLength(questions.length)
-  // Answers are matched by index. The snapshot shows the effect of reordering questions or options.
+  expect(questions.filter(({ correctAnswer }) => correctAnswer)).toHaveLength(Object.keys(missionAnswers[id]!).length)
+  // Options and debrief questions are matched by index. The snapshot shows the effect of reordering them.
   return expect(
     questions
       .map(({ text, options, correctAnswer }) => `${text}\n  ${correctAnswer ? options[correctAnswer.option] : '-'}\n`)

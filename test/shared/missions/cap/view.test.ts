@@ -30,8 +30,12 @@ test('describes a request for a loan by its amount, and quotes no share of a pee
 })
 
 test('spells out CAP in the glossary, and names the alternatives to its own design', () => {
-  const { glossary, runbook } = cap.lesson
+  const { glossary, cues } = cap.lesson
   expect(glossary['CAP']).toContain('Consistency, availability, partition tolerance')
-  expect(runbook.map(({ question }) => question).join()).toContain('majority quorums')
-  expect(runbook[0]?.cue).toContain('PACELC')
+  expect(
+    Object.values(cues)
+      .map(({ question }) => question)
+      .join(),
+  ).toContain('majority quorums')
+  expect(cues['opening']?.text).toContain('PACELC')
 })

@@ -36,17 +36,15 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const type of suggested) expect(disallowedReason(labelledFaults[type]!, mission), type).toBeNull()
   })
 
-  test('has a brief of at most 60 words, a rule card, an ordered runbook, three questions and a glossary', () => {
-    const { brief, ruleCard, runbook, questions, glossary } = mission.lesson
+  test('has a brief of at most 60 words, a rule card, three questions and a glossary', () => {
+    const { brief, ruleCard, cues, questions, glossary } = mission.lesson
     expect(countTokens(brief)).toBeGreaterThan(15)
     expect(countTokens(brief)).toBeLessThanOrEqual(60)
     expect(ruleCard.rules.length).toBeGreaterThanOrEqual(3)
     // The rule card must fit on one screen and be readable at a glance.
     expect(ruleCard.rules.length).toBeLessThanOrEqual(9)
-    expect(runbook.length).toBeGreaterThanOrEqual(3)
-    expect(runbook.map(step => step.atMs)).toEqual(runbook.map(step => step.atMs).toSorted((a, b) => a - b))
     // Tables must fit a narrow column, with one cell per heading in each row.
-    for (const { table } of runbook) {
+    for (const { table } of Object.values(cues)) {
       const [width, max] = [table?.head.length ?? 0, table?.rows.length ?? 0]
       expect([width <= 6, max <= 8]).toEqual([true, true])
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
@@ -56,7 +54,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const question of questions) expect(invariantAndMetricIds).toContain(question.facts)
     // Questions come with their options, so that the instructor need not type any during the class.
     for (const answers of [
-      ...runbook.flatMap(({ question, answers = [] }) => (question === undefined ? [] : [answers])),
+      ...Object.values(cues).flatMap(({ question, answers = [] }) => (question === undefined ? [] : [answers])),
       ...questions.map(question => question.answers),
     ]) {
       expect(new Set(answers).size).toBe(answers.length)

@@ -164,7 +164,7 @@ describe('the lesson', () => {
     const hits = seconds.filter(second =>
       PAGE_PARTS.some(part => stallRemainingMs(selfOf(replicasOf(selfOf('A', 0), 40, part)[0], second * 1_000)) > 0),
     )
-    expect(mission.lesson.runbook[0]?.answers).toContain(`${(8 * hits.length) / seconds.length} in 8`)
+    expect(mission.lesson.cues['opening']?.answers).toContain(`${(8 * hits.length) / seconds.length} in 8`)
   })
 
   test.each([
@@ -172,7 +172,7 @@ describe('the lesson', () => {
     ['Spanish', spanishMissions['latency-budget']!, 'omisión coordinada'],
   ])('in %s names the bias of its closed-loop clients', (_language, { lesson }, term) => {
     expect(lesson.glossary).toHaveProperty([term])
-    expect(lesson.runbook.at(-1)?.cue).toContain(term)
+    expect(lesson.cues['policies']?.text).toContain(term)
   })
 })
 

@@ -76,5 +76,5 @@ describe.each([
     expect(ruleText('retry')).toMatch(unlessExpired))
 
   test('the concept card and the mission offer the same answers on when to grant again', () =>
-    expect(lesson.runbook.find(({ faultType }) => faultType === 'pause')?.answers).toEqual(card.options))
+    expect(lesson.cues['holderPaused']?.answers).toEqual(card.options))
 })

@@ -9,5 +9,5 @@ test('the latency table in the runbook matches the simulation for each R and W',
     return [`${readQuorum}, ${writeQuorum}`, ...readS.map(String), ...writeS.map(String)]
   })
   for (const mission of [missions['quorum-store'], spanishMissions['quorum-store']])
-    expect(mission?.lesson.runbook.find(({ table }) => table !== undefined)?.table?.rows).toEqual(measured)
+    expect(Object.values(mission!.lesson.cues).find(({ table }) => table !== undefined)?.table?.rows).toEqual(measured)
 }, 120_000)

@@ -70,7 +70,7 @@ describe('the lesson', () => {
   ])('in %s uses the standard terms, and says how real stores differ', (_language, { lesson }, terms, inGame, real) => {
     for (const term of terms) expect(Object.entries(lesson.glossary).join()).toMatch(term)
     expect(lesson.ruleCard.rules[0]?.strong).toMatch(inGame)
-    expect(lesson.runbook[0]?.question).toMatch(inGame)
+    expect(lesson.cues['opening']?.question).toMatch(inGame)
     expect(Object.values(lesson.glossary).join()).toMatch(real)
   })
 
