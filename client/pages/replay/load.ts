@@ -156,10 +156,22 @@ function downloadText(
   })
 }
 
-/** Fetches the facts that the server stored for a round, or returns null if it has none. */
-async function fetchStoredFacts(id: string, signal: AbortSignal): Promise<string | null> {
+interface ParsedRecording {
+  mission: Mission
+  recording: Recording
+  damage: string | null
+}
+
+/** Builds a replay from the facts that the server stored with a recording. Returns null if it has none. */
+async function loadStoredFacts(
+  { mission, recording, damage }: ParsedRecording,
+  id: string | null,
+  signal: AbortSignal,
+): Promise<ReplayResult | null> {
+  if (id === null) return null
   const { status, text } = await downloadText(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), signal)
-  return status === 200 ? text : null
+  const facts = status === 200 ? parseCachedFacts(text, recording.header) : null
+  return facts && replayFromCache(mission, recording, damage, facts)
 }
 
 async function openRecording(
@@ -174,13 +186,16 @@ async function openRecording(
   })
   signal.throwIfAborted()
   const result = parseRecording(missions, text, missionIds)
-  const isOutdated = (): boolean => Object.values(missions).some(one => parseOutdatedRecording(text, one) !== null)
-  if (!result.ok) {
-    const { simVersions, error } = result
-    if (simVersions !== undefined) throw new LoadError(common.otherSimVersion(simVersions))
-    throw new LoadError(isOutdated() ? texts.failed.otherVersion : `${texts.failed.broken} ${error}`)
-  }
-  const replayed = await replayOrUseStoredFacts(result, id, onState, signal)
+  if (!result.ok && result.simVersions !== undefined) throw new LoadError(common.otherSimVersion(result.simVersions))
+  const [mission] = Object.values(missions)
+  // A changed mission may refuse settings or inputs that were valid when the round was played.
+  const isValid = result.ok && result.damage === null
+  const outdated = mission && !isValid ? parseOutdatedRecording(text, mission) : null
+  let replayed: ReplayResult | null
+  if (mission && outdated) replayed = await loadStoredFacts({ mission, recording: outdated, damage: null }, id, signal)
+  else if (result.ok) replayed = await replayOrUseStoredFacts(result, id, onState, signal)
+  else throw new LoadError(`${texts.failed.broken} ${result.error}`)
+  if (replayed === null) throw new LoadError(texts.failed.otherVersion)
   const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined, LONG_SLICE_MS).catch(
     (error: unknown) => {
       // A mission need not understand the facts of its earlier versions.
@@ -192,14 +207,15 @@ async function openRecording(
 
 /**
  * Replays a recording. If its mission has changed since and the replay cannot be verified, uses the server's stored
- * facts where they exist. It never shows a round that is known to differ from the one that was played.
+ * facts where they exist. Returns null in place of a round that is known to differ from the one that was played.
  */
 async function replayOrUseStoredFacts(
-  { mission, recording, damage }: { mission: Mission; recording: Recording; damage: string | null },
+  parsed: ParsedRecording,
   id: string | null,
   onState: (state: LoadState) => void,
   signal: AbortSignal,
-): Promise<ReplayResult> {
+): Promise<ReplayResult | null> {
+  const { mission, recording, damage } = parsed
   const isSameVersion = compareVersion(mission, recording.header) === 'same'
   const simulated = await runInSlices(
     replayIncrementally(mission, recording, damage),
@@ -212,8 +228,5 @@ async function replayOrUseStoredFacts(
     return null
   })
   if (simulated !== null && (isSameVersion || isVerified(simulated))) return simulated
-  const facts = id === null ? null : parseCachedFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
-  if (facts !== null) return replayFromCache(mission, recording, damage, facts)
-  if (simulated?.digestOk !== true) throw new LoadError(texts.failed.otherVersion)
-  return simulated
+  return (await loadStoredFacts(parsed, id, signal)) ?? (simulated?.digestOk === true ? simulated : null)
 }

@@ -67,6 +67,13 @@ describe('a recording of an older mission version', () => {
     await tab.find('.seq-drawing')
   })
 
+  test('is shown from its stored facts if the mission no longer allows its settings', async () => {
+    const settings = { ...eager.header.settings, beliefs: { 0: 'removed' } }
+    const path = await storeRound('refused', { missionVersion: 0, settings })
+    await store.saveFacts('refused', gzipSync(JSON.stringify(replayed.facts)))
+    await waitForDigest(await site.visit(path))
+  })
+
   test('has a story without a what-if if its digest matches', async () => {
     const tab = await site.visit(await storeRound('alike', { missionVersion: 0 }))
     await waitForDigest(tab)
