@@ -3,7 +3,7 @@
 
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { parseOwnRecording } from '#shared/recording/header.ts'
+import { parseOutdatedRecording, parseOwnRecording } from '#shared/recording/header.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
 import { formatSoloChoice } from './choice-url.ts'
@@ -40,6 +40,10 @@ export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission
     { inputs: inputsOf(recording), untilMs },
   )
 }
+
+/** Returns whether a serialised round was played with another version of `mission`. */
+export const isRoundOutdated = (text: string, mission: Mission): boolean =>
+  parseOutdatedRecording(text.slice(text.indexOf('\n') + 1), mission) !== null
 
 export function saveRound(solo: SoloGame): void {
   setTabItem('practice', `${formatSoloChoice(solo.choice)}\n${serializeRound(solo)}`)

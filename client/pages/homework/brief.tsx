@@ -10,6 +10,7 @@ import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Notice } from '../../components/notice.tsx'
+import { isRoundOutdated } from '../../solo/saved-round.ts'
 import { texts as stageTexts } from '#text/stages'
 import { texts } from '#text/homework'
 import { texts as identityTexts } from '#text/identity'
@@ -22,13 +23,15 @@ import { useAttemptScore } from './use-attempt-score.ts'
 /** Shows the exercise, the student's name and their attempts so far. */
 export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
   const { exercise, mission } = homework.task
-  const { name, attempts: storedAttempts } = homework.stored.value
+  const { name, attempts: storedAttempts, round: storedRound } = homework.stored.value
   const seat = homework.seat.value
   const attempts = homework.attempts.value
   const round = homeworkRoundOf(mission, exercise)
   const role = mission.lesson.roles?.[round.role ?? '']
   const isSubmissionOutdated =
     Boolean(homework.piece(roundItemOf(exercise))?.handed) && homework.submittedAttempt.value === null
+  const hasOutdatedWork =
+    attempts.length === 0 && (storedAttempts.length > 0 || isRoundOutdated(storedRound ?? '', mission))
   const [nameError, setNameError] = useState('')
   const [refusedName, setRefusedName] = useState<string | null>(null)
   const isRefused = seat === null && refusedName === name
@@ -97,9 +100,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </p>
         )}
         {isSubmissionOutdated && <Notice kind="info">{texts.outdatedSubmission}</Notice>}
-        {!isSubmissionOutdated && storedAttempts.length > 0 && attempts.length === 0 && (
-          <Notice kind="info">{texts.outdated}</Notice>
-        )}
+        {!isSubmissionOutdated && hasOutdatedWork && <Notice kind="info">{texts.outdated}</Notice>}
         {homework.unseatedName.value !== null && (
           <Notice kind="info" action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}>
             {texts.unseatedWork({ name: homework.unseatedName.value })}

@@ -47,7 +47,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
-    version: 8,
+    version: 9,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
     protocol,
     workload,

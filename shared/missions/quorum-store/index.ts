@@ -65,7 +65,7 @@ const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: m
 export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes, Mistake>(t, kit, {
     id: 'quorum-store',
-    version: 10,
+    version: 11,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

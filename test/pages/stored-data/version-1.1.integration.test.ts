@@ -3,7 +3,9 @@ import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { texts as homeText } from '#text/class-home'
 import { texts as instructorText } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
-import { texts as faultText } from '#text/faults'
+import { texts as common } from '#text/common'
+import { texts as homeworkText } from '#text/homework'
+import { texts as homeworkTabText } from '#text/homework-tab'
 import { texts as resultText } from '#text/results'
 import { texts as sessionText } from '#text/session'
 import { texts as soloText } from '#text/solo'
@@ -52,9 +54,9 @@ describe("an instructor's browser of version 1.1", () => {
     await view.find('.past-lessons article', new RegExp(`Week 1.*${homeText.unsafe({ count: 1 })}`))
   })
 
-  test('returns to the round in progress, with a fault that no menu offers', async () => {
+  test('says why the round that was in progress has no debrief', async () => {
     const view = await visitAs(instructor, `/instructor#${stored.playing.code}`)
-    await view.find('.fault-label', faultText.types.bridge.title)
+    await view.waitForText(common.loadState.unreadable)
   })
 
   test('has the lesson that it saved, with its unsaved edits', async () => {
@@ -84,6 +86,11 @@ describe("an instructor's browser of version 1.1", () => {
     await tab.find('.term tbody tr', /^Ana.*93\.33/)
   })
 
+  test('lists a homework round that was handed in, and says why it cannot be watched', async () => {
+    const tab = await visitAs(instructor, `/grades?class=${code}&tab=homework`)
+    await tab.find('.homework-table tbody tr', homeworkTabText.results.olderVersion)
+  })
+
   test.each([
     ['an exercise', `h${stored.work.exercises[0]!.id}`, 'Shards hold different data.', 'Very clear.'],
     ['a lesson', 'r1', 'Replicas hold the same data.', 'Good.'],
@@ -105,14 +112,14 @@ describe("an instructor's browser of version 1.1", () => {
 
   test('replays the round', async () => {
     const tab = await visitAs(instructor, `/replay/${stored.recordingId}`)
-    await tab.find('.story-step-sentence')
+    await tab.find('.replay-name[data-digest-ok="true"]')
     await showAllMessages(tab)
     await tab.find('.seq-drawing')
   })
 
   test('reports on the round', async () => {
     const tab = await visitAs(instructor, `/report/${stored.recordingId}`)
-    await tab.waitForText(resultText.safety.violated({ violations: 1 }))
+    await tab.waitForText('A led term 1 with 1 of 5 votes')
   })
 })
 
@@ -129,8 +136,10 @@ describe("a student's browser of version 1.1", () => {
     await tab.find('a[href*="round=1"]', sheetTitle('explain'))
   })
 
-  test('resumes a homework round at L1 that has a bet', async () => {
+  test('says why an unfinished homework round is gone, and starts it again', async () => {
     const tab = await visitAs(student, `/homework?class=${code}&exercise=${stored.work.exercises[0]!.id}`)
+    await tab.waitForText(homeworkText.outdated)
+    for (const name of [homeworkText.start, soloText.briefing.go]) await tab.click('button', name)
     await tab.find('.live-board')
   })
 

@@ -1,27 +1,26 @@
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { fetchHistory, fetchSeatings, saveRoundCounted } from '#client/link/api/rounds.ts'
 import { createPieceWriter, fetchClassWork } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
+import { uploadCachedResults } from '#client/model/grading/term-cache.ts'
+import { loadRecordingById } from '#client/pages/replay/load.ts'
+import type { LoadState } from '#client/pages/replay/load.ts'
 import { createBackup } from '#server/store/backup/backup.ts'
 import { DATA_FILE } from '#server/store/lock.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { closeLater, temporaryFolder } from '../../cleanup.ts'
-import { parseRecording, replay } from '../../recordings.ts'
-import { startedFaults } from '../harness/chaos.ts'
-import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { TestClock } from '../harness/clock.ts'
-import { httpRequest } from '../harness/played-class.ts'
 import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import browsers from './version-1.1/browsers.json' with { type: 'json' }
 import stored from './version-1.1/classes.json' with { type: 'json' }
@@ -37,13 +36,11 @@ function readGradedClass(file: string): ClassRecord {
 
 describe('a data folder of version 1.1', () => {
   let server: TestServer
-  let clock: TestClock
   let original: ClassRecord
   beforeEach(async () => {
     const folder = createDataFolder()
     original = readGradedClass(join(folder, DATA_FILE))
-    clock = new TestClock()
-    server = await startTestServer({ folder, clock })
+    server = await startTestServer({ folder, clock: new TestClock() })
     closeLater(() => server.stop())
     routeFetchTo(() => server.url)
   })
@@ -55,24 +52,31 @@ describe('a data folder of version 1.1', () => {
   })
 
   test('has its past lessons', async () => {
-    expect(await unwrap(fetchHistory(graded))).toEqual(stored.history)
+    const rounds = stored.history.rounds.map(round => ({ ...round, isOutdated: true }))
+    expect(await unwrap(fetchHistory(graded))).toEqual({ ...stored.history, rounds })
   })
 
-  test('gets the results that 1.1 computed in the browser', async () => {
+  test('gets the results that 1.1 cached in the browser, and computes none by other rules', async () => {
     const fetchMetrics = async () => (await unwrap(fetchSeatings(graded))).rounds[0]?.clusters[0]?.metrics
-    await expect.poll(fetchMetrics).toMatchObject(stored.metrics)
+    await expect.poll(fetchMetrics).toMatchObject({ result: null })
+    vi.stubGlobal('localStorage', { getItem: () => browsers.instructor.localStorage['netsplit-term-PVESKT'] })
+    await uploadCachedResults(graded)
+    expect(await fetchMetrics()).toEqual(stored.metrics)
   })
 
   test.each([
     ['an open class', graded, ['bet', 'prediction', 'bookmark', ...PLANNED_FAULTS]],
     ['a closed class', closed, ['clock-strobe']],
-  ])('replays the round of %s to its stored digest', async (_title, access, contents) => {
+  ])('shows the round of %s as it was played', async (_title, access, contents) => {
     const { id } = (await unwrap(fetchHistory(access))).rounds[0]!.clusters[0]!
-    const read = parseRecording((await httpRequest(server.url, `/api/recordings/${id}`)).text)
-    assert(read.ok, 'the recording is readable')
-    const kinds = inputsOf(read.recording).map(input => (input.kind === 'fault' ? input.type : input.kind))
+    const states: LoadState[] = []
+    await loadRecordingById(id, state => states.push(state), new AbortController().signal)
+    const loaded = states.at(-1)
+    assert(loaded?.state === 'ready', 'the replay opens')
+    const { replayed } = loaded.round
+    const kinds = inputsOf(replayed.recording).map(input => (input.kind === 'fault' ? input.type : input.kind))
     expect(kinds).toEqual(expect.arrayContaining(contents))
-    expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
+    expect(replayed).toMatchObject({ digestOk: true, closed: true, damage: null })
   })
 
   test('has its survey answers in a backup after the class was saved again', async () => {
@@ -84,13 +88,13 @@ describe('a data folder of version 1.1', () => {
     expect(readGradedClass(file)).toMatchObject({ uncountedRounds: [1], survey: original.survey })
   })
 
-  test('resumes its long round at L0, with the rest of its fault plan', async () => {
+  test('closes its long round at L0, and can play the next', async () => {
     const page = await joinAsInstructor(playing)
-    await page.first('instructorView')
-    await expectOk(page.command({ kind: 'resume' }))
-    await clock.advanceUntil('the last fault', () => startedFaults(page).length === PLANNED_FAULTS.length)
-    expect(startedFaults(page).map(({ type }) => type)).toEqual(PLANNED_FAULTS)
-    expect(page.lobby.durationMs).toBe(minutesToSimulatedMs(missions['election']!, 'L0', 20))
+    await until('the round to be closed', () => page.lobby.loadState === 'unreadable')
+    await expectOk(page.command({ kind: 'brief' }))
+    await expectOk(page.command({ kind: 'start', chaos: true }))
+    await until('the next round', () => page.lobby.phase === 'round')
+    expect(page.lobby).toMatchObject({ missionId: 'election', roundNumber: 2 })
   })
 
   test('plays the next round of its lesson in progress', async () => {
@@ -101,12 +105,12 @@ describe('a data folder of version 1.1', () => {
     expect(page.lobby).toMatchObject({ missionId: 'election', roundNumber: 2 })
   })
 
-  test('accepts a homework code that was made before the update', async () => {
+  test('refuses a homework code that was made before the update, and changes no work', async () => {
     const ben = { ...graded, key: stored.studentKeys.Ben }
     const item = roundItemOf((await unwrap(fetchOwnWork(ben))).exercises[0]!)
-    await unwrap(createPieceWriter(ben, item, 0).submit(browsers.student.homeworkCode))
-    const { pieces } = await unwrap(fetchClassWork(graded))
-    expect(pieces.find(({ student }) => ben.key.startsWith(student))).toHaveProperty('submission.found.result.stars')
+    const response = await createPieceWriter(ben, item, 0).submit(browsers.student.homeworkCode)
+    expect(response).toMatchObject({ reason: textOf({ code: 'round-outdated' }) })
+    expect(await unwrap(fetchClassWork(graded))).toMatchObject(stored.work)
   })
 
   test('starts a lesson from a file of 1.1', async () => {
