@@ -24,6 +24,10 @@ export interface SoloRoundOptions {
 /** The length of a solo round without a start position, in wall-clock minutes. */
 const SOLO_MINUTES = 3
 
+/** Returns the stages that a student alone plays before the challenge, at their own pace. */
+export const selfPacedStagesOf = ({ lesson }: Mission): Stage[] =>
+  lesson.soloRounds === undefined ? ['unguided'] : ['guided', 'unguided']
+
 /** Returns the options with which a student plays a stage alone, and the student's seat. */
 export function soloOptionsOfStage(mission: Mission, stage: Stage): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
   const { position, role, seat, minutes } = mission.stages[stage]

@@ -90,6 +90,7 @@ const input = z.discriminatedUnion('kind', [
       values,
       z.looseObject({ kind: z.string().max(80), message: shortText.optional(), request: shortText.optional() }),
     ),
+    isAutomatic: z.literal(true).exactOptional(),
   }),
   z.strictObject({
     kind: z.literal('fault'),

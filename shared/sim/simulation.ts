@@ -334,5 +334,11 @@ function submitAction(run: Run, input: Extract<Input, { kind: 'act' }>): void {
   // The screen of a paused node stands still, and so does the clock on it.
   const decidedAtMs = node.pausedAtMs === null ? clockAt(node.clock, run.world.nowMs) : node.self.clockMs
   if (!node.isUp) emitRefusal(run, node, input.action as Json, { code: 'crashed' })
-  else dispatchToNode(run, input.seat, { kind: 'act', action: input.action, decidedAtMs })
+  else
+    dispatchToNode(run, input.seat, {
+      kind: 'act',
+      action: input.action,
+      decidedAtMs,
+      ...(input.isAutomatic && { isAutomatic: true }),
+    })
 }

@@ -36,6 +36,14 @@ export function parsePlayCommand(name: string, defaultRounds: number, args = pro
 /** Alternates between a lesson's two rounds at every second seed, because odd and even seeds have different plots. */
 export const lessonStageOf = (seed: number): 'guided' | 'unguided' => (seed % 4 < 2 ? 'guided' : 'unguided')
 
+/** Returns whether a mission is one of the four that most courses play, which have stricter goals. */
+export const isCoreMission = ({ id }: Mission): boolean =>
+  ['quorum-store', 'heartbeat', 'election', 'logical-clocks'].includes(id)
+
+/** Returns the percentage of items that pass a test, or 0 if there are none. */
+export const percentOf = <T>(items: readonly T[], test: (item: T) => boolean = Boolean): number =>
+  (100 * items.filter(test).length) / Math.max(1, items.length)
+
 interface ParsedCommand {
   name(): string
   args: string[]

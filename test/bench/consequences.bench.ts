@@ -1,41 +1,50 @@
-// Checks that one unsafe move usually harms a client, and that faultless play does not. Scripted classes of five play
-// the first two stages at 3 s a card. One student among bots is measured too, without a goal.
-// `test/shared/missions/consequences.ts` describes a trial.
+// Checks that each central mistake usually harms a client, and that faultless play does not. Scripted students press
+// the real cards at 8 s a card: as a class of five in the first two stages, alone in the self-paced rounds, and alone
+// with a running clock, as for homework. `test/shared/missions/consequences.ts` describes a trial.
 
+import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
+import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { BEGINNER_PACE_MS, classRound } from '../shared/missions/card-students.ts'
+import type { DecisionCardRoundOptions } from '../shared/missions/card-students.ts'
 import { measureConsequences } from '../shared/missions/consequences.ts'
 import type { Trial } from '../shared/missions/consequences.ts'
 import type { Metric } from './baseline.ts'
-import { parsePlayCommand, report } from './command.ts'
+import { isCoreMission, parsePlayCommand, percentOf, report } from './command.ts'
 
 const { command, missions, seeds } = parsePlayCommand('consequences', 20)
 
-const CORE_MISSIONS = ['quorum-store', 'heartbeat', 'election', 'logical-clocks']
 const HARMFUL_PERCENT_MIN = { core: 60, other: 40 }
-const TRIALS_PER_ROUND = 3
+const TRIALS_PER_ROUND = 2
 
-const countHarmful = (trials: readonly Trial[]): number => trials.filter(({ isHarmful }) => isHarmful).length
-const harmfulPercent = (trials: readonly Trial[]): number => Math.floor((100 * countHarmful(trials)) / trials.length)
+const SETTINGS: Record<string, (mission: Mission, seed: number) => DecisionCardRoundOptions[]> = {
+  'in a class': (mission, seed) => [classRound(mission, 'guided', seed), classRound(mission, 'unguided', seed)],
+  alone: (mission, seed) => selfPacedStagesOf(mission).map(stage => ({ seed, stage, isSolo: true, isSelfPaced: true })),
+  'in homework': (_mission, seed) => [{ seed, stage: HOMEWORK_STAGE, isSolo: true }],
+}
 
 function measure(mission: Mission) {
-  const play = (stage: 'guided' | 'unguided', isSolo = false) =>
-    seeds.map(seed => measureConsequences(mission, { seed, stage, isSolo, paceMs: 3_000 }, TRIALS_PER_ROUND))
-  const cells = [play('guided'), play('unguided'), [...play('guided', true), ...play('unguided', true)]]
-  const [guided = [], unguided = [], solo = []] = cells.map(rounds => rounds.flatMap(({ trials }) => trials))
-  const inClass = [...guided, ...unguided]
-  const byMistake = [...new Set(inClass.map(({ mistake }) => mistake.code))].toSorted().map(code => {
-    const trials = inClass.filter(({ mistake }) => mistake.code === code)
-    return `${code} ${countHarmful(trials)}/${trials.length}`
+  const cells = Object.entries(SETTINGS).map(([setting, roundsOf]) => ({
+    setting,
+    rounds: seeds
+      .flatMap(seed => roundsOf(mission, seed))
+      .map(options => measureConsequences(mission, { ...options, paceMs: BEGINNER_PACE_MS }, TRIALS_PER_ROUND)),
+  }))
+  const tally = (trials: readonly Trial[]) => ({
+    count: trials.length,
+    percent: Math.floor(percentOf(trials, ({ isHarmful }) => isHarmful)),
   })
   return {
     mission: mission.id,
-    harmful: harmfulPercent(inClass),
-    goal: HARMFUL_PERCENT_MIN[CORE_MISSIONS.includes(mission.id) ? 'core' : 'other'],
-    guided: harmfulPercent(guided),
-    unguided: harmfulPercent(unguided),
-    solo: harmfulPercent(solo),
-    falseComplaints: cells.flat().flatMap(({ falseComplaints }) => falseComplaints).length,
-    byMistake,
+    goal: HARMFUL_PERCENT_MIN[isCoreMission(mission) ? 'core' : 'other'],
+    falseComplaints: cells.flatMap(({ rounds }) => rounds.flatMap(({ falseComplaints }) => falseComplaints)).length,
+    rows: mission.scoring.centralMistakes.map(code => ({
+      name: `${mission.id}, ${code}`,
+      cells: cells.map(({ setting, rounds }) => ({
+        setting,
+        ...tally(rounds.flatMap(({ trials }) => trials).filter(({ mistake }) => mistake.code === code)),
+      })),
+    })),
   }
 }
 
@@ -43,13 +52,27 @@ const results = missions.map(measure)
 report(command, {
   data: { results },
   table: [
-    ['mission', 'harmful in stage 1', 'in stage 2', 'by mistake'],
-    ...results.map(row => [row.mission, `${row.guided}%`, `${row.unguided}%`, row.byMistake.join(', ')]),
+    ['central mistake', ...Object.keys(SETTINGS)],
+    ...results.flatMap(({ rows }) =>
+      rows.map(({ name, cells }) => [
+        name,
+        ...cells.map(({ count, percent }) => (count === 0 ? 'not offered' : `${percent}% of ${count}`)),
+      ]),
+    ),
   ],
-  notes: [`${seeds.length} seeds a stage, and ${TRIALS_PER_ROUND} trials a seed.`],
-  metrics: results.flatMap(({ mission, harmful, goal, solo, falseComplaints }): Metric[] => [
-    { name: `${mission}: harmful in a class, %`, value: harmful, better: 'higher', goal },
-    { name: `${mission}: harmful alone, %`, value: solo, better: 'higher' },
+  notes: [`${seeds.length} seeds a stage, and up to ${TRIALS_PER_ROUND} trials for each seed and mistake.`],
+  metrics: results.flatMap(({ mission, goal, falseComplaints, rows }): Metric[] => [
+    ...rows.flatMap(({ name, cells }) =>
+      cells
+        // A student alone does not play every role.
+        .filter(({ setting, count }) => count > 0 || setting === 'in a class')
+        .map(({ setting, percent }): Metric => ({
+          name: `${name}: harmful ${setting}, %`,
+          value: percent,
+          better: 'higher',
+          goal,
+        })),
+    ),
     { name: `${mission}: complaints if faultless`, value: falseComplaints, goal: 0 },
   ]),
 })

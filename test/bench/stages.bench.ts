@@ -3,17 +3,15 @@
 // untouched and met by its stored solution.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { playChallenge, surveyCards } from '../shared/missions/stages.ts'
-import type { AnsweredCard, CentralDecision } from '../shared/missions/stages.ts'
+import { loadCentralDecision, playChallenge, surveyCards } from '../shared/missions/stages.ts'
+import type { AnsweredCard } from '../shared/missions/stages.ts'
 import type { Metric } from './baseline.ts'
-import { parsePlayCommand, report } from './command.ts'
+import { parsePlayCommand, percentOf, report } from './command.ts'
 
 const { command, missions, seeds } = parsePlayCommand('stages', 20)
 
 const SEATS = 5
 const paceMs = 3_000
-
-const percentOf = (flags: readonly boolean[]): number => (100 * flags.filter(Boolean).length) / flags.length
 
 /** Returns the key that is most often right on each kind of card. Omits kinds that occur less than once a round. */
 function bestKeys(cards: readonly AnsweredCard[]) {
@@ -30,9 +28,7 @@ function bestKeys(cards: readonly AnsweredCard[]) {
 }
 
 async function measure(mission: Mission) {
-  const { isCentralDecision }: { isCentralDecision: CentralDecision } = await import(
-    `../shared/missions/${mission.id}/central-decision.ts`
-  )
+  const isCentralDecision = await loadCentralDecision(mission)
   const lessons = seeds.map(seed => ({
     first: surveyCards(mission, isCentralDecision, { seed, paceMs, stage: 'guided', turn: seed % SEATS }),
     second: surveyCards(mission, isCentralDecision, { seed, paceMs, stage: 'unguided', turn: (seed + 1) % SEATS }),

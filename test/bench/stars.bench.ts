@@ -10,7 +10,7 @@ import type { RoundResult } from '#shared/sim/model/results.ts'
 import { scoreDecisionCards } from '../shared/missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../shared/missions/card-students.ts'
 import type { Metric } from './baseline.ts'
-import { lessonStageOf, parsePlayCommand, report } from './command.ts'
+import { lessonStageOf, parsePlayCommand, percentOf, report } from './command.ts'
 
 const { command, missions, seeds } = parsePlayCommand('stars', 20)
 
@@ -32,9 +32,6 @@ const CARELESS: { readonly [name: string]: Behaviour } = {
   leaves: { stopsHalfway: 'absent' },
   idles: { stopsHalfway: 'idle' },
 }
-
-const percentOf = <T>(items: readonly T[], test: (item: T) => boolean): number =>
-  (100 * items.filter(test).length) / items.length
 
 const playClasses = (mission: Mission, behaviour: Behaviour): RoundResult[] =>
   seeds.map(seed =>

@@ -28,6 +28,7 @@ import { assignKeys } from './option-keys.ts'
 import { missingFields } from './missing-fields.ts'
 import type { StudentFilledField } from './missing-fields.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
+import type { PacingView } from './self-pacing.ts'
 import type { ActionOutcome, SeatState } from './student-types.ts'
 
 /** A card that a press has settled stays for this long, so that the student sees the answer to the press. */
@@ -78,8 +79,11 @@ export interface DecisionCardView {
 }
 
 export interface DecisionCardController {
-  /** Returns the card for the node's current state. The other methods act on the card that this returned last. */
-  update(seat: SeatState, isCrashed?: boolean): DecisionCardView
+  /**
+   * Returns the card for the node's current state. The other methods act on the card that this returned last. In a
+   * self-paced round, `pacing` chooses the card, and no move warns.
+   */
+  update(seat: SeatState, isCrashed?: boolean, pacing?: PacingView): DecisionCardView
   press(optionId: string): void
   /** Handles a shortcut on the board, with the same checks as a press. */
   act(action: PartialAction): void
@@ -130,6 +134,7 @@ export function createDecisionCardController({
   /** Re-renders the card after a press. */
   const version = signal(0)
   let seat: SeatState | null = null
+  let isSelfPaced = false
   let situations: readonly Situation[] = []
   let current: Situation | null = null
   /** The revisions in which the student has chosen to wait, oldest first. */
@@ -194,7 +199,8 @@ export function createDecisionCardController({
   }
 
   function warningOf(action: PartialAction): string | null {
-    if (seat === null || !isGuided(seat.stage) || (seat.level === 'L0' && seat.stage === undefined)) return null
+    if (seat === null || isSelfPaced || !isGuided(seat.stage) || (seat.level === 'L0' && seat.stage === undefined))
+      return null
     const { mission, self } = seat
     if (isWait(action)) {
       const mistake = current && judgeAnswer(mission, self, current, action)
@@ -365,13 +371,15 @@ export function createDecisionCardController({
     }
 
   return {
-    update(next, isCrashed = false) {
+    update(next, isCrashed = false, pacing) {
       // Reading the signals subscribes the component that is rendering.
       void [version.value, actions.queued.value]
       if (isCrashed) current = detour = lastPress = null
       seat = next
-      situations = isCrashed ? [] : situationsOf(next.mission, next.level, next.self)
-      const isDeciding = current !== null && !isWaitedOn(current) && pressWithin(FEEDBACK_MS) === null
+      isSelfPaced = pacing !== undefined
+      const pending = isCrashed ? [] : situationsOf(next.mission, next.level, next.self)
+      situations = pending.filter(({ key }) => pacing === undefined || (pacing.question !== null && key === pacing.key))
+      const isDeciding = !isSelfPaced && current !== null && !isWaitedOn(current) && pressWithin(FEEDBACK_MS) === null
       const openIds = situations.map(waitIdOf)
       waitIds = waitIds.filter(id => openIds.includes(id))
       if (lastPress !== null && lastPress.action.kind !== WAIT_KIND && isQueued(lastPress.action))
@@ -390,7 +398,7 @@ export function createDecisionCardController({
       const options = viewOptions(situation, lingering)
       return {
         situation,
-        boardSituation: situations.find(({ key }) => key === situation?.key) ?? null,
+        boardSituation: pending.find(({ key }) => key === (situation ?? pacing)?.key) ?? null,
         prompt: detour?.prompt ?? null,
         options,
         form: detour !== null && 'form' in detour ? detour.form : null,

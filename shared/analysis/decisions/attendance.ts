@@ -76,6 +76,11 @@ export class AttendanceTracker {
     this.#tunedMs ??= 0
   }
 
+  /** Records that the node answered a card for the student. No setting has kept the cards away until then. */
+  onAutomaticAnswer(): void {
+    this.#tunedMs &&= 0
+  }
+
   #endSilence(): void {
     this.#idleMs += this.#currentIdleMs()
     this.#silentMs = this.#shown = null

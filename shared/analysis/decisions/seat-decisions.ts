@@ -8,6 +8,7 @@
 //     Nor do they after a move that is allowed but that nothing called for, such as starting yet another election.
 //   - A move that a paused or slow node performed late is never held against the student.
 //   - Nothing counts while the node has a secret role that plays against the protocol.
+//   - What the node answers for the student in a self-paced round is no decision of theirs.
 //
 // A student meets a mistake by pressing a card, Wait included, or by changing a setting, if another choice would have
 // counted as that mistake. Rightly leaving a card alone also does, once a later press shows that they were present.
@@ -135,14 +136,22 @@ export class SeatDecisions {
 
     if (fact.kind === 'acted' && fact.rule === null) {
       if (isAdversary(this.#mission, node.self)) return this.attendance.onNothingDue()
-      if (isCardNote(fact.action)) return this.#onNote(fact)
-      this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
+      if (isCardNote(fact.action)) this.#onNote(fact)
+      else this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
+      if (fact.isAutomatic) this.#onAutomaticAnswer(fact)
+      if (isCardNote(fact.action)) return
     }
     this.#recentStates.onFact(fact, node.self)
     const event = nodeEventOf(node.self, fact)
     if (event === null || node.level === 'L3') return
     this.#events.set(eventKeyOf(event), { fact: fact.n, isProvoked: this.#provocation.isProvoked })
     this.#lastEventFact = fact.n
+  }
+
+  /** Withdraws the decision of a press that the node made. The press has still settled its card. */
+  #onAutomaticAnswer({ n }: Fact): void {
+    if (this.decisions.at(-1)?.fact === n) this.decisions.pop()
+    this.attendance.onAutomaticAnswer()
   }
 
   #stateOf({ key }: Situation): CardState {

@@ -76,6 +76,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       suggested: ['one-way', 'pause', 'duplicate'],
     },
     scoring: {
+      centralMistakes: ['unconfirmedBalance'],
       invariants,
       metrics,
       couldCause,

@@ -45,6 +45,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       suggested: ['duplicate', 'reorder', 'clock-bump'],
     },
     scoring: {
+      centralMistakes: ['droppedNewTag'],
       invariants,
       metrics,
       involvedFacts,

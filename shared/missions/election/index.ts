@@ -68,6 +68,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       leaderTracker,
     },
     scoring: {
+      centralMistakes: ['noLease'],
       invariants,
       metrics,
       couldCause,

@@ -129,6 +129,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       suggested: ['pause', 'slow-node', 'one-way'],
     },
     scoring: {
+      centralMistakes: ['missedSuspicion', 'staleTrust'],
       invariants,
       metrics,
       couldCause,

@@ -95,7 +95,8 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
   play: PlayDefinition<S, M>
-  scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions'> & {
+  scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions' | 'centralMistakes'> & {
+    centralMistakes: readonly M['code'][]
     invariants: ById<InvariantCheck>
     metrics: ById<MetricDefinition>
   }

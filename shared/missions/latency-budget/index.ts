@@ -40,6 +40,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       suggested: ['slow-node', 'pause', 'latency'],
     },
     scoring: {
+      centralMistakes: ['missedHedge'],
       invariants,
       metrics,
       couldCause,

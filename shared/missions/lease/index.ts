@@ -144,6 +144,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       lockTracker,
     },
     scoring: {
+      centralMistakes: ['lateWrite', 'staleWrite', 'earlyGrant'],
       invariants,
       metrics,
       couldCause,

@@ -66,6 +66,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       suggested: ['reorder', 'duplicate', 'clock-bump'],
     },
     scoring: {
+      centralMistakes: ['falseOrder'],
       invariants,
       metrics,
       involvedFacts,

@@ -64,6 +64,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       suggested: ['power-cut', 'duplicate', 'one-way'],
     },
     scoring: {
+      centralMistakes: ['ignoredReport'],
       invariants,
       metrics,
       couldCause,

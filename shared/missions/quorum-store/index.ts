@@ -86,6 +86,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       suggested: ['one-way', 'slow-node', 'power-cut'],
     },
     scoring: {
+      centralMistakes: ['noWriteBack', 'earlyAck', 'earlyRead'],
       invariants,
       metrics,
       couldCause,

@@ -84,6 +84,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       leaderTracker,
     },
     scoring: {
+      centralMistakes: ['tooFewReplicas', 'keptConflict'],
       invariants,
       metrics,
       couldCause,

@@ -81,6 +81,7 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       suggested: ['clock-drift', 'clock-bump', 'one-way', 'pause'],
     },
     scoring: {
+      centralMistakes: ['earlyCommit'],
       invariants,
       metrics,
       involvedFacts,

@@ -134,6 +134,8 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       node: NodeId
       action: S['action']
       rule: string | null
+      /** As in the input `act`. */
+      isAutomatic?: true
       message: MessageId | null
       request: RequestId | null
     })

@@ -8,7 +8,8 @@ import type { PlanStep } from './plan.ts'
  * replay can show them.
  */
 export type Input =
-  | { kind: 'act'; atMs: SimMs; seat: number; action: RecordedAction }
+  /** An answer to a card. `isAutomatic`: the node gave it for a student who has mastered that kind of decision. */
+  | { kind: 'act'; atMs: SimMs; seat: number; action: RecordedAction; isAutomatic?: true }
   /** Starts a fault. `id` is unique in the cluster and keys its random draws. A null duration means until healed. */
   | { kind: 'fault'; atMs: SimMs; id: string; type: string; params: Json; durationMs: number | null }
   | { kind: 'heal'; atMs: SimMs; id: string }

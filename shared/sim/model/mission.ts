@@ -133,6 +133,11 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
   invariants: { readonly [id: string]: Invariant }
   metrics: { readonly [id: string]: Metric }
   /**
+   * The codes of the mistakes that the mission exists to teach, the most important first. Its clients and its network
+   * must usually expose each of them, which the benchmark `consequences` measures.
+   */
+  centralMistakes: readonly string[]
+  /**
    * The name of each assumption that an invariant may report in `values.assumption`, by code. It is a phrase of at most
    * ten words that completes "Broken assumption:", such as "bounded clock drift".
    */

@@ -109,7 +109,7 @@ export type OutgoingMessage =
 export type BacklogItem =
   | { kind: 'deliver'; packet: Packet }
   /** `decidedAtMs` is the node's clock as the student saw it when pressing the button. */
-  | { kind: 'act'; action: RecordedAction; decidedAtMs: number }
+  | { kind: 'act'; action: RecordedAction; decidedAtMs: number; isAutomatic?: true }
   | { kind: 'request'; client: number; n: number }
   | { kind: 'synced'; restartCount: number }
   | { kind: 'start'; restarted: boolean }

@@ -28,7 +28,7 @@ function handle(run: Run, seat: number, item: BacklogItem): void {
     case 'deliver':
       return deliverToInbox(run, item.packet)
     case 'act':
-      return performStudentAction(run, seat, item.action, item.decidedAtMs)
+      return performStudentAction(run, seat, item)
     case 'request':
       return deliverRequest(run, item.client, item.n, seat, true)
     case 'synced':

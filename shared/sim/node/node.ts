@@ -1,6 +1,7 @@
 // The steps of a running node: receiving a message, firing a timer, completing an fsync, and running the rules that
 // these events trigger. Actions of rules and of students both go through `performAction`.
 
+import type { FactOf } from '../model/facts.ts'
 import { assert, fail, unreachable } from '../model/assert.ts'
 import { INBOX_MAX } from '../model/limits.ts'
 import type { Disk } from '../engine/disk.ts'
@@ -111,6 +112,7 @@ export function performAction(
   action: MissionTypes['action'],
   rule: string | null,
   decidedAtMs?: ClockMs,
+  isAutomatic?: true,
 ): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
@@ -124,7 +126,7 @@ export function performAction(
     return false
   }
   if (message !== undefined) message.handled = true
-  emitAtNode(run, node, {
+  const fact: FactOf<'acted'> = {
     n: 0,
     atMs: 0,
     kind: 'acted',
@@ -136,7 +138,9 @@ export function performAction(
     request: action.request === undefined ? null : (node.requestIds[action.request] ?? null),
     before: predecessorsOf(node),
     because: [],
-  })
+  }
+  if (isAutomatic) fact.isAutomatic = true
+  emitAtNode(run, node, fact)
   spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>, decidedAtMs)
   return true
 }

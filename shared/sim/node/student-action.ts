@@ -9,8 +9,8 @@ import { nodeAt, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
-import type { ClockMs, Json, MissionTypes } from '../model/types.ts'
-import type { NodeWorld } from '../model/world.ts'
+import type { Json, MissionTypes } from '../model/types.ts'
+import type { BacklogItem, NodeWorld } from '../model/world.ts'
 import { actionSpecOf } from '../model/wait.ts'
 
 type LocalAction = { [name: string]: Json | undefined }
@@ -53,12 +53,16 @@ export function autofillFields(
 }
 
 /** Performs a student's action on a running node, or emits `refused`. */
-export function performStudentAction(run: Run, seat: number, action: RecordedAction, decidedAtMs: ClockMs): void {
+export function performStudentAction(
+  run: Run,
+  seat: number,
+  { action, decidedAtMs, isAutomatic }: Extract<BacklogItem, { kind: 'act' }>,
+): void {
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   const parsed = parseStudentAction(run, node, action)
   if (!parsed.ok) return emitRefusal(run, node, action as Json, parsed.refusal)
-  performAction(run, seat, parsed.action, null, decidedAtMs)
+  performAction(run, seat, parsed.action, null, decidedAtMs, isAutomatic)
   rescheduleTimers(run, seat)
 }
 

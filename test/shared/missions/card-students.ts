@@ -6,6 +6,8 @@ import { createDecisionCardController } from '#client/model/student/card-control
 import type { DecisionCardController, DecisionCardView } from '#client/model/student/card-controller.ts'
 import { includesFields } from '#client/model/student/action-queue.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
+import { SelfPacing } from '#client/model/student/self-pacing.ts'
+import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
@@ -15,15 +17,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { levelOfStage } from '#shared/sim/model/stages.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import { pendingActions } from '#shared/analysis/decisions/pending-rules.ts'
-import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
-import {
-  actionsOf,
-  agreesWith,
-  completeAction,
-  isSameMove,
-  waitActionFor,
-} from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, completeAction, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
@@ -50,6 +44,9 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 export const LOOK_INTERVAL_MS = 500
 /** The range of the time for one card, on the wall clock. */
 export const THINK_MS = [2_000, 5_000] as const
+
+/** The mean time that a new student takes for a card. */
+export const BEGINNER_PACE_MS = 8_000
 
 /** A card at the moment when the student answers it. */
 export interface Turn {
@@ -88,8 +85,10 @@ export interface DecisionCardRoundOptions {
   seed: number
   /** Default: none, so that the round has the mission's default fault plan. */
   stage?: Stage
-  /** Plays the stage as solo practice sets it up: one student among bots. */
+  /** Plays the stage as one student among bots. The clock runs, as in homework. */
   isSolo?: boolean
+  /** With `isSolo`: the clock stops for the student, and the node answers what they have mastered. */
+  isSelfPaced?: boolean
   /** The seat that gets the special role or the head start. See `Settings.turn`. */
   turn?: number
   /** The mean time for one card on the wall clock. A card takes 0.5 to 1.5 times as long. Default: `THINK_MS`. */
@@ -114,34 +113,8 @@ export interface DecisionCardRoundOptions {
   onFact?(fact: Fact, sim: Simulation): void
 }
 
-/** Chooses what a bot would do. Failing that, waits if that is allowed, and refuses only if nothing else is. */
-export const answerCorrectly: Strategy = ({ mission, level, self, situation }) => {
-  const { protocol } = mission
-  const isAllowed = (action: PartialAction): boolean =>
-    protocol.judge(self, situation.event, completeAction(mission, self, action)) === null
-  const offered = actionsOf(situation.options)
-  const { event } = situation
-  // A card may ask about a timer before it is due, when no rule would run yet.
-  const isEarly = event.on === 'timer' && event.dueMs > self.clockMs
-  const ruleActions = [
-    ...(isEarly ? [] : pendingActions(mission, level, self, event)),
-    ...pendingTasks(mission, level, self).flatMap(({ action }) => action ?? []),
-  ]
-  // The rule supplies the fields that the page would ask for.
-  const byRule = ruleActions
-    .flatMap(action =>
-      offered
-        .filter(choice => isSameMove(choice, action))
-        .toSorted((a, b) => Number(agreesWith(b, action)) - Number(agreesWith(a, action)))
-        .map(choice => ({ ...action, ...choice })),
-    )
-    .find(isAllowed)
-  if (byRule !== undefined) return byRule
-  const canWait = situation.options.some(({ choice }) => choice === 'wait')
-  if (canWait && protocol.judge(self, situation.event, 'nothing') === null) return waitActionFor(situation)
-  const allowed = offered.filter(isAllowed)
-  return allowed.find(({ kind }) => protocol.actions[kind]?.refuses !== true) ?? allowed[0] ?? null
-}
+export const answerCorrectly: Strategy = ({ mission, level, self, situation }) =>
+  correctAnswerTo(mission, level, self, situation)
 
 /** Returns a strategy that takes a random action on this percentage of cards, and answers the others correctly. */
 export const answerCarelessly =
@@ -184,12 +157,16 @@ interface Round {
   mission: Mission
   sim: Simulation
   options: DecisionCardRoundOptions
+  pacing: SelfPacing | null
   submit(input: Input): void
   drawBetween(min: number, max: number): number
 }
 
 /** How long a student takes to set the sliders, on the wall clock. */
 const SETTING_MS = 10_000
+
+/** A student who needs more presses than this for one card is stuck. */
+const PRESSES_PER_CARD_MAX = 20
 
 class Student {
   readonly #round: Round
@@ -199,8 +176,8 @@ class Student {
   /** The revision at which the student waited on each situation or left it unanswered, by key. */
   readonly #passed = new Map<string, string>()
   #thought: { key: string; answerAtMs: SimMs } | null = null
-  /** The time spent on confirming warnings. It passes on the page only, so that the state stays the one judged. */
-  #confirmingMs = 0
+  /** The time that has passed on the page only: while the clock was stopped, or a warning was confirmed. */
+  #pageOnlyMs = 0
   #hasSetSliders = false
   #lastSent: PartialAction | null = null
   /** The time on the wall clock for which work has been pending since the student stopped playing. */
@@ -211,7 +188,7 @@ class Student {
     this.#seat = seat
     this.#speed = round.mission.setup.speed(round.sim.world.settings.level)
     this.#cards = createDecisionCardController({
-      now: () => round.sim.world.nowMs / this.#speed + this.#confirmingMs,
+      now: () => round.sim.world.nowMs / this.#speed + this.#pageOnlyMs,
       actions: { perform: (_id, action) => this.#send(action), queuedActions: () => [], queued: signal(new Set()) },
       onActivity: () => undefined,
     })
@@ -222,6 +199,7 @@ class Student {
     const { sim, options } = this.#round
     const seat = this.#seat
     const node = sim.world.nodes[seat]
+    if (this.#round.pacing !== null) return this.#lookSelfPaced(this.#round.pacing, atMs)
     if (options.stopsHalfway && 2 * atMs >= sim.world.settings.durationMs) return this.#stayAway(options.stopsHalfway)
     if (node?.isUp !== true || node.pausedAtMs !== null) {
       this.#thought = null
@@ -245,6 +223,19 @@ class Student {
       this.#answer(self, shown, atMs)
   }
 
+  #lookSelfPaced(pacing: SelfPacing, atMs: SimMs): void {
+    const { sim } = this.#round
+    const automatic = pacing.poll()
+    if (automatic !== null) this.#round.submit(automatic)
+    for (let count = 0; pacing.speed === 0; count++) {
+      this.#pageOnlyMs += this.#thinkMs()
+      const { situation } = this.#view()
+      if (situation === null || count === PRESSES_PER_CARD_MAX) fail(`the clock stays stopped at ${atMs} ms`)
+      this.#answer(sim.self(this.#seat), situation, atMs)
+      this.#view()
+    }
+  }
+
   #stayAway(reason: 'absent' | 'idle'): void {
     const { mission, sim, options } = this.#round
     const seat = this.#seat
@@ -265,7 +256,11 @@ class Student {
   #view(): DecisionCardView {
     const { mission, sim } = this.#round
     const { level, stage } = sim.world.settings
-    return this.#cards.update({ round: 1, mission, level, stage, self: sim.self(this.#seat) })
+    return this.#cards.update(
+      { round: 1, mission, level, stage, self: sim.self(this.#seat) },
+      false,
+      this.#round.pacing?.view,
+    )
   }
 
   #send(action: PartialAction): void {
@@ -312,7 +307,7 @@ class Student {
       const id = answers.find(({ shortcut }) => shortcut === key)?.id ?? ''
       cards.press(id)
       if (key === keys.at(-1) && this.#lastSent?.kind === WARNED_KIND) {
-        this.#confirmingMs += CONFIRM_MS_MIN
+        this.#pageOnlyMs += CONFIRM_MS_MIN
         cards.press(id)
       }
       if (this.#lastSent !== null && this.#lastSent.kind !== WARNED_KIND) return true
@@ -335,7 +330,7 @@ class Student {
       view = this.#view()
     }
     if (view.feedback?.kind === 'alert') {
-      this.#confirmingMs += CONFIRM_MS_MIN
+      this.#pageOnlyMs += CONFIRM_MS_MIN
       if (isOnCard) cards.press(path.at(-1) ?? '')
       else cards.act(complete)
     }
@@ -374,6 +369,13 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   }
 }
 
+/** Returns the options of a class's round. As in a lesson, the special role or the head start goes round the seats. */
+export const classRound = (mission: Mission, stage: Stage, seed: number): DecisionCardRoundOptions => ({
+  seed,
+  stage,
+  turn: seed % settingsOf(mission, { seed, stage }).nodes,
+})
+
 /** Plays one round under the fault plan of the stage, or else of the mission. */
 export function runDecisionCards(
   mission: Mission,
@@ -393,12 +395,14 @@ export function runDecisionCards(
   let drawCount = 0
   const drawBetween = (min: number, max: number): number => rng.between('student', String(drawCount++), min, max)
   const inputs: Input[] = []
+  const pacing = options.isSelfPaced ? new SelfPacing(mission, sim, settings.playedBy.indexOf('student')) : null
   const submit = (input: Input): void => {
     inputs.push(input)
-    sim.submit(input)
+    if (pacing === null) sim.submit(input)
+    else pacing.submit(input)
     plan.markApplied(input)
   }
-  const round = { mission, sim, options, submit, drawBetween }
+  const round = { mission, sim, options, pacing, submit, drawBetween }
   const students = settings.playedBy.flatMap((player, seat) => (player === 'student' ? new Student(round, seat) : []))
   const intervalMs = LOOK_INTERVAL_MS * Math.max(1, mission.setup.speed(settings.level))
   for (let atMs = intervalMs; atMs < untilMs; atMs += intervalMs) {

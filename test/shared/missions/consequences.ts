@@ -1,6 +1,6 @@
 // Measures whether a mistake has a consequence. A faultless class plays a round. Then it plays the same round again,
-// except that one student makes one unsafe move, drawn evenly from all that the cards offered. The move has harmed a
-// client if one complains within 30 s.
+// except that one student makes a central mistake once, on a card drawn evenly from all that offered it. The mistake
+// has harmed a client if one complains within 45 s.
 
 import { createRng } from '#shared/sim/engine/rng.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -9,11 +9,10 @@ import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
-import { isWait } from '#shared/sim/model/wait.ts'
 import { answerCorrectly, judgeOption, runDecisionCards } from './card-students.ts'
 import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
 
-const HARM_WITHIN_MS = 30_000
+const HARM_WITHIN_MS = 45_000
 
 type Complained = FactOf<'complained'>
 
@@ -53,8 +52,8 @@ function isHarmful({ node, atMs }: WrongMove, complaints: Complained[], faultles
 }
 
 /**
- * Plays a faultless round and `trialCount` rounds with one unsafe move each. If the cards offer no unsafe move, as in
- * `heartbeat`, it is a wasteful one. `falseComplaints` are those of the faultless round about an invariant.
+ * Plays a faultless round and, for each central mistake, up to `trialCount` rounds in which a student makes it once.
+ * `falseComplaints` are those of the faultless round about an invariant.
  */
 export function measureConsequences(
   mission: Mission,
@@ -65,19 +64,19 @@ export function measureConsequences(
   const noteWrongMoves: Strategy = turn => {
     const { self, situation, atMs } = turn
     for (const { answer, mistake } of situation.options.flatMap(option => judgeOption(turn, option)))
-      if (mistake !== null && !isWait(answer) && !isAdversary(mission, self))
-        offered.push({ node: self.id, atMs, answer, mistake })
+      if (mistake !== null && !isAdversary(mission, self)) offered.push({ node: self.id, atMs, answer, mistake })
     return answerCorrectly(turn)
   }
   const faultless = play(mission, { ...options, strategy: noteWrongMoves })
-  const unsafe = offered.filter(({ mistake }) => mistake.severity === 'unsafe')
-  const moves = (unsafe.length > 0 ? unsafe : offered).filter(
-    ({ atMs }) => atMs + HARM_WITHIN_MS < faultless.durationMs,
-  )
   const rng = createRng(options.seed, 'consequences')
-  const drawn = Array.from({ length: Math.min(trialCount, moves.length) }, (_, index) =>
-    moves.splice(rng.between('move', String(index), 0, moves.length - 1), 1),
-  ).flat()
+  const drawn = mission.scoring.centralMistakes.flatMap(code => {
+    const moves = offered.filter(
+      ({ mistake, atMs }) => mistake.code === code && atMs + HARM_WITHIN_MS < faultless.durationMs,
+    )
+    return Array.from({ length: Math.min(trialCount, moves.length) }, (_, index) =>
+      moves.splice(rng.between(code, String(index), 0, moves.length - 1), 1),
+    ).flat()
+  })
   const trials = drawn.map(move => {
     const { complaints } = play(mission, {
       ...options,

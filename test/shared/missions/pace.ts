@@ -4,7 +4,7 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { LOOK_INTERVAL_MS, runDecisionCards, settingsOf } from './card-students.ts'
+import { classRound, LOOK_INTERVAL_MS, runDecisionCards } from './card-students.ts'
 import type { Look } from './card-students.ts'
 
 /** The length of a round without a stage. */
@@ -67,13 +67,12 @@ class PaceMeter {
  * Plays a round with students who answer correctly: five, or as many as the stage's start position has seats. Returns
  * each one's pace.
  */
-export function measurePace(mission: Mission, seed: number, stage?: Stage): SeatPace[] {
+export function measurePace(mission: Mission, seed: number, stage?: Stage, paceMs?: number): SeatPace[] {
   const meters: PaceMeter[] = []
   runDecisionCards(mission, {
     seed,
-    ...(stage === undefined
-      ? { durationMs: PACE_ROUND_MS }
-      : { stage, turn: seed % settingsOf(mission, { seed, stage }).nodes }),
+    ...(stage === undefined ? { durationMs: PACE_ROUND_MS } : classRound(mission, stage, seed)),
+    ...(paceMs !== undefined && { paceMs }),
     onLook(look) {
       const { id, role } = look.sim.self(look.seat)
       const meter = (meters[look.seat] ??= new PaceMeter(role ?? id, look.sim.world.settings.durationMs))

@@ -17,6 +17,11 @@ import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
  */
 export type CentralDecision<S extends MissionTypes = MissionTypes> = (self: Self<S>, situation: Situation<S>) => boolean
 
+export async function loadCentralDecision({ id }: Mission): Promise<CentralDecision> {
+  const module: { isCentralDecision: CentralDecision } = await import(`./${id}/central-decision.ts`)
+  return module.isCentralDecision
+}
+
 /** An answered card that had a wrong option. Cards are of one kind if they offer the same kinds of actions. */
 export interface AnsweredCard {
   kind: string

@@ -169,6 +169,7 @@ export const probe: Mission<Probe> = {
     judge: () => null,
   },
   scoring: {
+    centralMistakes: [],
     invariants: {},
     metrics: {},
     couldCause: () => true,

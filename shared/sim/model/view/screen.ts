@@ -57,6 +57,11 @@ export interface Lesson<Timings = never> {
   brief: string
   /** One sentence for the briefing of the second stage, if that stage changes something that the first has taught. */
   unguidedNote?: string
+  /**
+   * Set if a student alone plays both of the first two stages, because they have another role in each. It names the two
+   * rounds by those roles. Otherwise a student alone plays only the second stage.
+   */
+  soloRounds?: { guided: string; unguided: string }
   /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
   ruleCard: RuleCard<Timings>
   /** The roles that `setup.assignRoles` assigns, the most common first. */

@@ -3,6 +3,7 @@
 
 import { describe } from 'vitest'
 import { tierOf } from '../../../missions.ts'
+import { boardContract } from './board.contract.ts'
 import { botsContract } from './bots.contract.ts'
 import { causeContract } from './cause.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
@@ -20,6 +21,7 @@ const CONTRACTS = {
   misconceptions: misconceptionsContract,
   stages: stagesContract,
   play: playContract,
+  board: boardContract,
   mistakes: mistakesContract,
   scoring: scoringContract,
   debrief: debriefContract,

@@ -7,6 +7,8 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/util/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { World } from '#shared/sim/model/world.ts'
@@ -14,12 +16,14 @@ import { deepFreeze, memoize } from '../../../memoize.ts'
 import { playsManualLevels } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { runMission } from '../../invariants/missions.ts'
-import { answerCarelessly, answerCorrectly } from '../card-students.ts'
+import type { OpenCard } from '../board-signs.ts'
+import { answerCarelessly, answerCorrectly, runDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playCardClass, playMisledClass } from '../cause-samples.ts'
 import { sampleMoments } from '../play-samples.ts'
 import { planKept } from '../transcripts/plan.ts'
 import { misconceptionPlan } from './misconceptions.ts'
+import { nodeCountForSeed } from './rounds.ts'
 
 /** Returns the first rounds of correct rules and of each misconception, and the round of each stored transcript. */
 export const misconceptionPlans = (mission: Mission): HeadlessOptions[] =>
@@ -58,6 +62,26 @@ const LONE_STRATEGIES = {
   waiting: ({ situation }) => waitActionFor(situation),
 } satisfies Record<string, Strategy>
 
+/**
+ * Returns the cards that slow, careless students see in a stage, at every third second. Seed 1 has the default cluster
+ * size, and the others go through all sizes.
+ */
+function collectMessyCards(mission: Mission, stage: Stage, seed: number): OpenCard[] {
+  const cards: OpenCard[] = []
+  runDecisionCards(mission, {
+    seed,
+    stage,
+    ...(seed > 1 && mission.stages[stage].position === undefined && { nodes: nodeCountForSeed(mission, seed) }),
+    paceMs: 5_000,
+    strategy: answerCarelessly(25),
+    onLook({ atMs, self, situations: [situation] }) {
+      if (self !== null && situation !== undefined && atMs % 3_000 === 0)
+        cards.push(structuredClone({ self, situation }))
+    },
+  })
+  return cards
+}
+
 /** Returns the shared rounds of a mission, without playing any. */
 export function createRoundSet(mission: Mission) {
   const { min, defaultCount, max } = mission.setup.nodes
@@ -76,6 +100,11 @@ export function createRoundSet(mission: Mission) {
     carelessClasses: memoize(
       () => [playCarelessClass(mission, 'guided'), playCarelessClass(mission, 'unguided')] as const,
     ),
+    /** The open cards of messy classes, in every stage that has cards. */
+    messyCards: () =>
+      STAGES.filter(stage => levelOfStage(mission, stage) !== 'L3').flatMap(stage =>
+        seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed => collectMessyCards(mission, stage, seed)),
+      ),
     /** A class whose students all hold a misconception. */
     misledClass: memoize((misconception: string) => frozen(playMisledClass(mission, misconception, 1, defaultCount))),
     /** One student at A among bots, under the mission's fault plan. */

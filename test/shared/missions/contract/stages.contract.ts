@@ -4,12 +4,14 @@
 import { expect, test } from 'vitest'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { runDecisionCards } from '../card-students.ts'
+import { SOLO_CARDS_MAX, surveySoloRound } from '../solo-round.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { playChallenge } from '../stages.ts'
 import type { RoundSet } from './round-set.ts'
@@ -108,6 +110,15 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
       expect(mission.workload.findAnomaly?.(shifted)).toMatchObject(fact.complaint)
     }
   })
+
+  test.each(selfPacedStagesOf(mission))(
+    'the self-paced %s round is short, and has the central decision',
+    async stage => {
+      const round = await surveySoloRound(mission, stage, 1)
+      expect(round).toMatchObject({ meetsCentral: true, stars: 3 })
+      expect(round.cardCount).toBeLessThanOrEqual(SOLO_CARDS_MAX)
+    },
+  )
 
   test('every fault of the challenge can start', () => {
     const refusals: Fact[] = []

@@ -1,0 +1,56 @@
+// What a student has mastered in a self-paced round. Help fades separately for each kind of decision: the first card
+// prints its rule, the second does not, and then the node answers that kind itself. A mistake starts the kind over.
+
+import { possibleMistakesOnCard } from '#shared/analysis/decisions/possible-mistakes.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Level, Self } from '#shared/sim/model/types.ts'
+import type { PartialAction } from '#shared/sim/model/view/board.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
+
+/** A right action, together with the serious mistakes that its card offers: the unsafe and the central ones. */
+export interface DecisionKind {
+  id: string
+  /** `serious`: the card offers a serious mistake. `minor`: only others. `none`: every option is right. */
+  risk: 'serious' | 'minor' | 'none'
+}
+
+/** How many right answers in a row master a kind. */
+const STREAK_MIN = { serious: 2, minor: 1, none: 1 } as const
+
+/** Returns the kind of a card whose right answer is `answer`. */
+export function kindOfDecision(
+  mission: Mission,
+  level: Level,
+  self: Self,
+  situation: Situation,
+  answer: PartialAction,
+): DecisionKind {
+  const mistakes = possibleMistakesOnCard(mission, level, self, situation)
+  const codes = mistakes
+    .filter(({ severity, code }) => severity === 'unsafe' || mission.scoring.centralMistakes.includes(code))
+    .map(({ code }) => code)
+  const risk = codes.length > 0 ? 'serious' : mistakes.length > 0 ? 'minor' : 'none'
+  return { id: [answer.kind, ...(risk === 'serious' ? new Set(codes.toSorted()) : [risk])].join(' '), risk }
+}
+
+/** One student's right answers in a row, for each kind of decision. */
+export class Mastery {
+  readonly #streaks = new Map<string, number>()
+
+  #streakOf({ id }: DecisionKind): number {
+    return this.#streaks.get(id) ?? 0
+  }
+
+  record(kind: DecisionKind, isRight: boolean): void {
+    this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
+  }
+
+  /** Returns whether the kind is new, or the last answer to it was wrong. */
+  needsRule(kind: DecisionKind): boolean {
+    return this.#streakOf(kind) === 0
+  }
+
+  isMastered(kind: DecisionKind): boolean {
+    return this.#streakOf(kind) >= STREAK_MIN[kind.risk]
+  }
+}

@@ -1,0 +1,189 @@
+// Runs a solo round at the student's own pace. The node spends three simulated seconds on each card. It then either
+// answers the card itself, if the student has mastered that kind of decision, or asks the student and stops the clock.
+// Time runs faster in between. See docs/decisions/41-self-paced-solo-rounds.md.
+//
+// Everything here follows from the state of the student's node and the recorded inputs, and nothing from the wall
+// clock. Replaying the inputs therefore restores it after a reload.
+
+import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
+import { judgeAnswer, labelOf } from '#shared/analysis/decisions/judge-press.ts'
+import { agreesWith, answersTo, chooseCard, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { parseAction } from '#shared/seat/action.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import type { PartialAction } from '#shared/sim/model/view/board.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
+import { isWait } from '#shared/sim/model/wait.ts'
+import type { NodeWorld } from '#shared/sim/model/world.ts'
+import { toLocalAction } from '#shared/sim/node/student-action.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
+import { kindOfDecision, Mastery } from './mastery.ts'
+import type { DecisionKind } from './mastery.ts'
+
+type ActInput = Extract<Input, { kind: 'act' }>
+
+/** The simulated time between two calls of `SelfPacing.poll`. */
+export const PACING_POLL_MS = 500
+/** The simulated time that a decision takes. Instant decisions would leave a fault no moment at which to strike. */
+export const DECISION_MS = 3_000
+/** Time never jumps, because silence is evidence. It runs slower while the student reads the verdict on an answer. */
+const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 1 }
+/**
+ * Mastered kinds still return as spot checks. Otherwise the student would sit out the faults late in the round, and the
+ * appearance of a card would give its answer away. They are spaced so that a round has about this many cards.
+ */
+const CARDS_PER_ROUND = 13
+const SPOT_CHECK_INTERVAL_MS = [10_000, 30_000] as const
+
+/** What became of the student's answer. */
+export interface AnswerVerdict {
+  label: string
+  mistake: Mistake | null
+  /** False if every option was right. */
+  isJudged: boolean
+  /** Whether this answer has handed its kind of decision to the node. */
+  isNewlyMastered: boolean
+}
+
+/** What the screen shows of a self-paced round. */
+export interface PacingView {
+  /** The key of the situation that the node is working on or waiting in, if any. */
+  key: string | null
+  /** Set while the student is asked about that situation. */
+  question: { showsRule: boolean; isSpotCheck: boolean } | null
+  /** Set for a moment after the student's answer. */
+  verdict: AnswerVerdict | null
+  /** The number of cards that the node has answered, and the label of its answer if it gave the latest one. */
+  automatic: { count: number; label: string | null }
+}
+
+/** Identifies what a card asks. A step that only drafts an answer leaves it the same. */
+const questionIdOf = ({ key, revision, options }: Situation): string =>
+  JSON.stringify([key, revision, options.map(({ id }) => id)])
+
+/** Paces one seat of a running simulation. */
+export class SelfPacing {
+  readonly #mission: Mission
+  readonly #sim: Simulation
+  readonly #seat: number
+  readonly #mastery = new Mastery()
+  /** The revision in which each pending situation was answered with Wait, by key. */
+  readonly #waits = new Map<string, string>()
+  #card: Situation | null = null
+  /** Since when the node has been working on the card. Null while it has nothing to answer. */
+  #sinceMs: SimMs | null = null
+  /** The kind of the card, while the student is asked. */
+  #asked: DecisionKind | null = null
+  #answers: { count: number; lastAtMs: SimMs; verdict: AnswerVerdict | null } = { count: 0, lastAtMs: 0, verdict: null }
+  #automatic: PacingView['automatic'] = { count: 0, label: null }
+
+  constructor(mission: Mission, sim: Simulation, seat: number) {
+    this.#mission = mission
+    this.#sim = sim
+    this.#seat = seat
+  }
+
+  get #node(): NodeWorld {
+    return this.#sim.world.nodes[this.#seat] ?? fail(`there is no seat ${this.#seat}`)
+  }
+
+  get view(): PacingView {
+    const kind = this.#asked
+    const { lastAtMs, verdict } = this.#answers
+    return {
+      key: this.#card?.key ?? null,
+      question: kind && { showsRule: this.#mastery.needsRule(kind), isSpotCheck: this.#mastery.isMastered(kind) },
+      verdict: this.#sim.world.nowMs - lastAtMs < DECISION_MS ? verdict : null,
+      automatic: this.#automatic,
+    }
+  }
+
+  /** The factor on the round's normal speed. It is 0 while the student is asked. */
+  get speed(): number {
+    const { question, verdict } = this.view
+    if (question !== null) return 0
+    if (verdict === null) return SPEEDS.quiet
+    return verdict.mistake === null ? SPEEDS.afterAnswer : SPEEDS.afterMistake
+  }
+
+  /** Looks at the node's cards. Returns the node's own answer, if it has one, which the caller must `submit`. */
+  poll(): ActInput | null {
+    const { nowMs } = this.#sim.world
+    this.#asked = null
+    this.#chooseCard()
+    if (this.#card === null || this.#sinceMs === null || nowMs - this.#sinceMs < DECISION_MS) return null
+    const card = [this.#mission, this.#node.level, this.#sim.self(this.#seat), this.#card] as const
+    const answer = correctAnswerTo(...card)
+    if (answer === null) return null
+    const kind = kindOfDecision(...card, answer)
+    const parsed = parseAction({ mission: this.#mission, sim: this.#sim }, this.#seat, answer)
+    if (parsed.ok && this.#mastery.isMastered(kind) && !this.#isSpotCheckDue(kind))
+      return { kind: 'act', atMs: nowMs, seat: this.#seat, action: parsed.action, isAutomatic: true }
+    this.#asked = kind
+    return null
+  }
+
+  /** Submits an input to the simulation, and takes note if it answers the card. Every input must pass through here. */
+  submit(input: Input): void {
+    if (input.kind !== 'act') return this.#sim.submit(input)
+    const card = this.#card
+    const answer = card && this.#judge(card, input)
+    this.#sim.submit(input)
+    if (card === null || answer === null) return this.#chooseCard()
+    if (isWait(input.action)) this.#waits.set(card.key, card.revision)
+    const kind = this.#asked
+    this.#chooseCard()
+    const isStillAsked = this.#asked !== null && this.#card !== null && questionIdOf(this.#card) === questionIdOf(card)
+    if (isStillAsked && answer.mistake === null) return
+    if (input.isAutomatic) this.#automatic = { count: this.#automatic.count + 1, label: answer.label }
+    else if (kind !== null) this.#recordAnswer(kind, answer)
+    this.#asked = null
+    this.#sinceMs &&= input.atMs
+  }
+
+  /** Moves on to the card that a student would see next. A node that is not running has none. */
+  #chooseCard(): void {
+    const { isUp, pausedAtMs, level, backlog } = this.#node
+    const isRunning = isUp && pausedAtMs === null
+    const situations = isRunning ? situationsOf(this.#mission, level, this.#sim.self(this.#seat)) : []
+    for (const [key, revision] of this.#waits)
+      if (!situations.some(other => other.key === key && other.revision === revision)) this.#waits.delete(key)
+    const card = chooseCard(situations, this.#card, ({ key }) => this.#waits.has(key))
+    // A slow node first has to perform the previous answer.
+    const isOpen = card !== null && !this.#waits.has(card.key) && backlog.every(({ kind }) => kind !== 'act')
+    if (!isOpen || card.key !== this.#card?.key) this.#sinceMs = this.#asked = null
+    if (isOpen) this.#sinceMs ??= this.#sim.world.nowMs
+    this.#card = card
+  }
+
+  /** Judges an action before the node performs it. Returns null if the card does not offer it, as with a slider. */
+  #judge(situation: Situation, input: ActInput): Pick<AnswerVerdict, 'label' | 'mistake'> | null {
+    const resolved = toLocalAction(this.#node, input.action)
+    if (!resolved.ok) return null
+    const answer: PartialAction = { ...resolved.local, kind: input.action.kind }
+    if (!answersTo(situation).some(offered => agreesWith(offered, answer))) return null
+    const self = this.#sim.self(this.#seat)
+    const mistake = judgeAnswer(this.#mission, self, situation, answer)
+    return { mistake, label: labelOf(this.#mission, { self, situation, event: situation.event, mistake }, answer) }
+  }
+
+  #recordAnswer(kind: DecisionKind, answer: Pick<AnswerVerdict, 'label' | 'mistake'>): void {
+    const wasMastered = this.#mastery.isMastered(kind)
+    this.#mastery.record(kind, answer.mistake === null)
+    const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
+    const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyMastered }
+    this.#answers = { count: this.#answers.count + 1, lastAtMs: this.#sim.world.nowMs, verdict }
+    this.#automatic = { ...this.#automatic, label: null }
+  }
+
+  #isSpotCheckDue({ risk }: DecisionKind): boolean {
+    const { nowMs, settings } = this.#sim.world
+    const { count, lastAtMs } = this.#answers
+    const intervalMs = (settings.durationMs - lastAtMs) / Math.max(0, CARDS_PER_ROUND - count)
+    return risk !== 'none' && nowMs - lastAtMs >= clamp(intervalMs, ...SPOT_CHECK_INTERVAL_MS)
+  }
+}
