@@ -59,6 +59,27 @@ export const studentNodes = <S extends MissionTypes>({ nodes }: ObservedCluster<
 export const sinceLastRequestMs = <S extends MissionTypes>({ cluster, nowMs }: ScriptContext<S>): number =>
   nowMs - Math.max(...cluster.clients.flatMap(({ pending, history }) => (pending ?? history.at(-1))?.startedMs ?? []))
 
+/**
+ * Returns the running students' nodes that have had no client for at least `idleMs`, the longest idle first. A request
+ * that timed out counts from its start, because its student has probably been waiting since then.
+ */
+export function idleStudentNodes<S extends MissionTypes>(
+  { cluster, nowMs }: Pick<ScriptContext<S>, 'cluster' | 'nowMs'>,
+  idleMs: number,
+): NodeId[] {
+  const lastBusyMs = (id: NodeId): SimMs =>
+    Math.max(
+      ...cluster.clients.map(({ history }) => {
+        const last = history.findLast(({ node }) => node === id)
+        return (last?.reply === null ? last.startedMs : last?.endedMs) ?? 0
+      }),
+    )
+  return studentNodes(cluster)
+    .filter(id => observeNode(cluster, id).isUp && cluster.clients.every(({ pending }) => pending?.contacted !== id))
+    .filter(id => nowMs - lastBusyMs(id) >= idleMs)
+    .toSorted((a, b) => lastBusyMs(a) - lastBusyMs(b))
+}
+
 /** A student gets up to this many pending requests before a client prefers an idle bot. */
 const STUDENT_REQUESTS_MAX = 2
 

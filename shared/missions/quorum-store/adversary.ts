@@ -1,7 +1,8 @@
 // The network and the clients that look for mistakes in `quorum-store`. Left alone, all replicas agree within seconds,
 // and an early reply does no harm. Here a value reaches no more replicas than its coordinator waits for, stale replicas
 // answer first, and each client checks its own key at the stalest replica. Only quorum intersection then keeps a read
-// up to date. One more client reads a key twice during a write to it, which only the write-back makes safe.
+// up to date. One more client reads a key twice during a write to it, which only the write-back makes safe. Once
+// a client has seen a value that a read quorum can still miss, the network keeps it so until that client reads again.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
@@ -9,10 +10,10 @@ import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { delayBy, leastBusyOf, observeNode, studentNodes } from '../kit/stages.ts'
+import { delayBy, idleStudentNodes, leastBusyOf, observeNode, studentNodes } from '../kit/stages.ts'
 import { activeRequests, localValue } from './protocol.ts'
 import { currentEpoch, isNewerVersion, keyInEpoch, quorumSizes } from './state.ts'
-import type { Key, Message, Operation, QuorumSizes, QuorumStoreTypes, Request, Version } from './state.ts'
+import type { ActiveRequest, Key, Message, Operation, QuorumSizes, QuorumStoreTypes, Version } from './state.ts'
 import { valueOfWrite } from './workload.ts'
 
 type Cluster = ObservedCluster<QuorumStoreTypes>
@@ -21,6 +22,17 @@ type Arrival = AdversaryContext<QuorumStoreTypes>
 /** Returns the running nodes whose replica of `key` is older than `version`. */
 const nodesBehind = ({ nodes }: Cluster, key: Key, version: Version): NodeId[] =>
   nodes.flatMap(({ self, isUp }) => (isUp && isNewerVersion(version, localValue(self, key).version) ? self.id : []))
+
+/**
+ * Returns the version that a client's last reply contained, if a whole read quorum is still older. That never happens
+ * among correct nodes.
+ */
+function missableVersion(cluster: Cluster, client: number, key: Key): Version | null {
+  const last = cluster.clients[client]?.history.at(-1)
+  if (!last?.reply || last.reply.kind === 'failed' || last.reply.key !== key) return null
+  const { version } = last.reply
+  return nodesBehind(cluster, key, version).length >= last.operation.readQuorum ? version : null
+}
 
 // The network
 
@@ -31,12 +43,17 @@ const SLOW_COPY_DELAY_MS = 12_000
 /** The delay of a message without which there is a quorum. */
 const SURPLUS_DELAY_MS = 15_000
 
+/** The longest delay of a message that would hide a mistake. It outlasts a slow student's next decision. */
+const REPAIR_DELAY_MS = 30_000
+/** The longest delay of a write that the watcher is reading. Its reader has time to decide on the write-back. */
+const WATCHED_DELAY_MS = 20_000
+
 /** The responses of up-to-date replicas are held until a request is this old, so that stale responses come first. */
-const FRESH_RESPONSES_AFTER_MS = 9_000
+const FRESH_RESPONSES_AFTER_MS = 11_000
 
 /** Returns the request that a node is coordinating under this operation id, or undefined if it has ended. */
-const findRequest = (cluster: Cluster, node: NodeId, id: string): Request | undefined =>
-  activeRequests(observeNode(cluster, node).self).find(({ coordination }) => coordination.operationId === id)?.request
+const findRequest = (cluster: Cluster, node: NodeId, id: string): ActiveRequest | undefined =>
+  activeRequests(observeNode(cluster, node).self).find(({ coordination }) => coordination.operationId === id)
 
 const isBeingRead = ({ clients }: Cluster, key: Key): boolean =>
   clients.some(({ pending }) => pending?.operation.kind === 'read' && pending.operation.key === key)
@@ -45,22 +62,32 @@ const isBeingRead = ({ clients }: Cluster, key: Key): boolean =>
 const isKnownToClients = ({ clients }: Cluster, [, writeId]: Version): boolean =>
   clients.some(({ history }) => history.some(({ reply }) => reply?.kind !== 'failed' && reply?.version[1] === writeId))
 
+/** Returns whether a version would keep a client from noticing a mistake, if it spread or were reported. */
+const hidesMistake = (cluster: Cluster, key: Key, version: Version): boolean =>
+  cluster.clients.some((_, client) => {
+    const missable = missableVersion(cluster, client, key)
+    return missable !== null && !isNewerVersion(missable, version)
+  })
+
 function delayStore(arrival: Arrival, store: Extract<Message, { kind: 'store' }>): AdversaryVerdict {
   const { from, to, cluster, stage } = arrival
   const behind = nodesBehind(cluster, store.key, store.versionedValue.version)
   if (!behind.includes(to)) return 'deliver'
-  const operation = findRequest(cluster, from, store.operationId)?.operation
-  if (operation === undefined) return 'drop'
+  const active = findRequest(cluster, from, store.operationId)
+  if (active === undefined) return 'drop'
+  const { operation } = active.request
+  if (active.coordination.acks.length >= operation.writeQuorum) return 'drop'
+  if (hidesMistake(cluster, store.key, store.versionedValue.version)) return delayBy(arrival, REPAIR_DELAY_MS)
   const holderCount = cluster.nodes.filter(({ isUp }) => isUp).length - behind.length
   const missingCount = operation.writeQuorum - holderCount
+  if (missingCount > 0 && operation.kind === 'write' && isBeingRead(cluster, store.key))
+    return delayBy(arrival, WATCHED_DELAY_MS)
   // The stalest replicas come last, so that they fall several versions behind.
   const versionAt = (node: NodeId): Version => localValue(observeNode(cluster, node).self, store.key).version
   const fresherCount = behind.filter(node => isNewerVersion(versionAt(node), versionAt(to))).length
   if (missingCount <= fresherCount) return delayBy(arrival, SURPLUS_DELAY_MS)
   if (stage === 'challenge') return delayBy(arrival, holderCount === 1 ? 0 : SLOW_COPY_DELAY_MS)
-  if (missingCount > 1) return 'deliver'
-  const isWatched = operation.kind === 'write' && isBeingRead(cluster, store.key)
-  return delayBy(arrival, isWatched ? SURPLUS_DELAY_MS : NEEDED_DELAY_MS)
+  return delayBy(arrival, missingCount > 1 ? 0 : NEEDED_DELAY_MS)
 }
 
 /** Makes replication lag, and lets stale replicas answer first. */
@@ -69,12 +96,11 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
   if (body.kind === 'store') return delayStore(arrival, body)
   if (body.kind !== 'query-response') return 'deliver'
   const { version } = body.versionedValue
-  const staleCount = nodesBehind(cluster, body.key, version).length
-  const request = findRequest(cluster, to, body.operationId)
-  if (staleCount === 0 || request === undefined || !isKnownToClients(cluster, version)) return 'deliver'
-  if (staleCount >= request.operation.readQuorum) return delayBy(arrival, SURPLUS_DELAY_MS)
+  const request = findRequest(cluster, to, body.operationId)?.request
+  if (request === undefined || !nodesBehind(cluster, body.key, version).includes(to)) return 'deliver'
+  if (hidesMistake(cluster, body.key, version)) return delayBy(arrival, REPAIR_DELAY_MS)
   const ageMs = clockAt(observeNode(cluster, to).clock, arrival.nowMs) - request.atMs
-  return ageMs < FRESH_RESPONSES_AFTER_MS ? 'hold' : 'deliver'
+  return ageMs < FRESH_RESPONSES_AFTER_MS && isKnownToClients(cluster, version) ? 'hold' : 'deliver'
 }
 
 // The clients
@@ -85,12 +111,11 @@ type NextStep = ScriptedRequest<QuorumStoreTypes> | { decideAtMs: number }
 const FIRST_REQUEST_MS = 1_000
 const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
-/** The watcher's write-backs repair other nodes' mistakes, so it rests for longer the more students there are. */
-const WATCHER_REST_MS_PER_STUDENT = 20_000
-/** The watcher's rest in a class's second stage, where it visits the students in turn to give each a write-back. */
-const WATCHER_REST_MS_IN_TURN = 40_000
+const WATCHER_REST_MS = 10_000
+/** A student who has had no client for this long gets the next write, and after the second time any request. */
+const IDLE_MS = { write: 4_000, any: 12_000 }
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
-const PENDING_MAX = 3
+const PENDING_MAX = 2
 
 /** Returns a request that reads the key of another operation, with the same quorums. */
 const readAt = ({ nowMs }: Context, node: NodeId, { key, readQuorum, writeQuorum }: Operation): NextStep => ({
@@ -125,36 +150,62 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Cont
   return stage === 'unguided' && toleratesCrash ? shifted : sizes
 }
 
-/** A writer writes its own key, reads it twice, and rests. */
+/** Returns the student who has had no client for longest, if that is at least `idleMs`. At L3 nobody has cards. */
+const idleStudent = (context: Context, idleMs: number): NodeId | undefined =>
+  context.level === 'L3' ? undefined : idleStudentNodes(context, idleMs)[0]
+
+/** Returns a read of the client's last key, at a node that may miss what the client has seen, or at an idle student. */
+function readAgain(context: Context, lastNode: NodeId, operation: Operation): NextStep {
+  const { cluster, client } = context
+  const { key } = operation
+  const missable = missableVersion(cluster, client, key)
+  if (missable !== null) return readAt(context, leastBusyOf(context, nodesBehind(cluster, key, missable)), operation)
+  const isAcrossPartition = (node: NodeId): boolean =>
+    node !== lastNode && !context.reachableFrom(lastNode).includes(node)
+  return readAt(context, idleStudent(context, IDLE_MS.any) ?? stalestNode(context, key, isAcrossPartition), operation)
+}
+
+/** A writer writes its own key, reads it twice, and rests. For an idle student it skips the second read and the rest. */
 function writer(context: Context): NextStep {
-  const { client, n, nowMs, previous, nodes, timings } = context
+  const { client, cluster, n, nowMs, previous, history, nodes, timings } = context
   const key = keyInEpoch(currentEpoch(timings), client)
   const operation = { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) } as const
   if (previous === null) return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation }
-  const isAcrossPartition = (node: NodeId): boolean =>
-    node !== previous.node && !context.reachableFrom(previous.node).includes(node)
-  if (n % 3 !== 1) return readAt(context, stalestNode(context, key, isAcrossPartition), operation)
-  if (nowMs === previous.endedMs)
-    return { decideAtMs: nowMs + context.rng.between('rest', String(n), ...WRITER_REST_MS) }
+  const idle = idleStudent(context, IDLE_MS.write)
+  const isReadDue = history.slice(idle === undefined ? -2 : -1).some(request => request.operation.kind === 'write')
+  if (isReadDue || missableVersion(cluster, client, key) !== null) return readAgain(context, previous.node, operation)
+  if (idle !== undefined) return { atMs: nowMs, node: idle, operation }
+  const restMs = context.rng.between('rest', String(n), ...WRITER_REST_MS)
+  if (nowMs < previous.endedMs + restMs) return { decideAtMs: nowMs + POLL_MS }
   // A version that is chosen too early repeats the last counter. The coordinator's name breaks the tie.
   const wouldLoseTie = (node: NodeId): boolean => previous.reply?.kind === 'value' && node < previous.reply.version[1]
   return { atMs: nowMs, node: stalestNode(context, key, wouldLoseTie), operation }
 }
 
-/** The watcher waits for a write to enter its store phase, reads that key twice, and rests. */
+/** The watcher reads a key whose write has just entered its store phase. It visits the students in turn. */
 function watcher(context: Context): NextStep {
-  const { n, nowMs, previous, cluster, nodes, stage } = context
-  if (previous !== null && n % 2 === 0)
-    return readAt(context, stalestNode(context, previous.operation.key), previous.operation)
+  const { client, nowMs, previous, history, cluster, nodes } = context
+  if (previous !== null && missableVersion(cluster, client, previous.operation.key) !== null)
+    return readAgain(context, previous.node, previous.operation)
+  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + WATCHER_REST_MS }
   const students = studentNodes(cluster)
-  const inTurn = stage === 'unguided' && students.length > 1 ? students[((n - 1) / 2) % students.length] : undefined
-  const restMs = inTurn === undefined ? WATCHER_REST_MS_PER_STUDENT * students.length : WATCHER_REST_MS_IN_TURN
-  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + restMs }
-  const writes = cluster.nodes
+  const visitCount = (id: NodeId): number => history.filter(({ node }) => node === id).length
+  const fewestVisits = Math.min(...students.map(visitCount))
+  const reader = leastBusyOf(
+    context,
+    students.length > 0 ? students.filter(id => visitCount(id) === fewestVisits) : nodes,
+  )
+  // If possible, a read quorum should miss the value even when the reader has begun to write it back.
+  const write = cluster.nodes
     .flatMap(({ self }) => activeRequests(self))
-    .filter(({ request, coordination }) => request.operation.kind === 'write' && coordination.acks.length === 1)
-  const reader = inTurn ?? leastBusyOf(context, nodes)
-  const write = writes.find(({ coordination }) => !coordination.acks.includes(reader))
+    .find(
+      ({ request: { operation }, coordination: { valueToStore, acks } }) =>
+        operation.kind === 'write' &&
+        valueToStore !== null &&
+        !acks.includes(reader) &&
+        nodesBehind(cluster, operation.key, valueToStore.version).length >=
+          Math.min(operation.readQuorum + 1, nodes.length - 1),
+    )
   return write === undefined ? { decideAtMs: nowMs + POLL_MS } : readAt(context, reader, write.request.operation)
 }
 

@@ -1,15 +1,16 @@
-// The board of `quorum-store`: what the coordinator knows about each replica, its own quorum, and one that the student
-// can move. Every replica keeps its place, with the student's own on the left.
+// The board of `quorum-store`: what the coordinator knows about each replica, its own quorum, and the worst
+// quorum that another request could have. The two overlap only if the request may advance.
+// Every replica keeps its place, with the student's own on the left.
 
 import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { requestOnCard } from '../../kit/play.ts'
-import { activeRequests, localValue, replicaCount } from '../protocol.ts'
+import { activeRequests, localValue, newestResponse, responseCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Coordination, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
-import { drawQuorums, pitchOf, stackSizeOf } from './quorum-picture.ts'
+import { drawQuorums, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
 
 type Context = BoardContext<QuorumStoreTypes>
@@ -39,28 +40,39 @@ export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: 
   })
 }
 
-/** Returns the outline around the replicas that have responded in the request's current phase. */
-export function gatheredQuorum(
-  self: Self,
-  { request, coordination }: ActiveRequest,
-  t: PlayText,
-  isUnguided = false,
-): Quorum {
-  const isStoring = coordination.phase === 'store'
-  const members = isStoring ? coordination.acks : Object.keys(coordination.responses)
-  const size = isStoring ? request.operation.writeQuorum : request.operation.readQuorum
-  const ids = columnIds(self)
-  return {
-    first: 0,
-    count: ids.findLastIndex(id => members.includes(id)) + 1,
-    gaps: ids.flatMap((id, column) => (members.includes(id) ? [] : column)),
-    color: 'accent',
-    label: (isUnguided ? t.board.uncounted : t.board)[isStoring ? 'stored' : 'replied']({
-      key: request.operation.key,
-      count: members.length,
-      size,
-    }),
-  }
+/** The replicas that count towards a request's next step, and the size of the quorum that must not miss them. */
+interface Tally {
+  kind: 'replied' | 'newest' | 'stored'
+  members: readonly NodeId[]
+  size: number
+  otherSize: number
+}
+
+/** Once a read has R responses, only the replicas with the newest value count: the next read must meet one of them. */
+function tallyOf({ request: { operation }, coordination }: ActiveRequest): Tally {
+  const { readQuorum, writeQuorum } = operation
+  const { phase, acks, responses } = coordination
+  if (phase === 'store') return { kind: 'stored', members: acks, size: writeQuorum, otherSize: readQuorum }
+  if (operation.kind === 'write' || responseCount(coordination) < readQuorum)
+    return { kind: 'replied', members: Object.keys(responses), size: readQuorum, otherSize: writeQuorum }
+  const newest = newestResponse(coordination).version
+  const members = Object.entries(responses).flatMap(([id, { version }]) => (isNewerVersion(newest, version) ? [] : id))
+  return { kind: 'newest', members, size: writeQuorum, otherSize: readQuorum }
+}
+
+function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quorum, 'first' | 'count' | 'gaps'> {
+  const isMember = columnIds(self).map(id => members.includes(id))
+  const first = isMember.indexOf(true)
+  const gaps = isMember.flatMap((isInside, column) => (isInside || column < first ? [] : column))
+  return { first, count: isMember.lastIndexOf(true) - first + 1, gaps }
+}
+
+/** Returns the outline around the replicas that count towards the request's next step. */
+export function gatheredQuorum(self: Self, active: ActiveRequest, t: PlayText, isUnguided = false): Quorum {
+  const { kind, members, size } = tallyOf(active)
+  const values = { key: active.request.operation.key, count: members.length, size }
+  const label = (isUnguided ? t.board.uncounted : t.board)[kind](values)
+  return { ...outlineAround(self, members), color: 'accent', label }
 }
 
 /** Returns the request on the decision card, or else the oldest. */
@@ -89,25 +101,22 @@ function writeBackHandle(
   return { kind: 'drag', label: t.board.newestValue, size: stackSizeOf(size, replicas.length), targets }
 }
 
-/** The node cannot know which replicas another operation uses, so the student can move that quorum anywhere. */
-function movableQuorum(self: Self, active: ActiveRequest | undefined, context: Context, t: PlayText): Quorum {
-  const { readQuorum, writeQuorum } = sizesInFocus(self, active)
-  const isStoring = active?.coordination.phase === 'store'
-  const count = isStoring ? readQuorum : writeQuorum
-  const label = isStoring ? t.board.anyRead({ size: count }) : t.board.anyWrite({ size: count })
-  const max = replicaCount(self) - count
-  const first = Math.min(max, context.explored['first'] ?? max)
-  const range = { min: 0, max, step: 1, pxPerStep: pitchOf(context.size, replicaCount(self)) }
-  const valueText = columnIds(self)
-    .slice(first, first + count)
-    .join(', ')
-  const handle: Handle = { kind: 'slide', label, valueText, size: [0, 0], name: 'first', value: first, ...range }
-  return { first, count, label, color: 'ink', isArbitrary: true, handle }
+/**
+ * Returns the quorum that avoids the counted replicas as far as it can. If R + W exceeds N + 1, it overlaps them before
+ * the request has its own quorum. It is then left out, because it would invite a step that the rules forbid.
+ */
+function worstQuorums(self: Self, { kind, members, size, otherSize }: Tally, t: PlayText): Quorum[] {
+  const ids = columnIds(self)
+  const outsiders = ids.filter(id => !members.includes(id))
+  if (outsiders.length < otherSize && members.length < size) return []
+  const worst = [...ids.filter(id => members.includes(id)), ...outsiders].slice(-otherSize)
+  const label = t.board[kind === 'replied' ? 'worstWrite' : 'worstRead']({ size: otherSize })
+  return [{ ...outlineAround(self, worst), label, color: 'ink', isHypothetical: true }]
 }
 
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const active = requestInFocus(self, context.situation)
-  const { readQuorum } = sizesInFocus(self, active)
+  const { readQuorum, writeQuorum } = sizesInFocus(self, active)
   // In the challenge a request ends within a second or two, so its responses stay until the next one.
   const ended = context.isUnguided && !active ? Object.values(self.memory.coordinations).at(-1) : undefined
   const replicas = ended
@@ -118,7 +127,10 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
       ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }
       : gatheredQuorum(self, active, t, context.isUnguided)
   const handle: Handle = { kind: 'act', label: t.board.setQuorums, size: [0, 0], action: { kind: 'set-quorum-sizes' } }
-  const quorums = [{ ...own, handle }, movableQuorum(self, active, context, t)]
+  const tally: Tally = active
+    ? tallyOf(active)
+    : { kind: 'replied', members: columnIds(self).slice(0, readQuorum), size: readQuorum, otherSize: writeQuorum }
+  const quorums = [{ ...own, handle }, ...worstQuorums(self, tally, t)]
   const newestHandle = active && writeBackHandle(active, replicas, context.size, t)
   return drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
 }

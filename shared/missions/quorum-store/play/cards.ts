@@ -2,7 +2,7 @@
 // label the routine steps and the sliders.
 
 import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -17,6 +17,7 @@ import {
 } from '../protocol.ts'
 import { quorumSizes } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
+import { requestInFocus } from './board.ts'
 
 type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
 
@@ -75,6 +76,18 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
       ...(isOverdue && { subject: t.cards.subject.overdue({ subject: card.subject }) }),
     }
   })
+
+/** Says what the node waits for while no card is due. */
+export function describeIdle(
+  self: Self,
+  situation: Situation<QuorumStoreTypes> | null,
+  { idle: t }: PlayText,
+): IdleStatus {
+  const active = requestInFocus(self, situation)
+  if (active === undefined) return t.noClient
+  const { key } = active.request.operation
+  return { facts: t[active.coordination.phase]({ key }), note: t.note }
+}
 
 /** Offers a button for one kind of operation, in the given phases. */
 const offeredFor =

@@ -8,7 +8,6 @@ import type { Board, BoardColor, BoardMark, BoardSize, Handle, Shape } from '../
 import {
   arcPoints,
   ellipse,
-  grip,
   mark,
   nodeMark,
   partitionLine,
@@ -40,8 +39,8 @@ export interface Quorum {
   gaps?: readonly number[]
   label: string
   color: 'accent' | 'ink' | 'fault'
-  /** Set for a quorum that stands for any set of replicas of its size. */
-  isArbitrary?: true
+  /** Set for a quorum that another request might have. */
+  isHypothetical?: true
   handle?: Handle
 }
 
@@ -74,7 +73,7 @@ const COMPACT_GEOMETRY = {
 const WIDE_GEOMETRY = { baseY: 300, layer: 30, top: 58, nodeY: 356, edges: [56, 444], shift: 30, fontPx: 22 } as const
 
 /** Returns the distance between neighbouring replicas. */
-export const pitchOf = ({ width, isCompact }: BoardSize, count: number): number =>
+const pitchOf = ({ width, isCompact }: BoardSize, count: number): number =>
   isCompact ? Math.min(74, (width - 12) / count) : Math.min(216, (width - 200) / count)
 
 function layoutOf(size: BoardSize, count: number) {
@@ -200,7 +199,7 @@ function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const { size, pitch, xOf, shift, edges } = layout
   const [top, bottom] = edges
   const stroke = { stroke: textColorOf(quorum), strokeWidth: size.isCompact ? 3 : 4 }
-  const style = quorum.isArbitrary ? { ...stroke, dash: 'dotted' as const } : stroke
+  const style = quorum.isHypothetical ? { ...stroke, dash: 'dotted' as const } : stroke
   const outlines = runsOf(columnsOf(quorum), layout).map(({ x, width }) =>
     rect([x, 0], width, bottom - top, style, cornerOf(layout)),
   )
@@ -213,15 +212,14 @@ function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   // The label of an interrupted outline stands on its first part.
   const count = Math.min(quorum.count, ...gaps.map(column => column - first))
   const [top, bottom] = edges
-  const slider = handle?.kind === 'slide' ? grip(label, size.isCompact ? 13 : 18, 'ink') : null
-  const halfWidth = (slider?.width ?? estimateTextWidth(label, fontPx) + 12) / 2
+  const halfWidth = (estimateTextWidth(label, fontPx) + 12) / 2
   // A label that is wider than its outline stands above it, so that it does not hide the corners.
   const isOverhanging = 2 * halfWidth > count * pitch - cornerOf(layout)
   const x = clamp(xOf(first + (count - 1) / 2), halfWidth, size.width - halfWidth)
   return mark(
     `quorum ${index} label`,
     [x, index === 0 ? top - (isOverhanging ? fontPx * 0.85 : 0) : bottom + shift],
-    slider?.shapes ?? tag(label, strong(fontPx, textColorOf(quorum))),
+    tag(label, strong(fontPx, textColorOf(quorum))),
     handle && { ...handle, size: [2 * halfWidth, 44] },
   )
 }

@@ -197,8 +197,11 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * automatically, unless a situation here offers their action. See `shared/analysis/decisions/situations.ts`.
    */
   situations(self: Self<S>, level: Level): Situation<S>[]
-  /** Says what the node waits for, or how its last task ended, in place of the page's general sentence. */
-  idleStatus?(self: Self<S>): IdleStatus
+  /**
+   * Says what the node waits for, or how its last task ended, while no card is due. `situation` is one in which the node
+   * has chosen to wait, if the board shows it.
+   */
+  idleStatus?(self: Self<S>, situation?: Situation<S> | null): IdleStatus
   /**
    * Questions about the true state of the cluster, on which a student bets while waiting in a class. The most
    * instructive comes first. At any time, at least one must apply.
