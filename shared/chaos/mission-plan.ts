@@ -13,7 +13,7 @@ const REACTION_MS = 20_000
 /** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + REACTION_MS <= durationMs
 
-type HasFaultPlan = Pick<Mission, 'faults' | 'setup' | 'stages'>
+type HasFaultPlan = Pick<Mission, 'setup' | 'stages'>
 
 /** The settings that decide which of a mission's fault plans a round has. */
 interface PlanChoice {
@@ -21,20 +21,20 @@ interface PlanChoice {
   stage?: Stage | undefined
 }
 
-/** Returns one of the stage's plans, or else the mission's default. Consecutive seeds give different plans. */
-function selectPlan({ stages, faults }: HasFaultPlan, stage: Stage | undefined, seed: Seed): readonly MissionStep[] {
-  const plans = stage === undefined ? [] : stages[stage].plans
-  return plans[seed % plans.length] ?? faults.plan
+/** Returns one of the stage's plans. Consecutive seeds give different plans. */
+function selectPlan({ stages }: HasFaultPlan, stage: Stage, seed: Seed): readonly MissionStep[] {
+  const { plans } = stages[stage]
+  return plans[seed % plans.length] ?? []
 }
 
 /**
  * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned
- * unchanged and does not repeat.
+ * unchanged and does not repeat. A round without a stage has a guided plan.
  */
 export const fitStepsToRound = (
   mission: HasFaultPlan,
   durationMs: SimMs,
-  { position, stage, seed = 0 }: PlanChoice & { seed?: Seed } = {},
+  { position, stage = 'guided', seed = 0 }: PlanChoice & { seed?: Seed } = {},
 ): readonly MissionStep[] =>
   findStartPosition(mission, position)?.faultPlan ??
   repeatPerLap(durationMs, lap => selectPlan(mission, stage, seed + lap)).filter(({ atMs }) =>

@@ -148,7 +148,7 @@ export interface Student extends RosterEntry, StoredToken {
  */
 export interface RoundSetup {
   missionId: string
-  /** Without a stage, as in a class of version 1.0, a round is guided and has the mission's default fault plan. */
+  /** Without a stage, as in a class of version 1.0, a round has the screens and fault plans of a guided one. */
   stage?: Stage | undefined
   level: Level
   /** The number of seats for students. The mission's bot-only nodes are not counted. */

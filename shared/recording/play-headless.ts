@@ -32,7 +32,7 @@ export interface HeadlessOptions {
   /** `good` for the correct rules, or the name of a misconception. */
   rules: string
   /**
-   * The fault plan. `default` repeats the mission's own plan. The random plan injects faults during the first three
+   * The fault plan. `default` is a plan of the guided stage. The random plan injects faults during the first three
    * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `parsePlan`.
    */
   chaos: 'none' | 'default' | 'random' | FaultPlan

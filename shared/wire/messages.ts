@@ -105,7 +105,7 @@ export type InstructorCommand =
     }
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
-  /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's default plan. */
+  /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's own plans. */
   | { kind: 'plan'; plan: FaultPlan | null }
   /** Moves from the briefing to the round. `chaos` says whether the fault plan runs automatically. */
   | { kind: 'start'; chaos: boolean }

@@ -1,4 +1,3 @@
-import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { NOISE } from './baseline.ts'
@@ -6,6 +5,7 @@ import { benchCommand, report } from './command.ts'
 import { memoryLines, memoryMetrics, playHour } from './sim/memory.ts'
 import { formatCompact, hashLoop, medianCpuMs, rateOf, runInterleaved } from './measure.ts'
 import { replay } from '../recordings.ts'
+import { playTestRound, recordTestRound } from '../shared/missions/test-rounds.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,
@@ -34,12 +34,12 @@ const plan = (seed: number, chaos: HeadlessOptions['chaos']): HeadlessOptions =>
 const rounds = (chaos: HeadlessOptions['chaos']) => (): number => {
   let facts = 0
   for (let seed = 1; seed <= ROUNDS; seed++)
-    playHeadlessRound(mission, plan(seed, chaos), () => {
+    playTestRound(mission, plan(seed, chaos), () => {
       facts++
     })
   return facts
 }
-const recordings = Array.from({ length: ROUNDS }, (_, n) => recordHeadlessRound(mission, plan(n + 1, 'default')))
+const recordings = Array.from({ length: ROUNDS }, (_, n) => recordTestRound(mission, plan(n + 1, 'default')))
 
 const runs = runInterleaved(
   {

@@ -1,3 +1,4 @@
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -11,8 +12,8 @@ const SEED = 1
 /** The demo loops after this time. */
 const DEMO_DURATION_MS = 180_000
 
-/** Simulates a round of bots under the mission's default faults. Returns a function from elapsed time to the scene. */
-export function createDemoPlayer(mission: Mission): (elapsedMs: number) => StageScene {
+/** Simulates a round of bots under `plan`, or a guided one. Returns a function from elapsed time to the scene. */
+export function createDemoPlayer(mission: Mission, plan?: FaultPlan): (elapsedMs: number) => StageScene {
   const { inputs, settings } = playHeadlessRound(
     mission,
     {
@@ -20,7 +21,7 @@ export function createDemoPlayer(mission: Mission): (elapsedMs: number) => Stage
       nodes: mission.setup.nodes.defaultCount,
       durationMs: DEMO_DURATION_MS,
       rules: 'good',
-      chaos: 'default',
+      chaos: plan ?? 'default',
     },
     () => {},
   )

@@ -1,8 +1,23 @@
 // The round of bots on the start page: which part of it is shown, and what its caption says.
 
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { StageScene } from '../../stage/scene.ts'
 
 export const START_ROUND_MISSION = 'election'
+
+/** The leader is partitioned with a minority until it has been replaced. Then all nodes lose power. */
+export const START_ROUND_PLAN: FaultPlan = {
+  format: PLAN_FORMAT,
+  title: '',
+  missionId: START_ROUND_MISSION,
+  seed: null,
+  steps: [
+    { do: 'fault', atMs: 50_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 70_000 },
+    { do: 'fault', atMs: 147_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 5_000 },
+  ],
+}
+
 /** The picture starts here, with a leader on each side of a partition. With reduced motion it stays here. */
 export const START_ROUND_FROM_MS = 85_600
 

@@ -9,7 +9,12 @@ import { loadTheme } from '../../link/storage/seats.ts'
 import { preload } from '../../link/loader/lazy-import.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { createDemoPlayer } from '../../model/cluster/demo.ts'
-import { momentOf, START_ROUND_FROM_MS, START_ROUND_MISSION } from '../../model/cluster/start-round.ts'
+import {
+  momentOf,
+  START_ROUND_FROM_MS,
+  START_ROUND_MISSION,
+  START_ROUND_PLAN,
+} from '../../model/cluster/start-round.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
 import { texts } from '#text/join'
 
@@ -28,7 +33,7 @@ export async function loadLiveRound(): Promise<VNode | null> {
 
 /** Returns a function that gives the round's current scene. The round advances between calls, unless it is paused. */
 function createPlayback(mission: Mission): (isPaused: boolean) => StageScene {
-  const sceneAt = createDemoPlayer(mission)
+  const sceneAt = createDemoPlayer(mission, START_ROUND_PLAN)
   let roundMs = START_ROUND_FROM_MS
   let calledAtMs = performance.now()
   return isPaused => {

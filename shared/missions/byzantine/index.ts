@@ -5,7 +5,6 @@ import type { ByzantineText } from '#text/missions/byzantine'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import type { SecretRoles } from '../../sim/model/secret-roles.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -47,16 +46,6 @@ const secretRoles: SecretRoles = {
   },
 }
 
-/** The traitor is the fault. Duplicates are the only other one that leaves the algorithm's assumptions intact. */
-const faultPlan: readonly MissionStep[] = [80_000, 130_000, 180_000, 230_000].map(atMs => ({
-  do: 'fault',
-  atMs,
-  jitterMs: 10_000,
-  type: 'duplicate',
-  params: { from: ['any'], to: ['all'], share: 100 },
-  durationMs: 30_000,
-}))
-
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
@@ -73,7 +62,6 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     workload,
     stages,
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate },
       allowsClockFaults: false,

@@ -5,7 +5,6 @@ import type { CapText } from '#text/missions/cap'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -34,16 +33,6 @@ const PRICE_MAX = 10
  */
 const latency: LatencyDistribution = { shape: 'log-normal', medianMs: 1_250, minMs: 750, maxMs: 3_000 }
 
-/**
- * The cluster is partitioned in halves, and then left alone for long enough that its replicas must converge. Then one
- * node is isolated, and finally the cluster is partitioned in halves again.
- */
-const faultPlan: readonly MissionStep[] = [
-  { do: 'fault', atMs: 12_000, jitterMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 60_000 },
-  { do: 'fault', atMs: 145_000, jitterMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 45_000 },
-  { do: 'fault', atMs: 220_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
-]
-
 const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
   label: t.prices[name],
   min: 0,
@@ -69,7 +58,6 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     stages,
     // Only a node's clock decides when it gossips, so a clock fault could delay convergence.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: DEFAULT_FAULT_LIMITS,
       allowsClockFaults: false,

@@ -22,7 +22,7 @@ import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { CrdtTypes } from './state.ts'
-import { faultPlan, workload } from './workload.ts'
+import { workload } from './workload.ts'
 
 export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
   defineMission<CrdtTypes, Mistake>(t, kit, {
@@ -38,7 +38,6 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     stages,
     // A correct merge never reads a clock.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,

@@ -1,7 +1,7 @@
-// What the clients of `crdt` complain about, and the clients and faults of a round without a stage. Those follow one
-// schedule, so that each partition has an add on one side and a later remove of the same item on the other. The side
-// that removes always gets to decide about that add, whereas bots may merge it before the adding side hears of the
-// remove. So the sides take turns.
+// What the clients of `crdt` complain about, and the clients of a round without a stage. Their schedule fits the
+// mission's test plan, so that each partition has an add on one side and a later remove of the same item on the other.
+// The side that removes always gets to decide about that add, whereas bots may merge it before the adding side hears
+// of the remove. So the sides take turns.
 //
 // There are three kinds of client:
 //   - A shopper adds an item, and then reads it at other replicas. A read finds that add missing, present, or removed.
@@ -13,7 +13,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import type { Anomaly, FinishedRequest } from '../../sim/model/clients.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { ScriptContext, ScriptedRequest, MissionWorkload } from '../../sim/model/workload.ts'
@@ -28,38 +27,6 @@ type NextRequest = ScriptedRequest<CrdtTypes> | null
 
 /** One side of every planned partition. */
 export const SMALL_SIDE: readonly NodeId[] = ['A', 'B']
-
-const partitionAt = (atMs: SimMs): MissionStep => ({
-  do: 'fault',
-  atMs,
-  jitterMs: 3_000,
-  type: 'partition',
-  params: { side: SMALL_SIDE },
-  durationMs: 42_000,
-})
-
-/** Whatever the jitter, the partitions cover 0:12 to 0:51, 1:55 to 2:34 and 3:32 to 4:11. The updates rely on that. */
-export const faultPlan: readonly MissionStep[] = [
-  {
-    do: 'fault',
-    atMs: 0,
-    jitterMs: 8_000,
-    type: 'loss',
-    params: { from: ['all'], to: ['all'], share: 5 },
-    durationMs: 280_000,
-  },
-  partitionAt(9_000),
-  {
-    do: 'fault',
-    atMs: 70_000,
-    jitterMs: 10_000,
-    type: 'duplicate',
-    params: { from: ['any'], to: ['all'], share: 50 },
-    durationMs: 30_000,
-  },
-  partitionAt(112_000),
-  partitionAt(209_000),
-]
 
 /** A node of the small side, or an index into the other nodes, whose order depends on the seed. */
 type Place = 'A' | 'B' | number

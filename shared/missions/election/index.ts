@@ -5,8 +5,7 @@ import type { ElectionText } from '#text/missions/election'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
-import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
+import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
@@ -24,26 +23,6 @@ import { giveHeadStart, timings } from './state.ts'
 import type { ElectionTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-/**
- * A leader is partitioned with a minority, all nodes lose power, and a later leader is paused. Students need 40 to 60 s
- * to replace a leader, so the partition lasts long enough for two leaders to coexist, and each new leader has time to
- * serve before the next fault. Only a power failure exposes a vote that was not persisted.
- */
-const faultPlan: readonly MissionStep[] = [
-  onceLeaderExists(
-    { atMs: 40_000, jitterMs: 10_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 70_000 },
-    15_000,
-  ),
-  onceLeaderExists(
-    { atMs: 145_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 5_000 },
-    10_000,
-  ),
-  onceLeaderExists(
-    { atMs: 215_000, jitterMs: 10_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 30_000 },
-    10_000,
-  ),
-]
-
 export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
@@ -53,7 +32,6 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     workload,
     stages,
     faults: {
-      plan: faultPlan,
       adversary,
       // The extra latency is limited so that old messages do not outlive the round.
       randomLimits: {

@@ -11,8 +11,6 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
-import { TURN_MS } from '../../sim/model/plan.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -30,75 +28,6 @@ import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 import { workload } from './workload.ts'
-
-/**
- * Returns the faults of one turn. One node stops for 30 s, and is then partitioned for about 15 s: its peers should
- * suspect it. Twice, the network holds the messages of some nodes for 14 s: their peers should wait.
- */
-function faultsOfTurn(stop: 'crash' | 'pause', turn: number): MissionStep[] {
-  const startMs = turn * TURN_MS
-  const hold = (afterMs: number, from: string): MissionStep => ({
-    do: 'fault',
-    atMs: startMs + afterMs,
-    jitterMs: 2_000,
-    type: 'hold',
-    params: { from: [from], to: ['all'] },
-    durationMs: 14_000,
-  })
-  return [
-    {
-      do: 'fault',
-      atMs: startMs + 1_000,
-      jitterMs: 3_000,
-      type: stop,
-      params: { nodes: ['in-turn'] },
-      durationMs: 30_000,
-    },
-    hold(4_000, 'any'),
-    hold(33_000, 'majority'),
-    { do: 'fault', atMs: startMs + 31_000, type: 'partition', params: { side: ['in-turn'] }, durationMs: 16_000 },
-  ]
-}
-
-/**
- * Throughout the round, one heartbeat in five is delayed by one to four seconds, and B's links to A and C are much
- * slower than the others. Six turns of faults follow. Until a silence ends, a node cannot tell what causes it.
- */
-const faultPlan: readonly MissionStep[] = [
-  {
-    do: 'fault',
-    atMs: 0,
-    type: 'latency',
-    params: {
-      from: ['all'],
-      to: ['all'],
-      extraMs: 2_500,
-      spreadMs: 1_500,
-      share: 20,
-      shape: 'uniform',
-      correlation: 0,
-    },
-    durationMs: 290_000,
-  },
-  {
-    do: 'fault',
-    atMs: 5_000,
-    type: 'latency',
-    params: {
-      from: ['B'],
-      to: ['A', 'C'],
-      extraMs: 8_000,
-      spreadMs: 7_500,
-      share: 60,
-      shape: 'uniform',
-      correlation: 0,
-    },
-    durationMs: 285_000,
-  },
-  ...(['crash', 'crash', 'pause', 'crash', 'crash'] as const).flatMap(faultsOfTurn),
-  // The second half of the sixth turn would begin too close to the end of a five-minute round.
-  ...faultsOfTurn('crash', 5).slice(0, 2),
-]
 
 const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
 
@@ -122,7 +51,6 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     stages,
     // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits,
       allowsClockFaults: false,

@@ -18,7 +18,7 @@ import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
-import { faultPlan, stages } from './stages.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -32,7 +32,6 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     workload,
     stages,
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: DEFAULT_FAULT_LIMITS,
       // A node with a faulty clock could not meet its deadlines.

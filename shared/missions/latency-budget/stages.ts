@@ -12,7 +12,7 @@ import type { LatencyBudgetTypes } from './state.ts'
  * node crashes, to show that a long tail needs no outage. The faults are mild enough for a good policy to meet the p99
  * objective in nearly every round, in a cluster of any size.
  */
-export const faultPlan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 10_000,
@@ -54,7 +54,7 @@ const slowPeer = (fromMs: number) =>
     start: 'slowNode',
   })
 
-/** The late and the lost messages of the default plan. */
+/** The late and the lost messages. */
 const networkFaults = faultPlan.slice(1)
 
 const { hedgeDelayMs, queueLimit } = tunedPolicy('L3')

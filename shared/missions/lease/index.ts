@@ -6,7 +6,6 @@ import { texts } from '#text/missions/lease'
 import type { LeaseText } from '#text/missions/lease'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { LockTracker } from '../../sim/model/mission-model.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -25,54 +24,6 @@ import { stages } from './stages.ts'
 import { assignRoles, timings } from './state.ts'
 import type { LeaseTypes } from './state.ts'
 import { workload } from './workload.ts'
-
-const holderIsWorking = { kind: 'holder-at-work' } as const
-const uniformDelay = { shape: 'uniform', correlation: 0 } as const
-const duplicateToFileServer = {
-  do: 'fault',
-  type: 'duplicate',
-  params: { from: ['all'], to: ['file'], share: 100 },
-  durationMs: 280_000,
-} as const
-/** Lasts until the next holder has read the file. */
-const pauseHolder = {
-  do: 'fault',
-  jitterMs: 10_000,
-  when: holderIsWorking,
-  type: 'pause',
-  params: { nodes: ['holder'] },
-  durationMs: 40_000,
-} as const
-
-/**
- * Throughout the round, each message to the file server arrives three times, and some of the duplicates are slow. They
- * bring it stale tokens without making anyone wait. One holder is paused during its work, until its lease has expired.
- * A later one writes in time, but its write is delayed by 40 s. A third is paused between the check of its lease and
- * the sending of its write. The rest of the round lets the cluster work off its backlog.
- */
-const faultPlan: readonly MissionStep[] = [
-  { ...duplicateToFileServer, atMs: 0 },
-  { ...duplicateToFileServer, atMs: 500 },
-  {
-    do: 'fault',
-    atMs: 1_000,
-    jitterMs: 10_000,
-    type: 'latency',
-    params: { from: ['all'], to: ['file'], ...uniformDelay, extraMs: 34_000, spreadMs: 6_000, share: 40 },
-    durationMs: 269_000,
-  },
-  { ...pauseHolder, atMs: 20_000 },
-  {
-    do: 'fault',
-    atMs: 100_000,
-    jitterMs: 10_000,
-    when: holderIsWorking,
-    type: 'latency',
-    params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
-    durationMs: 30_000,
-  },
-  { ...pauseHolder, atMs: 170_000, durationMs: 36_000 },
-]
 
 interface LockTrackerState {
   holder: NodeId | null
@@ -136,7 +87,6 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     stages,
     faults: {
       adversary,
-      plan: faultPlan,
       // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
       allowsClockFaults: true,

@@ -5,7 +5,6 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/logical-clocks'
 import type { LogicalClocksText } from '#text/missions/logical-clocks'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -25,28 +24,6 @@ import { timings } from './state.ts'
 import type { LogicalClocksTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-/** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */
-const faultPlan: readonly MissionStep[] = [
-  {
-    do: 'fault',
-    atMs: 5_000,
-    jitterMs: 5_000,
-    type: 'reorder',
-    params: { from: ['all'], to: ['all'], share: 40, gap: 2 },
-    durationMs: 215_000,
-  },
-  {
-    do: 'fault',
-    atMs: 55_000,
-    jitterMs: 10_000,
-    type: 'loss',
-    params: { from: ['all'], to: ['all'], share: 20 },
-    durationMs: 60_000,
-  },
-  { do: 'fault', atMs: 135_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
-  { do: 'fault', atMs: 225_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 15_000 },
-]
-
 // A power failure can lose a timestamp that was not yet persisted, and so set back the clock of a correct node.
 const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 
@@ -59,7 +36,6 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     workload,
     stages,
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits,
       allowsClockFaults: true,

@@ -5,7 +5,6 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/paxos'
 import type { PaxosText } from '#text/missions/paxos'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -25,24 +24,6 @@ import { timings } from './state.ts'
 import type { PaxosTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-const delayOneSender = {
-  do: 'fault',
-  type: 'latency',
-  params: { from: ['any'], to: ['all'], extraMs: 8_000, spreadMs: 4_000, share: 100, shape: 'uniform', correlation: 0 },
-} as const
-
-/**
- * One node's messages are delayed, so that they arrive after higher ballots have been promised. A minority is then
- * partitioned, and returns with outdated ballots. A power failure tests whether promises were persisted. Finally, one
- * node's messages are delayed again.
- */
-const faultPlan: readonly MissionStep[] = [
-  { ...delayOneSender, atMs: 25_000, jitterMs: 10_000, durationMs: 60_000 },
-  { do: 'fault', atMs: 110_000, jitterMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 25_000 },
-  { do: 'fault', atMs: 175_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['half'] }, durationMs: 6_000 },
-  { ...delayOneSender, atMs: 210_000, jitterMs: 10_000, durationMs: 60_000 },
-]
-
 export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =>
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
@@ -57,7 +38,6 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     stages,
     // The safety of Paxos does not depend on clocks.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,

@@ -5,7 +5,6 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/quorum-store'
 import type { QuorumStoreText } from '#text/missions/quorum-store'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -24,40 +23,6 @@ import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 import { workload } from './workload.ts'
-
-/**
- * One clock jumps ahead, the cluster is partitioned in two, one node's messages are delayed, all nodes lose power, and
- * finally one node is isolated.
- */
-const faultPlan: readonly MissionStep[] = [
-  {
-    do: 'fault',
-    atMs: 10_000,
-    jitterMs: 8_000,
-    type: 'clock-bump',
-    params: { nodes: ['any'], byMs: 15_000 },
-    durationMs: 10_000,
-  },
-  { do: 'fault', atMs: 55_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 40_000 },
-  {
-    do: 'fault',
-    atMs: 120_000,
-    jitterMs: 10_000,
-    type: 'latency',
-    params: {
-      from: ['any'],
-      to: ['all'],
-      extraMs: 12_000,
-      spreadMs: 4_000,
-      share: 100,
-      shape: 'uniform',
-      correlation: 0,
-    },
-    durationMs: 40_000,
-  },
-  { do: 'fault', atMs: 195_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
-  { do: 'fault', atMs: 225_000, jitterMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 35_000 },
-]
 
 /** The range of R and of W. The default is a majority. */
 const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: majorityOf }
@@ -79,7 +44,6 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     stages,
     // The safety of the correct protocol does not depend on clocks.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,

@@ -5,8 +5,7 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/replicated-log'
 import type { ReplicatedLogText } from '#text/missions/replicated-log'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
-import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
+import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts } from './blame.ts'
@@ -25,42 +24,6 @@ import { giveHeadStart, timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-const faultPlan: readonly MissionStep[] = [
-  // Followers miss entries, so later messages fail the consistency check.
-  onceLeaderExists(
-    {
-      atMs: 28_000,
-      jitterMs: 4_000,
-      type: 'loss',
-      params: { from: ['leader'], to: ['all'], share: 25 },
-      durationMs: 24_000,
-    },
-    10_000,
-  ),
-  // The old leader keeps appending entries, which are truncated after the heal.
-  onceLeaderExists(
-    { atMs: 64_000, jitterMs: 6_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 45_000 },
-    10_000,
-  ),
-  // A delayed AppendEntries tempts a follower to truncate entries that it has already acknowledged.
-  {
-    do: 'fault',
-    atMs: 140_000,
-    jitterMs: 5_000,
-    type: 'reorder',
-    params: { from: ['all'], to: ['all'], share: 30, gap: 1 },
-    durationMs: 35_000,
-  },
-  // An isolated follower returns as a candidate with a high term and a short log.
-  onceLeaderExists(
-    { atMs: 175_000, jitterMs: 4_000, type: 'partition', params: { side: ['any-other'] }, durationMs: 40_000 },
-    10_000,
-  ),
-  // An election takes students about a minute, so the power fails before the election caused by the previous fault has
-  // ended. One election then recovers from both faults.
-  { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
-]
-
 export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
@@ -76,7 +39,6 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     stages,
     // Reads go through the log, so safety does not depend on clocks.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits: FAULT_LIMITS_WITH_CLOCKS,
       allowsClockFaults: true,

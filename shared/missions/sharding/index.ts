@@ -5,7 +5,6 @@ import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/sharding'
 import type { ShardingText } from '#text/missions/sharding'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -24,18 +23,6 @@ import { timings } from './state.ts'
 import type { ShardingTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-const messageLoss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], share: 20 } } as const
-
-/**
- * Messages are lost while the first shards move. Then a node crashes, which makes its shards unavailable but does not
- * lose them. Finally, messages are lost again.
- */
-const faultPlan: readonly MissionStep[] = [
-  { ...messageLoss, atMs: 10_000, jitterMs: 8_000, durationMs: 80_000 },
-  { do: 'fault', atMs: 140_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
-  { ...messageLoss, atMs: 200_000, jitterMs: 10_000, durationMs: 60_000 },
-]
-
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
@@ -49,7 +36,6 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     stages,
     faults: {
       adversary,
-      plan: faultPlan,
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,

@@ -6,11 +6,9 @@ import { texts } from '#text/missions/truetime'
 import type { TruetimeText } from '#text/missions/truetime'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
-import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import { adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts, returnsWrongVersion } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
@@ -22,7 +20,6 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
-import { opposedDrifts, outageStep } from './positions/faults.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -38,19 +35,6 @@ function drawClockOffsets(nodes: readonly NodeId[], rng: Rng): number[] {
   const offsetMs = rng.between('true time', '', -INITIAL_UNCERTAINTY_MS, INITIAL_UNCERTAINTY_MS)
   return nodes.map(node => (mastersAmong(nodes).includes(node) ? offsetMs : 0))
 }
-
-/**
- * Every clock is fast for half of the round and slow for the other, because each exposes other mistakes. First A loses
- * the time masters, then B, and then every node. At the end, one node's messages are duplicated.
- */
-const faultPlan: readonly MissionStep[] = [
-  adversaryBetween(0, 215_000),
-  ...opposedDrifts(140_000),
-  { ...outageStep(['A'], 35_000, 50_000), jitterMs: 15_000 },
-  { ...outageStep(['B'], 115_000, 50_000), jitterMs: 15_000 },
-  { ...partitionBetween(215_000, 260_000, 'bot-only'), jitterMs: 8_000 },
-  faultBetween(270_000, 290_000, 'duplicate', { from: ['any'], to: ['all'], share: 100 }),
-].toSorted((a, b) => a.atMs - b.atMs)
 
 /** Random drift spares the time masters, and three drifts at once stay within the bound. */
 const randomLimits: RandomFaultLimits = {
@@ -74,7 +58,6 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     stages,
     // An instructor may break the assumptions about clocks. The invariants blame nobody for what follows from that.
     faults: {
-      plan: faultPlan,
       adversary,
       randomLimits,
       allowsClockFaults: true,

@@ -5,7 +5,6 @@ import type { NodeBadge, Lesson, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
-import type { MissionStep } from './plan.ts'
 import type { StartPosition } from './start-position.ts'
 import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
@@ -122,8 +121,6 @@ export interface Protocol<S extends MissionTypes = MissionTypes> extends Protoco
 /** The faults that a round injects, and those that an instructor is offered. */
 interface MissionFaults<S extends MissionTypes> extends FaultModel<S> {
   adversary(message: AdversaryContext<S>): AdversaryVerdict
-  /** The fault plan of a run without a stage. It exercises every invariant. */
-  plan: readonly MissionStep[]
   /** The three to five fault types that "More faults" offers first. */
   suggested: readonly string[]
 }

@@ -54,7 +54,7 @@ export type PlanCondition =
 export const TURN_MS = 50_000
 
 /**
- * The length of a lap. Default and random fault plans are designed for five simulated minutes, and start again with
+ * The length of a lap. Stages' and random fault plans are designed for five simulated minutes, and start again with
  * each lap of a longer round.
  */
 export const LAP_MS = 300_000

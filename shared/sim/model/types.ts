@@ -132,7 +132,7 @@ export type TailDistribution = 'normal' | 'exponential' | 'log-normal' | 'pareto
 export interface Settings {
   nodes: number
   level: Level
-  /** Absent in a run of bots under the mission's default fault plan. */
+  /** If absent, the round has the clients of the mission's `workload`. */
   stage?: Stage
   /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]

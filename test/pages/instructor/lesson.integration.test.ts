@@ -185,7 +185,7 @@ describe('a lesson', () => {
   test('is timed, follows its runbook, and asks a question of the debrief on all screens', async () => {
     const { command, endRound, join, openView, openProjector } = await openClass(site)
     const [student, view, projector] = [await join(), await openView(), await openProjector()]
-    const { cue } = heartbeatText.lesson.cues.crash
+    const { text: cue } = heartbeatText.lesson.cues.crash
     const { question, answers } = heartbeatText.lesson.questions[1]
     const { poll, already } = controlText
     await command({ kind: 'set-up', missionId: 'heartbeat', level: 'L3', clusterSize: 3 }, { kind: 'brief' })

@@ -7,7 +7,6 @@ import { exportFormats } from '#shared/export/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import type { Recording, RecordingHeader } from '#shared/recording/format.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { texts } from '#text/replay'
@@ -19,6 +18,7 @@ import { aClass } from '../../server/store/samples.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { chooseFile, openReplay, openTool, showAllMessages } from './steps.ts'
+import { recordTestRound } from '../../shared/missions/test-rounds.ts'
 
 const mission = missions['election']!
 const store = memoryStore()
@@ -29,7 +29,7 @@ const site = setUpSite(() => ({ store, wallMs: () => Date.now() + aheadMs }))
 let eager: Recording
 let replayed: ReplayResult
 beforeAll(() => {
-  eager = recordHeadlessRound(mission, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'default' })
+  eager = recordTestRound(mission, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'default' })
   replayed = replay(eager)
 })
 

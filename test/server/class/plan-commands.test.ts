@@ -11,7 +11,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
-import { withOverrides } from '../../shared/sim/probe.ts'
+import { testPlanOf } from '../../shared/missions/test-plans.ts'
+import { withPlan } from '../../shared/missions/test-rounds.ts'
 
 /**
  * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
@@ -39,7 +40,7 @@ class ClusterRun {
   constructor(
     seed: number,
     log: readonly RecordingEntry[],
-    initialPlan: InitialFaultPlan = { steps: mission.faults.plan, name: '', seed: null },
+    initialPlan: InitialFaultPlan = { steps: testPlanOf(mission), name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
@@ -80,6 +81,13 @@ class ClusterRun {
     this.cluster.durableMs = Math.max(this.cluster.durableMs, toMs)
   }
 
+  runUntil(wallMs: number): void {
+    while (!this.cluster.ended && this.wallMs < wallMs) {
+      this.sync()
+      this.advance(400)
+    }
+  }
+
   advance(ms: number): void {
     this.wallMs += ms
     this.cluster.advance(this.wallMs)
@@ -111,7 +119,7 @@ test('a restored cluster starts its faults at the same random times', () => {
     params: { nodes: ['any'] },
     durationMs: 2_000,
   }))
-  const planned = withOverrides(mission, { faults: { plan: faultPlan } })
+  const planned = withPlan(mission, faultPlan)
   for (const seed of [1, 2, 3]) {
     const runUntil = (log: readonly RecordingEntry[], untilMs: number): ClusterRun => {
       const run = new ClusterRun(seed, log, { steps: faultPlan, name: '', seed: null })
@@ -135,7 +143,7 @@ test(
       const draw = (what: string, n: number, min: number, max: number): number =>
         drawBetween(seed, what, n, 0, min, max)
       // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
-      const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0
+      const planned = plannedFaultTimes(seed)[(seed >> 1) % testPlanOf(mission).length] ?? 0
       const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
       const before = new ClusterRun(seed, [])
       for (let n = 0; before.wallMs < killedMs; n++) {
@@ -163,20 +171,25 @@ test("the mission's plan repeats in a twelve-minute round and continues after a 
     chaos: true,
     clusters: [],
   })
-  const runUntil = (run: ClusterRun, untilMs: number): void => {
-    while (!run.cluster.ended && run.wallMs < untilMs) {
-      run.sync()
-      run.advance(400)
-    }
-  }
+  const undisturbed = new ClusterRun(3, [], initialPlan, durationMs)
+  undisturbed.runUntil(Infinity)
+  expect(faultsOf(undisturbed.facts)).toEqual(expect.arrayContaining(['plan0', 'plan0-2', 'plan0-3']))
   for (const killedMs of [250_000, 365_000, 655_000]) {
     const before = new ClusterRun(3, [], initialPlan, durationMs)
-    runUntil(before, killedMs)
+    before.runUntil(killedMs)
     const after = new ClusterRun(3, before.log, initialPlan, durationMs)
     expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
-    runUntil(after, Infinity)
-    expect(faultsOf(after.facts)).toEqual(['plan0', 'plan1', 'plan2', 'plan0-2', 'plan1-2', 'plan2-2', 'plan0-3'])
+    after.runUntil(Infinity)
+    expect(faultsOf(after.facts)).toEqual(faultsOf(undisturbed.facts))
   }
+})
+
+test('a stored round without a stage replays to the same facts, although it was played under another plan', () => {
+  const setup = { missionId: mission.id, level: 'L2', clusterSize: 5 } as const
+  const guidedPlan = initialPlanOf({ round: 1, setup, durationMs: 300_000, chaos: true, clusters: [] })
+  const played = new ClusterRun(3, [])
+  played.runUntil(Infinity)
+  expect(new ClusterRun(3, played.log, guidedPlan).facts).toEqual(played.facts)
 })
 
 /** A plan with conditions and a halt step. It runs as the class's plan, and is started again manually after 30 s. */

@@ -1,22 +1,22 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
+import { runAndEncodeRecording } from '#server/cli/sim-request.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
 import { netsplit } from './run.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { temporaryFolder } from '../../cleanup.ts'
+import { withTestPlan } from '../../shared/missions/test-rounds.ts'
 
 let folder = ''
 let text = ''
-beforeAll(async () => {
+beforeAll(() => {
   folder = temporaryFolder()
-  await netsplit(
-    ['sim', '--seed', '7', '--rules', 'eager', '--chaos', 'default', '--minutes', '5', '--out', 'round.jsonl'],
-    folder,
-  )
-  text = readFileSync(join(folder, 'round.jsonl'), 'utf8')
+  const options = { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' } as const
+  text = runAndEncodeRecording(withTestPlan(missions['election']!), options)
+  writeFileSync(join(folder, 'round.jsonl'), text)
 })
 
 const runReport = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['report', ...args], folder)

@@ -5,7 +5,6 @@ import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '#server/store/types.ts'
 import { entriesOf } from '#server/class/resources/round-loader.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
@@ -15,6 +14,8 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { testPlanOf } from '../../shared/missions/test-plans.ts'
+import { testSteps } from '../../shared/missions/test-rounds.ts'
 
 /**
  * Tests that nothing is displayed or acknowledged before it is durable, with a disk that can be slower than the
@@ -126,7 +127,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
   const round = new Round(
     [{ header: header(seed), entries: entriesOf(stored, 1, 0) }],
     1,
-    { steps: missions['election']?.faults.plan ?? [], name: '', seed: null },
+    { steps: testPlanOf({ id: 'election' }), name: '', seed: null },
     {
       log,
       clock: systemClock,
@@ -374,7 +375,7 @@ describe('durability of a round', () => {
     const requestId: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
     await vi.advanceTimersByTimeAsync(42_000)
     const started = () => displayed.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
-    const chaos = missionSteps(missions['election']!, seed, 300_000)
+    const chaos = testSteps(missions['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((item, n) => [`plan${n}`, item.atMs]))
     requestId.push(round.halt(round.clusters, null))
     await vi.advanceTimersByTimeAsync(40_000)

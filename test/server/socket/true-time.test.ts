@@ -11,6 +11,8 @@ import { createTestClass, expectOk } from '../harness/classroom.ts'
 import { framesOf, framesToText, startRecordingFrames, stopRecordingFrames } from '../harness/frames.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
+import { testPlanOf } from '../../shared/missions/test-plans.ts'
+import { withPlan } from '../../shared/missions/test-rounds.ts'
 
 const SEED = 0x5eed_5eed
 const EARLY_MS = -1_234
@@ -31,10 +33,9 @@ const delay = (from: string[], to: string[]): PlannedFault => ({
 function withTrueTime(id: string, offsetMs: number, fault: PlannedFault): Mission {
   const mission = missions['truetime']!
   return {
-    ...mission,
+    ...withPlan(mission, [fault, ...testPlanOf(mission)]),
     id,
     setup: { ...mission.setup, drawClockOffsets: () => [0, 0, 0, offsetMs, offsetMs] },
-    faults: { ...mission.faults, plan: [fault, ...mission.faults.plan] },
   }
 }
 

@@ -5,7 +5,6 @@ import { createRandom, manualRulesOf, PacedStudent } from '#shared/analysis/pace
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -23,6 +22,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { settingsOf } from '../missions/card-students.ts'
 import { ruleOverridesOf } from './strategies.ts'
 import { nodeCountOf, seatCountOf } from '#shared/sim/create-world.ts'
+import { testSteps } from '../missions/test-rounds.ts'
 
 type Action = MissionTypes['action']
 
@@ -82,7 +82,7 @@ export function playPacedClass(
   const random = createRandom(seed)
   const watcher = watchResult(mission, { seed, settings }, () => sim)
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(faultSteps ?? missionSteps(mission, seed, durationMs, settings), { seed: null })
+  const plan = new RunningPlan(faultSteps ?? testSteps(mission, seed, durationMs, settings), { seed: null })
   const inputs: Input[] = []
   const facts: Fact[] = []
   const students = strategies.flatMap((strategy, seat) => {

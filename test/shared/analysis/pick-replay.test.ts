@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { pickReplay } from '#shared/analysis/pick-replay.ts'
 import type { ClusterOutcome } from '#shared/analysis/pick-replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { causeAt } from './results.ts'
+import { playTestRound } from '../missions/test-rounds.ts'
 
 const outcome = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
   cluster,
@@ -46,7 +46,7 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
   const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {
     const facts: Fact[] = []
-    playHeadlessRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos: 'default' }, fact =>
+    playTestRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos: 'default' }, fact =>
       facts.push(fact),
     )
     const watch = watchLeaderless(election)

@@ -16,7 +16,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, MissionTypes, NodeEvent, Rng } from '#shared/sim/model/types.ts'
 import { ruleOverridesOf, appliesToRole } from './strategies.ts'
 import { triggerOf } from '#shared/sim/model/types.ts'
-import { missionSteps } from '#shared/chaos/mission-plan.ts'
+import { testSteps } from '../missions/test-rounds.ts'
 
 /**
  * Simulated students who follow the correct rules, a misconception, or no rules. Either only A or all five nodes are
@@ -111,7 +111,7 @@ export function play(
     if (fact.kind === 'timer') pushEvent({ on: 'timer', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') pushEvent({ on: 'start', restarted: true })
   }
-  const faultPlan = new RunningPlan(chaos ? missionSteps(mission, seed, durationMs) : [], { seed: null })
+  const faultPlan = new RunningPlan(chaos ? testSteps(mission, seed, durationMs) : [], { seed: null })
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)

@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { jitterSteps, fitStepsToRound, missionSteps } from '#shared/chaos/mission-plan.ts'
+import { jitterSteps, fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
-import { withOverrides } from '../sim/probe.ts'
 import { sampleCases } from '../../sample-sizes.ts'
+import { testPlanOf } from '../missions/test-plans.ts'
+import { testSteps, withPlan } from '../missions/test-rounds.ts'
 
 const seeds = Array.from({ length: 200 }, (_, n) => n + 1)
 const timesOf = (steps: readonly MissionStep[]): number[] => steps.map(({ atMs }) => atMs)
@@ -16,11 +17,11 @@ const crashAt = (atMs: number): MissionStep => ({
   durationMs: 5_000,
 })
 
-describe.each(Object.entries(missions))('default fault plan of %s', (_, mission) => {
-  const planOf = (seed: number, durationMs = LAP_MS) => missionSteps(mission, seed, durationMs)
+describe.each(Object.entries(missions))('the test plan of %s', (_, mission) => {
+  const planOf = (seed: number, durationMs = LAP_MS) => testSteps(mission, seed, durationMs)
 
   test('fits a round of one lap', () => {
-    expect(planOf(1)).toHaveLength(mission.faults.plan.length)
+    expect(planOf(1)).toHaveLength(testPlanOf(mission).length)
   })
 
   test('has times that are determined by the seed and vary between seeds', () => {
@@ -31,7 +32,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
-    for (const [index, { jitterMs = 0, ...step }] of mission.faults.plan.entries()) {
+    for (const [index, { jitterMs = 0, ...step }] of testPlanOf(mission).entries()) {
       const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
       expect({ ...plans[0]?.[index], atMs: step.atMs }).toEqual(step)
@@ -43,8 +44,8 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
       const times = timesOf(planOf(seed, 3 * LAP_MS))
         .filter(atMs => atMs < 2 * LAP_MS)
         .map(atMs => atMs % LAP_MS)
-      expect(times).toHaveLength(2 * mission.faults.plan.length)
-      return times.slice(0, mission.faults.plan.length).join() === times.slice(mission.faults.plan.length).join()
+      expect(times).toHaveLength(2 * testPlanOf(mission).length)
+      return times.slice(0, testPlanOf(mission).length).join() === times.slice(testPlanOf(mission).length).join()
     })
     expect(repeats.length).toBeLessThan(3)
   })
@@ -60,7 +61,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 })
 
 test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
-  const mission = withOverrides(missions['election']!, { faults: { plan: [0, 40_000, 40_001].map(crashAt) } })
+  const mission = withPlan(missions['election']!, [0, 40_000, 40_001].map(crashAt))
   expect(timesOf(fitStepsToRound(mission, 60_000))).toEqual([0, 40_000])
   expect(timesOf(fitStepsToRound(mission, 5_000))).toEqual([0])
 })

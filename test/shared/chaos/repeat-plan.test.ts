@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { expandChosenPlan, repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { tierOf } from '../../missions.ts'
+import { testPlanOf } from '../missions/test-plans.ts'
+import { playTestRound, testSteps } from '../missions/test-rounds.ts'
 
 const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
@@ -20,8 +20,8 @@ const WAIT_MS_MAX = 60_000
 describe.each(Object.entries(missions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
-      expect(repeatPerLap(durationMs, () => mission.faults.plan)).toEqual(mission.faults.plan)
-    const long = repeatPerLap(2.5 * LAP_MS, () => mission.faults.plan)
+      expect(repeatPerLap(durationMs, () => testPlanOf(mission))).toEqual(testPlanOf(mission))
+    const long = repeatPerLap(2.5 * LAP_MS, () => testPlanOf(mission))
     for (const lap of [0, 1, 2]) {
       expect(
         stepsInLap(long, lap).map(step => [
@@ -29,7 +29,7 @@ describe.each(Object.entries(missions))('fault plan of %s', (_id, mission: Missi
           step.do === 'fault' ? [step.type, step.params, step.durationMs] : null,
         ]),
       ).toEqual(
-        mission.faults.plan.map(step => [
+        testPlanOf(mission).map(step => [
           step.atMs,
           step.do === 'fault' ? [step.type, step.params, step.durationMs] : null,
         ]),
@@ -40,7 +40,7 @@ describe.each(Object.entries(missions))('fault plan of %s', (_id, mission: Missi
 
   test('starts the same fault types in every lap at the drawn times, on varying targets', tierOf(mission), () => {
     const started: FactOf<'fault-started'>[] = []
-    playHeadlessRound(
+    playTestRound(
       mission,
       { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default', skipDigest: true },
       (fact: Fact) => {
@@ -48,7 +48,7 @@ describe.each(Object.entries(missions))('fault plan of %s', (_id, mission: Missi
       },
     )
     const laps = Array.from({ length: 8 }, (_, lap) => started.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap))
-    const planned = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
+    const planned = testSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
     expect(started.map(({ type }) => type)).toEqual(planned.map(step => step.do === 'fault' && step.type))
     for (const [index, { atMs, when }] of planned.entries()) {
       // A step that waits for a leader or a lock holder may start late.

@@ -17,6 +17,7 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { inLanguage } from '../../in-language.ts'
 import { propertyRuns, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
+import { testPlanOf } from '../missions/test-plans.ts'
 
 const election = missions['election'] as Mission
 const lenient: Mission = {
@@ -161,7 +162,7 @@ describe('plan files', { tags: 'slow' }, () => {
     for (const [id, mission] of Object.entries(missions)) {
       for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
         expect(
-          validatePlan(missions, { ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes }),
+          validatePlan(missions, { ...plan, missionId: id, steps: testPlanOf(mission) }, { mission, nodes }),
         ).toBeNull()
         for (const seed of sampleCases(seedsUpTo(40), 3))
           expect(

@@ -73,6 +73,8 @@ describe('stepsOfClassRound', () => {
       quorumStore.stages.guided.plans.slice(0, 2),
     ))
 
-  test("gives a round without a stage the mission's default plan", () =>
-    expect(stepsOfClassRound(quorumStore, {}, 2, LAP_MS)).toEqual(quorumStore.faults.plan))
+  test('gives a round without a stage a guided plan', () =>
+    expect(stepsOfClassRound(quorumStore, {}, 2, LAP_MS)).toEqual(
+      stepsOfClassRound(quorumStore, { stage: 'guided' }, 2, LAP_MS),
+    ))
 })

@@ -58,7 +58,7 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
 })
 
 test('a mission without clock faults or power failures refuses exactly those faults', () => {
-  const mission = { faults: { plan: [], allowsClockFaults: false, randomLimits: {} } }
+  const mission = { faults: { allowsClockFaults: false, randomLimits: {} } }
   const refused = Object.entries(faultRegistry)
     .filter(
       ([id, fault]) => checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, mission) !== null,

@@ -6,12 +6,13 @@ import { byzantine } from '#shared/missions/byzantine/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
-import { recordHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { analyse, sampleRound } from '../review/story/samples.ts'
+import { recordTestRound } from './test-rounds.ts'
 
 /** Returns the sentences of a round in which bots play by `rules`. */
 function sentencesOf(mission: Mission, rules: string, options: Partial<HeadlessOptions> = {}): string[] {
@@ -23,7 +24,7 @@ function sentencesOf(mission: Mission, rules: string, options: Partial<HeadlessO
     rules,
     ...options,
   })
-  const recording = recordHeadlessRound(mission, plan, () => {})
+  const recording = recordTestRound(mission, plan, () => {})
   return analyse(mission, recording).story.steps.map(({ sentence }) => sentence)
 }
 

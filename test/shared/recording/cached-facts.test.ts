@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { replay } from '../../recordings.ts'
+import { recordTestRound } from '../missions/test-rounds.ts'
 
 /** Tests the facts that are cached with a recording for readers of another version. */
 
 const facts: Fact[] = []
 const mission = missionOf({ missionId: 'election' })
-const recording = recordHeadlessRound(
+const recording = recordTestRound(
   mission,
   { seed: 7, nodes: 5, durationMs: 240_000, rules: 'eager', chaos: 'default' },
   fact => facts.push(fact),

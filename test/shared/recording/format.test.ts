@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import {
   decodeRecording,
   encodeLine,
@@ -11,8 +10,9 @@ import {
 import type { DecodeResult } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { recordTestRound } from '../missions/test-rounds.ts'
 
-const recording = recordHeadlessRound(missions['election'] as Mission, {
+const recording = recordTestRound(missions['election'] as Mission, {
   seed: 11,
   nodes: 3,
   durationMs: 600_000,

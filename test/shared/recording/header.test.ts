@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseOutdatedRecording, parseOwnRecording } from '#shared/recording/header.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import { recordTestRound } from '../missions/test-rounds.ts'
 
 const mission = missions['election']!
-const recording = recordHeadlessRound(mission, {
+const recording = recordTestRound(mission, {
   seed: 1,
   nodes: 3,
   durationMs: 60_000,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { headlessRoundSettings, playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -11,6 +11,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { testPlanOf } from '../missions/test-plans.ts'
+import { playTestRound, recordTestRound } from '../missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const plan = (change: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
@@ -63,7 +65,7 @@ describe('settings', () => {
 describe('a headless round', () => {
   test('produces the same facts when its inputs are resubmitted', () => {
     const [first, again]: [string[], string[]] = [[], []]
-    const { inputs, settings, sim } = playHeadlessRound(election, plan({ chaos: 'random' }), fact =>
+    const { inputs, settings, sim } = playTestRound(election, plan({ chaos: 'random' }), fact =>
       first.push(JSON.stringify(fact)),
     )
     const other = startSimulation(
@@ -78,9 +80,9 @@ describe('a headless round', () => {
 
   test('ends with its last input, and its default plan partitions the current leader', () => {
     const facts: Fact[] = []
-    const { inputs } = playHeadlessRound(election, plan(), fact => facts.push(fact))
+    const { inputs } = playTestRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
-    expect(inputs.map(input => input.kind)).toEqual([...election.faults.plan.map(() => 'fault'), 'end'])
+    expect(inputs.map(input => input.kind)).toEqual([...testPlanOf(election).map(() => 'fault'), 'end'])
     const partition = facts.find(fact => fact.kind === 'fault-started')
     const heartbeats = facts.filter(
       fact => fact.kind === 'sent' && fact.body.kind === 'heartbeat' && fact.n < partition!.n,
@@ -94,7 +96,7 @@ describe('a headless round', () => {
 
   test('is recorded with a running digest after every thousand facts', () => {
     const facts: Fact[] = []
-    const recording = recordHeadlessRound(election, plan({ durationMs: 600_000 }), fact => facts.push(fact))
+    const recording = recordTestRound(election, plan({ durationMs: 600_000 }), fact => facts.push(fact))
     const digests = recording.entries.filter(entry => entry.t === 'digest')
     expect(digests).toHaveLength(Math.floor(facts.length / FACTS_PER_DIGEST))
     expect(digests.length).toBeGreaterThan(0)
@@ -117,7 +119,7 @@ describe('a headless round', () => {
 describe('the digest', () => {
   const round = (): Fact[] => {
     const facts: Fact[] = []
-    playHeadlessRound(election, plan({ durationMs: 120_000, chaos: 'random' }), fact => facts.push(fact))
+    playTestRound(election, plan({ durationMs: 120_000, chaos: 'random' }), fact => facts.push(fact))
     return facts
   }
   const digestOf = (facts: readonly Fact[]): string => {

@@ -192,7 +192,6 @@ export const probe: Mission<Probe> = {
   faults: {
     allowsClockFaults: true,
     adversary: ({ heldMs }) => (heldMs < 1_000 ? 'hold' : 'deliver'),
-    plan: [],
     suggested: [],
     randomLimits: {},
   },

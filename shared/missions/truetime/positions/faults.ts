@@ -1,4 +1,4 @@
-// The nodes and the faults that the start positions share. The usual fault plan has these faults too.
+// The nodes and the faults that the start positions share. The stages' plans have these faults too.
 
 import type { PlannedFault } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'

@@ -9,7 +9,6 @@ import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
@@ -18,6 +17,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
+import { playTestRound } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -26,9 +26,7 @@ const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, label: 'T2', summ
 
 function simulate(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
-  playHeadlessRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact =>
-    facts.push(fact),
-  )
+  playTestRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact => facts.push(fact))
   return facts
 }
 const snapshot = (facts: Fact[], clusters = 1) => ({

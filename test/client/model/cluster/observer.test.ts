@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import type { SceneOptions } from '#client/model/cluster/observer.ts'
 import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
+import { playTestRound } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -20,7 +20,7 @@ const options: SceneOptions = {}
 
 function simulate(seed: number, chaos: 'default' | 'random', rules = 'good'): Fact[] {
   const facts: Fact[] = []
-  playHeadlessRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
+  playTestRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
   return facts
 }
 

@@ -1,10 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { createDemoPlayer } from '#client/model/cluster/demo.ts'
-import { momentOf, START_ROUND_FROM_MS, START_ROUND_MISSION } from '#client/model/cluster/start-round.ts'
+import {
+  momentOf,
+  START_ROUND_FROM_MS,
+  START_ROUND_MISSION,
+  START_ROUND_PLAN,
+} from '#client/model/cluster/start-round.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const createPlayer = () => createDemoPlayer(missions[START_ROUND_MISSION] as Mission)
+const createPlayer = () => createDemoPlayer(missions[START_ROUND_MISSION] as Mission, START_ROUND_PLAN)
 
 describe("the start page's round", () => {
   test('opens on a replaced leader in the minority, with messages in flight', () => {

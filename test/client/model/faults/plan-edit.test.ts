@@ -21,6 +21,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
+import { testPlanOf } from '../../../shared/missions/test-plans.ts'
 
 /** Ten minutes at ten times normal speed. */
 const LONGEST_ROUND_MS = 6_000_000
@@ -85,7 +86,7 @@ describe('editing pending steps', () => {
       for (const mission of Object.values(missions)) {
         const nodes = mission.setup.nodes.max
         for (const steps of [
-          jitterSteps(mission.faults.plan, 1),
+          jitterSteps(testPlanOf(mission), 1),
           ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
         ]) {
           const all = [activePlan(repeatPerLap(LONGEST_ROUND_MS, () => steps))]

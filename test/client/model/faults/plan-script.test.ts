@@ -3,7 +3,6 @@ import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { planFileName, buildPlanFromRound, upcomingSteps } from '#client/model/faults/upcoming-steps.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { faultGroupOf } from '#client/model/faults/groups.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -12,6 +11,8 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
+import { testPlanOf } from '../../../shared/missions/test-plans.ts'
+import { playTestRound } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -22,7 +23,7 @@ function simulate(
   seed = 4,
 ): { facts: Fact[]; observer: ReturnType<typeof createClusterObserver> } {
   const facts: Fact[] = []
-  playHeadlessRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
+  playTestRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
   const observer = createClusterObserver(ids, election)
   observer.add(facts)
   return { facts, observer }
@@ -124,7 +125,7 @@ describe('exportPlan', () => {
   })
   test("lists the mission's steps as upcoming until each has started", () => {
     const { observer } = simulate('default')
-    const started = [{ name: '', steps: election.faults.plan, seed: null, fromMs: 0 }]
+    const started = [{ name: '', steps: testPlanOf(election), seed: null, fromMs: 0 }]
     const pendingCounts = [0, 100_000, 200_000, endMs].map(
       nowMs =>
         upcomingSteps(
@@ -134,7 +135,7 @@ describe('exportPlan', () => {
           endMs,
         ).length,
     )
-    expect(pendingCounts[0]).toBe(election.faults.plan.length)
+    expect(pendingCounts[0]).toBe(testPlanOf(election).length)
     expect(pendingCounts).toEqual(pendingCounts.toSorted((a, b) => b - a))
     expect(pendingCounts[3]).toBe(0)
   })

@@ -2,12 +2,12 @@ import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { withStrategy } from '../../../shared/analysis/strategies.ts'
 import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
+import { playTestRound } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const openModels: InstructorModel[] = []
@@ -22,7 +22,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
     {
       clusters: rules.map((rule, cluster) => {
         const facts: Fact[] = []
-        playHeadlessRound(
+        playTestRound(
           rule === 'asleep' ? withStrategy(election, 'idle') : election,
           { seed: 2, nodes: 5, durationMs: 300_000, rules: rule, chaos: 'default' },
           fact => facts.push(fact),

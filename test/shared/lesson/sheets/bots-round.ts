@@ -1,9 +1,9 @@
 import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { createHeader } from '#shared/recording/header.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { missionOf } from '#shared/missions/index.ts'
+import { playTestRound } from '../../missions/test-rounds.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
 export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): StudentRound {
@@ -17,6 +17,6 @@ export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}
     chaos: 'default',
     ...plan,
   }
-  const { settings } = playHeadlessRound(mission, options, fact => facts.push(fact))
+  const { settings } = playTestRound(mission, options, fact => facts.push(fact))
   return { header: createHeader(mission, options.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
 }

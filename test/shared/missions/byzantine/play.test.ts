@@ -7,7 +7,7 @@ import { draftOf, isHonest, planOf, withNextLie } from '#shared/missions/byzanti
 import { isCommander, isTraitor } from '#shared/missions/byzantine/state.ts'
 import type { Self } from '#shared/missions/byzantine/state.ts'
 import { missions } from '#shared/missions/index.ts'
-import { playHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -22,6 +22,7 @@ import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['byzantine']!
 const LANGUAGES = [mission, spanishMissions['byzantine']!]
@@ -221,11 +222,11 @@ test.each([
 ])('the debrief of %s reviews the first battle that a traitor won', tierOf(mission), (position, remedy) => {
   const options = { seed: 1, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'default', position } as const
   const violations: FactOf<'violated'>[] = []
-  playHeadlessRound(mission, withStartPosition(mission, options), fact => {
+  playTestRound(mission, withStartPosition(mission, options), fact => {
     if (fact.kind === 'violated') violations.push(fact)
   })
   const violation = violations[0]!
-  const { sim } = playHeadlessRound(
+  const { sim } = playTestRound(
     mission,
     { ...withStartPosition(mission, options), durationMs: violation.atMs + 1 },
     () => {},
@@ -257,7 +258,7 @@ describe('the unmasking', tierOf(mission), () => {
   function play(position: string | undefined, durationMs: number) {
     const options = { seed: 1, nodes: 5, durationMs, rules: 'good', chaos: 'default' } as const
     const facts: Fact[] = []
-    const { sim } = playHeadlessRound(
+    const { sim } = playTestRound(
       mission,
       withStartPosition(mission, { ...options, ...(position && { position }) }),
       fact => facts.push(fact),

@@ -7,7 +7,7 @@ import type { ByzantineFactTypes, Lie, Order, Self, Variant } from '#shared/miss
 import { decisionFrom, provenTraitorOf } from '#shared/missions/byzantine/votes.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -21,6 +21,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { violationErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { violationTextErrors } from '../violation-text.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['byzantine']!
 
@@ -226,7 +227,7 @@ describe('a round of correct bots', tierOf(mission), () => {
     const underAllFaults = { ...mission, faults: { ...mission.faults, randomLimits } }
     const assumptions = new Set()
     for (const seed of seedsUpTo(sampleSize({ test: 20, soak: 5_000 })))
-      playHeadlessRound(underAllFaults, optionsOf(seed, { chaos: 'random', nodes: 4 + (seed % 4) }), fact => {
+      playTestRound(underAllFaults, optionsOf(seed, { chaos: 'random', nodes: 4 + (seed % 4) }), fact => {
         if (fact.kind === 'violated' && fact.severity === 'severe') assumptions.add(fact.values['assumption'] ?? seed)
       })
     expect([...assumptions].filter(code => code !== 'no-restart')).toEqual(['synchrony'])
@@ -236,7 +237,7 @@ describe('a round of correct bots', tierOf(mission), () => {
     'with the rules %s has complaints about exactly the lost battles',
     rules => {
       const facts: Fact[] = []
-      playHeadlessRound(
+      playTestRound(
         mission,
         optionsOf(1, { stage: 'guided', rules, durationMs: 600_000 }),
         fact => void facts.push(fact),
@@ -250,7 +251,7 @@ describe('a round of correct bots', tierOf(mission), () => {
   test('has the commander as its traitor in about half of the battles', () => {
     const draws: boolean[] = []
     for (const seed of seedsUpTo(20))
-      playHeadlessRound(mission, optionsOf(seed, {}), fact => {
+      playTestRound(mission, optionsOf(seed, {}), fact => {
         if (fact.kind === 'secret-roles') draws.push(commanderIn(nodeIds(5), fact.period) in fact.roles)
       })
     expect(Math.abs(draws.filter(Boolean).length / draws.length - 0.5)).toBeLessThan(0.1)

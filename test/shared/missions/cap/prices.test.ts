@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { createMetricFold } from '#shared/analysis/mission-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { tierOf } from '../../../missions.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const cap = missions['cap']!
 
@@ -13,7 +14,7 @@ function countReplies(options: Partial<HeadlessOptions>) {
   const folds = ['sure', 'marked', 'refused'].map(id =>
     createMetricFold(cap, id, cap.scoring.metrics[id]!, roundStartOf(plan)),
   )
-  playHeadlessRound(cap, plan, fact => folds.forEach(({ metric, state }) => metric.fold(state, fact)))
+  playTestRound(cap, plan, fact => folds.forEach(({ metric, state }) => metric.fold(state, fact)))
   const [sure, marked, refused] = folds.map(({ metric, state }) => metric.value(state, plan.durationMs)!)
   return { sure: sure!, marked: marked!, refused: refused! }
 }

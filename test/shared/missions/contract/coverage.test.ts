@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { CoverageWatcher } from '#shared/analysis/invariant-coverage.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
@@ -17,6 +17,7 @@ import { findUnexercised } from './misconceptions.contract.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { nodeCountForSeed } from './rounds.ts'
 import { describeEachMission, thresholds } from '../../../missions.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 /** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
 const ROUNDS = sampleSize({ test: 8, soak: 500 })
@@ -28,7 +29,7 @@ const election = missions['election'] as Mission
 
 function playWithCoverage(mission: Mission, plan: HeadlessOptions): CoverageWatcher {
   const coverage = watchCoverage(mission, roundStartOf(plan))
-  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => coverage.onFact(fact))
+  playTestRound(mission, { ...plan, skipDigest: true }, fact => coverage.onFact(fact))
   return coverage
 }
 
@@ -107,7 +108,7 @@ function findNeverExercised(mission: Mission): string[] {
 function playAndDigest(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
   const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'default' }
-  const { sim } = playHeadlessRound(mission, plan, fact => facts.push(fact))
+  const { sim } = playTestRound(mission, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
 

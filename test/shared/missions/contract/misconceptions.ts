@@ -1,10 +1,11 @@
 import { createMetricFold, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playHeadlessRound, roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
+import { roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { nodeCountForSeed } from './rounds.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 /** Number of seeds within which a misconception must cause its failure. */
 const SEEDS_MAX = 1_000
@@ -33,7 +34,7 @@ export function playUntilViolation(
 ): Fact[] | null {
   const facts: Fact[] = []
   let isViolated = false
-  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => {
+  playTestRound(mission, { ...plan, skipDigest: true }, fact => {
     if (isViolated || facts.length >= factsMax) return
     facts.push(fact)
     if (fact.kind === 'violated' && fact.invariant === invariant) isViolated = true
@@ -51,7 +52,7 @@ export function checkObjective(
   if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a metric ${id}`)
   const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))
-  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => metric.fold(state, fact))
+  playTestRound(mission, { ...plan, skipDigest: true }, fact => metric.fold(state, fact))
   const value = metric.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)
   return { value, isMissed: meetsObjective(metric, value) === false }
@@ -81,7 +82,7 @@ function findShortestMissUnder(
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan: HeadlessOptions = { ...misconceptionPlan(mission, rules, seed), chaos }
     const facts: Fact[] = []
-    playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
+    playTestRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
     if (facts.length >= (best?.facts.length ?? Infinity)) continue
     if (
       checkObjective(mission, plan, metric).isMissed &&

@@ -3,7 +3,7 @@ import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { adversaryBetween } from '#shared/missions/kit/stages.ts'
 import { faults } from '#shared/faults/index.ts'
-import { headlessRoundSettings, playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { clusterInfoOf, createWorld, nodeIds } from '#shared/sim/create-world.ts'
@@ -17,6 +17,7 @@ import type { World } from '#shared/sim/model/world.ts'
 import { DEFAULT_STEP_BUDGET, checkHistory } from '../../consistency/check-history.ts'
 import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
+import { hasTestPlan, playTestRound } from '../test-rounds.ts'
 
 /** Returns a registered mission. Throws if the id is unknown. */
 export function missionOf(id: string): Mission {
@@ -25,8 +26,10 @@ export function missionOf(id: string): Mission {
   return mission
 }
 
-/** Returns the shell command that reproduces a round. */
+/** Returns the shell command that reproduces a round, or the call if the round has a test plan. */
 export function reproCommand(id: string, plan: HeadlessOptions): string {
+  if (plan.chaos === 'default' && hasTestPlan(plan))
+    return `playTestRound(missions['${id}'], ${JSON.stringify(plan)}, console.log)`
   const level = plan.level === undefined || plan.level === 'L2' ? '' : ` --level ${plan.level}`
   return `npm run -s netsplit -- sim --mission ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
@@ -87,7 +90,7 @@ export function playChecked(id: string, plan: HeadlessOptions, mission = mission
   const cluster = { nodes: ids, timings: mission.setup.timings(settings.level), majority: (ids.length >> 1) + 1 }
   const metrics = metricsWithBounds(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
-    const { sim, inputs } = playHeadlessRound(mission, { ...plan, skipDigest: true }, (fact: Fact) => {
+    const { sim, inputs } = playTestRound(mission, { ...plan, skipDigest: true }, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
       facts.push(fact)
       historyChecker.check(fact)

@@ -14,6 +14,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { disallowedReason } from '#client/model/faults/preview.ts'
+import { testPlanOf } from '../test-plans.ts'
 
 const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length
 const SENTENCE_PATTERN = /^["A-Z].*[.!?]"?$/
@@ -128,7 +129,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     const targetsLeader = (step: PlanStep): boolean =>
       step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
     expect(
-      mission.faults.plan.filter(step => targetsLeader(step) && !('when' in step && step.when?.kind === 'leader')),
+      testPlanOf(mission).filter(step => targetsLeader(step) && !('when' in step && step.when?.kind === 'leader')),
     ).toEqual([])
   })
 
@@ -136,7 +137,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const type of Object.keys(mission.faults.randomLimits)) expect(faultRegistry).toHaveProperty([type])
     for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
-      for (const planned of mission.faults.plan) {
+      for (const planned of testPlanOf(mission)) {
         if (planned.do === 'halt') continue
         const input = toFaultInput(planned, 'plan', {
           world: { nowMs: planned.atMs, faults: [], violations: {}, seed: 1 },

@@ -11,7 +11,6 @@ import { openQuestion } from '#shared/missions/crdt/protocol.ts'
 import { stateOf } from '#shared/missions/crdt/state.ts'
 import type { CrdtFactTypes, CrdtTypes, Self } from '#shared/missions/crdt/state.ts'
 import { missions } from '#shared/missions/index.ts'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
@@ -23,6 +22,7 @@ import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { samplePlay } from '../play-samples.ts'
+import { recordTestRound } from '../test-rounds.ts'
 
 type Step = ScriptStep<CrdtTypes>
 
@@ -51,7 +51,7 @@ function run(...steps: Step[][]) {
 
 function playRound(options: Partial<HeadlessOptions>) {
   const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', ...options }
-  const recording = recordHeadlessRound(mission, plan)
+  const recording = recordTestRound(mission, plan)
   const facts: Fact<CrdtFactTypes>[] = []
   const closing = crdt.setup.positions?.[plan.position ?? '']?.closing.watch()
   const replay = watchReplayInSteps(recording, mission, plan.durationMs, getSim => {

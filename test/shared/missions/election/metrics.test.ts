@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { holdsLease } from '#shared/missions/election/protocol.ts'
 import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -12,6 +11,7 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { FactDraft } from '../invariant-harness.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const election = missions['election'] as Mission
 const metrics = election.scoring.metrics as Record<'leaderless' | 'recovery' | 'split-votes' | 'two-believe', Metric>
@@ -70,7 +70,7 @@ describe('leaderless', () => {
     const durationMs = minutes * 60_000
     const met = ['good', 'in-step'].map(rules => {
       const state = metric.init(clusterOf(5))
-      playHeadlessRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact =>
+      playTestRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact =>
         metric.fold(state, fact),
       )
       return meetsObjective(metric, metric.value(state, durationMs))
@@ -104,7 +104,7 @@ describe('leaderless', () => {
 
   test('agrees within 500 ms with sampling every node ten times a second', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const { inputs, settings } = playHeadlessRound(
+      const { inputs, settings } = playTestRound(
         election,
         { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'default' },
         () => {},

@@ -5,7 +5,7 @@ import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
@@ -22,6 +22,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
+import { playTestRound, recordTestRound } from '../test-rounds.ts'
 
 const mission = missions['exactly-once']!
 const ROUND_MS = 300_000
@@ -166,7 +167,7 @@ describe('each role', tierOf(mission), () => {
     const variant = withStrategy(mission, misconception)
     return new Set(
       seeds.flatMap(seed => {
-        const recording = recordHeadlessRound(variant, roundOptions(seed, misconception))
+        const recording = recordTestRound(variant, roundOptions(seed, misconception))
         const bank = recording.header.nodes[specialSeatOf(roundStartOf(roundOptions(seed, misconception)))]
         return runToCompletion(computeResultInSteps(recording, variant))
           .causes()
@@ -211,7 +212,7 @@ describe('each role', tierOf(mission), () => {
   test('is targeted by the fault plan in any seat', () => {
     const crashed = seedsUpTo(4).map(seed => {
       const nodes: string[] = []
-      const { sim } = playHeadlessRound(
+      const { sim } = playTestRound(
         mission,
         roundOptions(seed, 'good'),
         fact => fact.kind === 'crashed' && nodes.push(fact.node),

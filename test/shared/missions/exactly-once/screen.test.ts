@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -12,6 +11,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { texts } from '#text/missions/exactly-once'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['exactly-once']!
 
@@ -94,7 +94,7 @@ test.each([
 test('the default fault plan makes three tills in four time out within 40 s', () => {
   const tills = new Set<string>()
   for (const seed of seedsUpTo(10))
-    playHeadlessRound(
+    playTestRound(
       mission,
       { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' },
       fact => {

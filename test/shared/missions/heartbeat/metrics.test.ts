@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/metrics.ts'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
@@ -10,6 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { tierOf } from '../../../missions.ts'
 import type { FactDraft } from '../invariant-harness.ts'
 import { replay } from '../../../recordings.ts'
+import { recordTestRound } from '../test-rounds.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.setup.timings('L2'), majority: 2 }
@@ -136,9 +136,7 @@ test('detection: becomes the longest undetected time once completeness is violat
 test('detection: misses its objective in every round that violates completeness', tierOf('heartbeat'), () => {
   const objectivesMet = [1, 2, 3].flatMap(seed => {
     const { violations, missionMetrics } = buildReport(
-      replay(
-        recordHeadlessRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' }),
-      ),
+      replay(recordTestRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )
     return violations.some(({ invariant }) => invariant === 'strong-completeness')

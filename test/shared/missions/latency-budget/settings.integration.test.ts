@@ -7,7 +7,7 @@ import {
   meetsObjective,
   metricValues,
 } from '#shared/analysis/mission-metrics.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
@@ -24,6 +24,7 @@ import { spanishMissions } from '../spanish-missions.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { startCluster } from './cluster.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['latency-budget']!
 const MINUTE_MS = 60_000
@@ -51,7 +52,7 @@ describe('the policy', () => {
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
       const [folds, service] = [createMetricFolds(tuned, roundStartOf(plan)), watchService(tuned, roundStartOf(plan))]
-      playHeadlessRound(tuned, plan, fact => {
+      playTestRound(tuned, plan, fact => {
         foldMissionMetrics(folds, fact)
         service.onFact(fact)
       })
@@ -92,7 +93,7 @@ describe('the evaluation', () => {
     for (const seed of seedsUpTo(3)) {
       const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
       const folds = createMetricFolds(mission, roundStartOf(plan))
-      playHeadlessRound(mission, plan, fact => foldMissionMetrics(folds, fact))
+      playTestRound(mission, plan, fact => foldMissionMetrics(folds, fact))
       const values = metricValues(folds, plan.durationMs)
       expect(
         Object.keys(values).filter(id => meetsObjective(mission.scoring.metrics[id]!, values[id]!) === false),

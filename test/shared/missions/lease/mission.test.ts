@@ -6,7 +6,6 @@ import { watchResult } from '#shared/analysis/stars.ts'
 import { describeChain } from '#shared/describe/facts.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { groundTruthOf } from '#shared/review/debrief/truth.ts'
@@ -31,6 +30,7 @@ import { playWithStudents } from '../../review/debrief/students.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
 import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['lease']!
 /** The kinds of message that each action responds to. */
@@ -259,7 +259,7 @@ describe('a write that was decided within the lease', () => {
       const violated: string[] = []
       const steps: { [node: string]: string } = {}
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' } as const
-      playHeadlessRound(mission, plan, fact => {
+      playTestRound(mission, plan, fact => {
         if (fact.kind === 'violated') violated.push(fact.invariant)
         const step = fact.kind === 'acted' ? fact.action.kind : fact.kind === 'paused' ? 'paused' : null
         if (step !== null && fact.node !== null) steps[fact.node] = `${steps[fact.node] ?? ''} ${step}`

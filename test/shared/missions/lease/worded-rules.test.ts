@@ -5,13 +5,13 @@ import { missions } from '#shared/missions/index.ts'
 import { lease } from '#shared/missions/lease/index.ts'
 import type { LeaseTypes, Self } from '#shared/missions/lease/state.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textsIn as cardsIn } from '#text/lesson/cards'
 import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const SEEDS = seedsUpTo(sampleSize({ test: 8, soak: 100 }))
 
@@ -33,7 +33,7 @@ function violatedBy(startOf: (self: Self, message: number) => number): string[] 
   const violated = new Set<string>()
   for (const seed of SEEDS) {
     const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' } as const
-    playHeadlessRound(mission as Mission, plan, fact => fact.kind === 'violated' && violated.add(fact.invariant))
+    playTestRound(mission as Mission, plan, fact => fact.kind === 'violated' && violated.add(fact.invariant))
   }
   return [...violated]
 }

@@ -19,6 +19,7 @@ import type { RandomInt } from '../../sim/fuzz.ts'
 import { offeredActions, refusal, warning } from './fixtures.ts'
 import { compareWithOracle } from './oracle-comparison.ts'
 import type { ComparisonResult } from './oracle-comparison.ts'
+import { withTestPlan } from '../test-rounds.ts'
 
 /** The inputs from which a student computes a timestamp. */
 interface TimestampInputs {
@@ -135,7 +136,7 @@ export function playManualRound(seed: Seed, mission = missions['logical-clocks']
   const sim = startSimulation({ mission, faults, sink }, seed, settings)
   const observer = compareWithOracle(sim.ids)
   const plan = new RunningPlan(
-    faultStepsOf(mission, {
+    faultStepsOf(withTestPlan(mission), {
       seed,
       nodes,
       durationMs: DURATION_MS,

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { backlogDueAtMs } from '#shared/missions/logical-clocks/protocol.ts'
 import type {
@@ -16,6 +15,7 @@ import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 import { tierOf } from '../../../missions.ts'
 import { compare, runRule, entry, ackMessage, node, operationMessage, perform, place } from './fixtures.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 type Event = NodeEvent<LogicalClocksTypes>
 const messageEvent = (message: InboxMessage<Message>): Event => ({ on: 'message', message })
@@ -220,7 +220,7 @@ test(
     const seen = { nothing: 0, carried: 0, questions: 0 }
     for (let seed = 1; seed <= 10; seed++) {
       last.clear()
-      playHeadlessRound(
+      playTestRound(
         missions['logical-clocks'] as Mission,
         { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default', skipDigest: true },
         fact => {

@@ -3,7 +3,6 @@ import { describeChain } from '#shared/describe/facts.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { decisionIn } from '#shared/missions/paxos/blame.ts'
@@ -21,6 +20,7 @@ import { spanishMissions } from '../spanish-missions.ts'
 import { flight, judge, proposer } from './proposer.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
 import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['paxos']!
 
@@ -141,7 +141,7 @@ test(
 test('agreement is violated for every flight whose clients are told two gates, and the history shows it too', () => {
   const facts: Fact[] = []
   const plan = { seed: 7, nodes: 5, durationMs: 300_000, rules: 'one-is-enough', chaos: 'default' } as const
-  playHeadlessRound(mission, plan, fact => facts.push(fact))
+  playTestRound(mission, plan, fact => facts.push(fact))
   expect(facts.filter(fact => fact.kind === 'violated' && fact.invariant === 'agreement')).toMatchObject([
     { values: { flight: 5 } },
   ])
@@ -228,7 +228,7 @@ test('duelling proposers with a short backoff serve fewer clients, but violate n
   }
   const [good, hasty] = ['good', 'no-rest'].map(rules => {
     const kinds: string[] = []
-    playHeadlessRound(sameFlights, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact =>
+    playTestRound(sameFlights, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact =>
       kinds.push(fact.kind),
     )
     expect(kinds).not.toContain('violated')

@@ -11,10 +11,10 @@ import type {
   Message,
   Operation,
 } from '#shared/missions/replicated-log/state.ts'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { appendEntries, createNode, mission } from './node.ts'
+import { playTestRound } from '../test-rounds.ts'
 
 describe('a follower', () => {
   const responses = (message: number): Action[] => [
@@ -151,7 +151,7 @@ describe('a leader', () => {
 test('random fault plans move clocks, which correct nodes survive', tierOf(mission), () => {
   const kinds = new Set<string>()
   for (const seed of seedsUpTo(8))
-    playHeadlessRound(mission, { seed, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'random' }, fact =>
+    playTestRound(mission, { seed, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'random' }, fact =>
       kinds.add(fact.kind),
     )
   expect([kinds.has('clock-changed'), kinds.has('violated')]).toEqual([true, false])
@@ -171,7 +171,7 @@ test('the default fault plan causes truncations, the metric counts them, and no 
   const logs = new Map<string, Disk['log']>()
   const truncatingNodes = new Set<string>()
   let truncatedCount = 0
-  playHeadlessRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
+  playTestRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
     metric.fold(state, fact)
     if (fact.kind === 'acted' && (fact.action as ActionInFact).kind === 'truncate-and-accept')
       truncatingNodes.add(fact.node)

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { isServed } from '#shared/analysis/served.ts'
-import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { compareDesignsInSteps } from '#shared/review/debrief/counterfactual.ts'
@@ -14,6 +13,7 @@ import { tierOf } from '../../../missions.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { playTestRound, recordTestRound } from '../test-rounds.ts'
 
 const sharding = missions['sharding']!
 const replication = await sharding.play.counterfactual!.load()
@@ -27,7 +27,7 @@ const plan: HeadlessOptions = {
 
 function play(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
-  playHeadlessRound(mission, plan, fact => facts.push(fact))
+  playTestRound(mission, plan, fact => facts.push(fact))
   const replies = facts.filter(fact => fact.kind === 'replied' && isServed(mission, fact))
   const wrong = new Set(
     facts.flatMap(fact =>
@@ -60,7 +60,7 @@ test(
   'the fork uses the seed and the faults of its round, and the counts of several rounds are summed',
   tierOf('sharding'),
   () => {
-    const recording = recordHeadlessRound(sharding, plan)
+    const recording = recordTestRound(sharding, plan)
     const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
     expect(runToCompletion(compareDesignsInSteps(sharding, replication, [recording, recording]))).toEqual({
       round: twice(withMoves.served),

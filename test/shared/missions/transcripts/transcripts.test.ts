@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -14,6 +13,7 @@ import {
 import { reproCommand } from '../contract/rounds.ts'
 import { formatTranscript } from '../format-transcript.ts'
 import { folder, nameOf, planIn } from './plan.ts'
+import { hasTestPlan, playTestRound } from '../test-rounds.ts'
 
 /**
  * Each transcript describes the shortest known run in which a misconception violates its invariant, so a change to the
@@ -33,7 +33,7 @@ function textOf(
   return [
     `${mission.title} ${heldBy === 'one' ? 'One node believes' : 'All nodes believe'} "${statement}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
-    `repeat: ${reproCommand(mission.id, plan)}`,
+    ...(plan.chaos === 'default' && hasTestPlan(plan) ? [] : [`repeat: ${reproCommand(mission.id, plan)}`]),
     `Starred lines are the witness. Routine steps are omitted: ${facts.length} facts in all.`,
     '',
     ...formatTranscript(mission, included),
@@ -53,7 +53,7 @@ const BEGINNING_MS = 45_000
 
 function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
-  playHeadlessRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
+  playTestRound(mission, { ...plan, skipDigest: true }, fact => facts.push(fact))
   const metric = mission.scoring.metrics[id]
   const [wrong, good] = [checkObjective(mission, plan, id), checkObjective(mission, { ...plan, rules: 'good' }, id)]
   return textOf(

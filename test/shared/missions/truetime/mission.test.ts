@@ -12,13 +12,13 @@ import { boundsNow } from '#shared/missions/truetime/queries.ts'
 import type { Self, TrueTimeTypes } from '#shared/missions/truetime/state.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { contractErrors } from '../../invariants/contract.ts'
+import { playTestRound, recordTestRound } from '../test-rounds.ts'
 
 const mission = missions['truetime']!
 const SEEDS = seedsUpTo(sampleSize({ test: 3, soak: 200 }))
@@ -29,13 +29,13 @@ const planOf = (...steps: readonly PlanStep[]) =>
 
 function play(options: Partial<HeadlessOptions> & { seed: number }) {
   const facts: Fact<TrueTimeTypes>[] = []
-  playHeadlessRound(mission, { ...ROUND, ...options }, fact => facts.push(fact as Fact<TrueTimeTypes>))
+  playTestRound(mission, { ...ROUND, ...options }, fact => facts.push(fact as Fact<TrueTimeTypes>))
   return { facts, violations: facts.filter(fact => fact.kind === 'violated') }
 }
 
 /** Returns the nodes whose bounds excluded true time at some second of a round. */
 function nodesThatLostTrueTime(options: Partial<HeadlessOptions> & { seed: number }): string[] {
-  const recording = recordHeadlessRound(mission, { ...ROUND, ...options })
+  const recording = recordTestRound(mission, { ...ROUND, ...options })
   const { seed, settings } = recording.header
   const sim = startSimulation({ mission, faults, sink: () => undefined }, seed, settings)
   const inputs = inputsOf(recording)

@@ -10,13 +10,13 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { createBetScheduler } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { testSteps } from '../../missions/test-rounds.ts'
 
 /**
  * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
@@ -113,7 +113,7 @@ export function playWithStudents(
     ...(turn === undefined ? {} : { turn }),
   }
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, settings))
+  const plan = new RunningPlan(testSteps(mission, seed, durationMs, settings))
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,

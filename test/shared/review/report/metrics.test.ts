@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
@@ -25,6 +24,7 @@ import {
 import { sampleCases, sampleSize } from '../../../sample-sizes.ts'
 import { describeEachMission, sampleMissions } from '../../../missions.ts'
 import { replay } from '../../../recordings.ts'
+import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const ROUNDS = sampleCases(
   [
@@ -45,7 +45,7 @@ function playAndReport(
 ): { replayed: ReplayResult; report: Report } {
   const mission = missions[id]!
   const replayed = replay(
-    recordHeadlessRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }),
+    recordTestRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }),
   )
   return { replayed, report: buildReport(replayed, mission) }
 }
@@ -181,7 +181,7 @@ test('the comparison detects a missing client timeout', () => {
 test('counts a wrong answer for each violation that cites a reply, however old', { tags: 'slow' }, () => {
   const fullMission = missions['quorum-store']!
   const replayed = replay(
-    recordHeadlessRound(fullMission, {
+    recordTestRound(fullMission, {
       seed: 5,
       nodes: 5,
       durationMs: 600_000,
@@ -230,7 +230,7 @@ describe('rare fault combinations', () => {
   const playWithPlan = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
     const fullMission = missions[id]!
     const replayed = replay(
-      recordHeadlessRound(fullMission, {
+      recordTestRound(fullMission, {
         seed: 1,
         nodes: 5,
         durationMs: 150_000,

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
 import { replay } from '../../../recordings.ts'
+import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const mission = missions['election']!
 const report = buildReport(
-  replay(recordHeadlessRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
+  replay(recordTestRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
   mission,
 )
 const recordingInfo = (viewer: RecordingViewer, names: readonly (string | null)[], own = 1): RecordingInfo => ({

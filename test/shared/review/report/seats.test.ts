@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { countMoves, summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import { recordHeadlessRound, recordInputs } from '#shared/recording/play-headless.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
@@ -14,6 +14,7 @@ import { play } from '../../analysis/scripted-students.ts'
 import { answerCarelessly, playDecisionCards } from '../../missions/card-students.ts'
 import { percentile } from './brute-force.ts'
 import { parseRecording, replay } from '../../../recordings.ts'
+import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const mission = missions['election']!
 const standInInputs: Input[] = [
@@ -29,7 +30,7 @@ const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | s
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   buildReport(
     replay(
-      recordHeadlessRound(missions[id]!, {
+      recordTestRound(missions[id]!, {
         seed,
         nodes: 5,
         durationMs: minutes * 60_000,
@@ -98,9 +99,7 @@ describe('seat reports', () => {
 
   test('attribute a violation only to nodes with an action in its witness', { tags: 'slow' }, () => {
     const wrong = buildReport(
-      replay(
-        recordHeadlessRound(mission, { seed: 9, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
-      ),
+      replay(recordTestRound(mission, { seed: 9, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
     )
     expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
@@ -122,7 +121,7 @@ describe('seat reports', () => {
     // A crash or a delivered heartbeat is not a node's action.
     const missed = buildReport(
       replay(
-        recordHeadlessRound(missions['heartbeat']!, {
+        recordTestRound(missions['heartbeat']!, {
           seed: 5,
           nodes: 5,
           durationMs: 300_000,

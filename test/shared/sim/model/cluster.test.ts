@@ -10,6 +10,7 @@ import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
 import { recordHeadlessRound, faultStepsOf } from '#shared/recording/play-headless.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { fakePosition } from './fake-position.ts'
+import { testPlanOf } from '../../missions/test-plans.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
@@ -122,7 +123,7 @@ test('metrics receive the same roles and parameters as the nodes', () => {
 })
 
 test('a start position supplies its own fault plan and is stored in the recording', () => {
-  const faultPlan = heartbeat.faults.plan.slice(0, 1)
+  const faultPlan = testPlanOf(heartbeat).slice(0, 1)
   const mission = {
     ...heartbeat,
     setup: { ...heartbeat.setup, positions: { late: fakePosition({ faultPlan }) } },

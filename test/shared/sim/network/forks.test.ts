@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
@@ -11,6 +11,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { describeEachMission, thresholds } from '../../../missions.ts'
+import { playTestRound } from '../../missions/test-rounds.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */
 interface MessageOutcome {
@@ -55,7 +56,7 @@ function watchOutcomes() {
 /** Plays a round under its plan's faults. */
 function playOriginal(mission: Mission, plan: HeadlessOptions) {
   const { sink, ...watched } = watchOutcomes()
-  return { ...watched, inputs: playHeadlessRound(mission, plan, sink).inputs }
+  return { ...watched, inputs: playTestRound(mission, plan, sink).inputs }
 }
 
 function outcomesOf(
