@@ -1,4 +1,5 @@
 import { assert } from '../sim/model/assert.ts'
+import { isDeepEqual } from '../sim/engine/disk.ts'
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, NodeId, Roles, SimMs } from '../sim/model/types.ts'
 import { hashText } from '../sim/engine/hash.ts'
@@ -88,6 +89,10 @@ export function toFaultInput(
 
 const conditionOf = (step: PlanStep): PlanCondition | null => step.when ?? null
 
+/** Returns whether two steps wait for the same state, however long each needs it to have lasted. */
+const haveSameCondition = (a: PlanStep, b: PlanStep): boolean =>
+  isDeepEqual({ ...a.when, forMs: 0 }, { ...b.when, forMs: 0 })
+
 /** A pending step. `dueMs` is its start time, or its earliest start time if it has a condition. */
 interface PendingStep {
   step: PlanStep
@@ -118,6 +123,7 @@ export class RunningPlan {
   readonly #seed: Seed | null
   /** Pending steps, sorted by time and then by their order in the plan. */
   #pending: PendingStep[]
+  readonly #started: (PendingStep & { startedMs: SimMs })[] = []
   /** For each started fault, the time of the first poll after it ended; null while it is active. */
   readonly #ended = new Map<string, SimMs | null>()
   /** Time of the next poll. Polls run from the start of the plan, because some conditions measure a duration. */
@@ -164,19 +170,18 @@ export class RunningPlan {
     const isPollDue = nowMs >= this.#pollAtMs
     if (isPollDue) this.#updateConditions(context)
     const inputs: PlanInput[] = []
-    const stillPending: PendingStep[] = []
     for (const pending of this.#pending) {
       const { step, id, dueMs } = pending
       const when = conditionOf(step)
-      if (dueMs > nowMs || (when !== null && !(isPollDue && this.#holds(when, context)))) stillPending.push(pending)
-      else
-        inputs.push(
-          step.do === 'halt'
-            ? { kind: 'halt', atMs: nowMs, step: id }
-            : toFaultInput(step, id, context, this.#seed ?? context.world.seed),
-        )
+      if (dueMs > nowMs) break
+      if (when !== null && (!isPollDue || !this.#holds(when, context) || this.#awaitsTurn(pending, context))) continue
+      this.#markStarted(pending, nowMs)
+      inputs.push(
+        step.do === 'halt'
+          ? { kind: 'halt', atMs: nowMs, step: id }
+          : toFaultInput(step, id, context, this.#seed ?? context.world.seed),
+      )
     }
-    this.#pending = stillPending
     return inputs
   }
 
@@ -184,8 +189,28 @@ export class RunningPlan {
   markApplied(input: Input): void {
     const id = input.kind === 'fault' ? input.id : input.kind === 'halt' ? input.step : undefined
     if (id === undefined || !this.#isOwn(id)) return
-    this.#pending = this.#pending.filter(pending => pending.id !== id)
+    const pending = this.#pending.find(other => other.id === id)
+    if (pending !== undefined) this.#markStarted(pending, input.atMs)
     if (input.kind === 'fault') this.#ended.set(id, null)
+  }
+
+  #markStarted(pending: PendingStep, startedMs: SimMs): void {
+    this.#pending = this.#pending.filter(other => other !== pending)
+    this.#started.push({ ...pending, startedMs })
+  }
+
+  /**
+   * Returns whether a step has to wait for the fault of another with the same condition: until that fault has ended, or
+   * has run for as long as the plan puts between the two. Steps that have piled up therefore start one at a time, and
+   * overlap only if the plan says so.
+   */
+  #awaitsTurn({ step, dueMs }: PendingStep, { world: { nowMs, faults } }: PlanContext): boolean {
+    return this.#started.some(
+      other =>
+        nowMs - other.startedMs < Math.abs(dueMs - other.dueMs) &&
+        (other.startedMs === nowMs || faults.some(({ id }) => id === other.id)) &&
+        haveSameCondition(step, other.step),
+    )
   }
 
   /** Updates the times that conditions depend on, and schedules the next poll. */

@@ -30,6 +30,8 @@ interface FakeWorld {
   leader?(atMs: number): NodeId | null
   violations?(atMs: number): { [invariant: string]: string[] }
   seed?: number
+  /** The faults that are active at the start. */
+  active?: { id: string; endsAtMs: number }[]
 }
 
 /**
@@ -39,10 +41,9 @@ interface FakeWorld {
 function play(
   plan: RunningPlan,
   untilMs: number,
-  { leader = () => 'A', violations = () => ({}), seed = 1 }: FakeWorld = {},
+  { leader = () => 'A', violations = () => ({}), seed = 1, active = [] }: FakeWorld = {},
 ): PlanInput[] {
   const submitted: PlanInput[] = []
-  let active: { id: string; endsAtMs: number }[] = []
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs <= untilMs; atMs = plan.nextAtMs()) {
     const nowMs = atMs
     active = active.filter(item => item.endsAtMs > nowMs)
@@ -144,6 +145,38 @@ describe('a conditional step', () => {
     expect(startTimes(play(plan, 60_000))).toEqual([['plan1', 5_000]])
     expect(plan.nextStepMs()).toBeNull()
     expect(plan.nextAtMs()).toBe(60_000 + POLL_INTERVAL_MS)
+  })
+})
+
+describe('steps of 10 s that pile up until there is a leader at 50 s', () => {
+  const leader = (atMs: number): NodeId | null => (atMs < 50_000 ? null : 'B')
+  const stepsAt = (...timesMs: number[]) =>
+    timesMs.map(atMs => partitionAt(atMs, { when: { kind: 'leader', forMs: 0 } }))
+
+  test.each([
+    ['start one at a time', stepsAt(0, 20_000, 40_000), [50_000, 60_000, 70_000]],
+    ['start together if they have the same time', stepsAt(0, 0, 20_000, 20_000), [50_000, 50_000, 60_000, 60_000]],
+    ['overlap as far as the plan says', stepsAt(0, 4_000), [50_000, 54_000]],
+    [
+      'take turns even if they need the leader for different times',
+      [conditionalStep(0, { kind: 'leader', forMs: 2_000 }), ...stepsAt(20_000)],
+      [50_000, 60_000],
+    ],
+    [
+      'do not wait for a step with another condition',
+      [...stepsAt(0), conditionalStep(45_000, { kind: 'no-leader', forMs: 0 })],
+      [45_000, 50_000],
+    ],
+  ])('%s', (_title, steps, startsMs) => {
+    expect(play(new RunningPlan(steps), 90_000, { leader }).map(({ atMs }) => atMs)).toEqual(startsMs)
+  })
+
+  test('wait for a fault that a resumed plan knows only from the recording', () => {
+    const steps = stepsAt(0, 20_000)
+    const resumed = new RunningPlan(steps)
+    for (const input of play(new RunningPlan(steps), 50_000, { leader })) resumed.markApplied(input)
+    const active = [{ id: 'plan0', endsAtMs: 60_000 }]
+    expect(startTimes(play(resumed, 90_000, { leader, active }))).toEqual([['plan1', 60_000]])
   })
 })
 
