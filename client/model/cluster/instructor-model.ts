@@ -75,6 +75,8 @@ export interface ObservedCluster {
   leaderless(nowMs: SimMs): LeaderlessInterval | null
   /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
+  /** The ids of the faults that started while nobody led. Empty in a mission without leaders. */
+  readonly leaderlessFaults: ReadonlySet<string>
   /** Returns when a student last acted at the node, or null if never. */
   lastActionMs(node: NodeId): SimMs | null
   /** The fault plans that were started and not cancelled. */
@@ -213,6 +215,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
   const disks: MissionTypes['disk'][] = []
   let previousLeaderCount = 0
+  const leaderlessFaults = new Set<string>()
   /** Ring buffer, indexed by fact number. */
   const recentFacts: Fact[] = []
   const packer = new FactPacker()
@@ -232,6 +235,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
+    leaderlessFaults,
     lastActionMs: node => lastActionByNode.get(node) ?? null,
     observer: createClusterObserver(nodes, mission, PACKET_RETENTION_MS, start.clockOffsetsMs),
     clock: createClusterClock(start.nowMs, wallMs),
@@ -245,6 +249,8 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       nextFactNo += unpacked.length
       observed.observer.add(unpacked)
       for (const fact of unpacked) {
+        if (fact.kind === 'fault-started' && observed.hasLeaderRole && previousLeaderCount === 0)
+          leaderlessFaults.add(fact.fault)
         leaders.onFact(fact)
         leaderless.observe(fact)
         const leaderCount = Math.min(2, leaders.current().length)

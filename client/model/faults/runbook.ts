@@ -1,136 +1,116 @@
-// Matches the runbook (the lesson's timed list of notes and faults for the instructor) against the fault plans, so that
-// nobody injects by hand a fault that a plan already injects.
+// The runbook of a round: the instructor's cues, and the steps of the mission's plan that name them. A cue comes up
+// when the cluster's facts show that its step's fault has started or ended, and never by the clock.
 
-import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
-import type { MissionStep, PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import { stepId } from '#shared/chaos/plan-runner.ts'
+import { isDeepEqual } from '#shared/sim/engine/disk.ts'
+import type { MissionStep, PlannedFault } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
+import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
-import { fitsRound } from '#shared/chaos/mission-plan.ts'
 
-export type RunbookEntry = Omit<Cue, 'text'> & { atMs: SimMs; cue: string; faultType?: string }
+export interface Runbook {
+  cues: Lesson['cues']
+  /** The mission's plan for all laps of the round, whether it is played or not. */
+  steps: readonly MissionStep[]
+}
 
-/** How much earlier than its runbook entry a fault may start and still match it, in simulated ms. */
-const EARLY_MS_MAX = 30_000
+/** What a cluster has played so far. */
+export interface PlayedFaults {
+  plans: readonly ActivePlan[]
+  faults: readonly Pick<ObservedFault, 'id' | 'type' | 'startedMs' | 'endedMs'>[]
+  /** The ids of the faults that started while nobody led. */
+  leaderlessFaults: ReadonlySet<string>
+}
 
-/**
- * The status of an entry's fault. `comes`: a plan will start it. `waits`: a plan is waiting for its condition. `now`: a
- * plan started it and it is active. `done`: it has ended, or was started by hand.
- */
-export interface RunbookEntryStatus {
-  state: 'comes' | 'waits' | 'now' | 'done'
+/** A cue that has come up. It stops being true if its fault ends, or a new fault undoes the recovery. */
+interface ReachedCue {
+  cue: Cue
   atMs: SimMs
-  /** The condition that the plan is waiting for. */
-  when?: PlanCondition
+  isTrue: boolean
 }
 
-/** Returns the cues of a plan's steps, in the order of their times. */
-export function fitRunbookToPlan(cues: Lesson['cues'], steps: readonly MissionStep[]): RunbookEntry[] {
-  const entry = (id: string | undefined, rest: { atMs: SimMs; faultType?: string }): RunbookEntry[] => {
-    const cue = cues[id ?? '']
-    return cue === undefined ? [] : [{ ...cue, cue: cue.text, ...rest }]
-  }
-  const ofSteps = steps
-    .filter(step => step.do === 'fault')
-    .flatMap(step => [
-      ...entry(step.cues?.start, { atMs: step.atMs, faultType: step.type }),
-      ...entry(step.cues?.end, { atMs: step.atMs + (step.durationMs ?? Infinity) }),
-    ])
-  return [...entry('opening', { atMs: 0 }), ...ofSteps].toSorted((a, b) => a.atMs - b.atMs)
-}
-
-/** The server gives manually started faults ids such as `h12` or `h12-DEVICE`. */
-const isManual = ({ id }: Pick<ObservedFault, 'id'>): boolean => /^h\d+(?:-|$)/.test(id)
-
-/**
- * Returns the status of the entry's fault, or null if neither a plan nor the instructor has taken care of it. Times in
- * `upcoming` are relative to the start of the round.
- */
-export function runbookEntryStatus(
-  runbook: readonly RunbookEntry[],
-  entry: RunbookEntry,
-  faults: readonly Pick<ObservedFault, 'id' | 'type' | 'startedMs' | 'endedMs'>[],
-  upcoming: readonly { step: PlanStep; atMs: SimMs }[],
-  nowMs: SimMs,
-): RunbookEntryStatus | null {
-  if (entry.faultType === undefined) return null
-  const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity
-  const isInWindow = (atMs: SimMs): boolean => atMs >= entry.atMs - EARLY_MS_MAX && atMs < untilMs
-  const sameType = faults.filter(fault => fault.type === entry.faultType && fault.startedMs <= nowMs)
-  const candidates = upcoming.filter(
-    ({ step, atMs }) => step.do === 'fault' && step.type === entry.faultType && isInWindow(atMs),
+/** Returns the steps that start a fault, each with its id and its cues. */
+const cuedSteps = ({ cues, steps }: Runbook) =>
+  steps.flatMap((step, index) =>
+    step.do === 'fault' && step.cues !== undefined
+      ? [{ step, id: stepId(step, index), start: cues[step.cues.start ?? ''], end: cues[step.cues.end ?? ''] }]
+      : [],
   )
-  const planned = candidates.find(({ atMs }) => atMs >= entry.atMs) ?? candidates.at(-1)
-  // A fault plan may have several faults of one type. The entry matches the first one that starts at or after the
-  // entry's time, however late, provided that it starts before the next entry for that type.
-  const nextSameTypeMs =
-    runbook.find(({ atMs, faultType }) => atMs > entry.atMs && faultType === entry.faultType)?.atMs ?? Infinity
-  const started =
-    sameType.find(fault => !isManual(fault) && fault.startedMs >= entry.atMs && fault.startedMs < nextSameTypeMs) ??
-    sameType.find(fault => isManual(fault) && isInWindow(fault.startedMs)) ??
-    (planned === undefined ? sameType.findLast(fault => isInWindow(fault.startedMs)) : undefined)
-  if (started !== undefined)
-    return {
-      state: !isManual(started) && (started.endedMs === null || started.endedMs > nowMs) ? 'now' : 'done',
-      atMs: started.startedMs,
-    }
-  if (planned === undefined) return null
-  const { step, atMs } = planned
-  return step.do === 'fault' && step.when !== undefined && atMs < nowMs
-    ? { state: 'waits', atMs, when: step.when }
-    : { state: 'comes', atMs }
+
+/** The mission's own plan is the only one without a name. */
+const playsOwnPlan = (plans: readonly ActivePlan[]): boolean => plans.some(({ name }) => name === '')
+
+/** Returns the plans that hold a copy of a step. Editing the timeline copies the pending steps to a new plan. */
+const plansWithCopy = (plans: readonly ActivePlan[], id: string, { type, params }: PlannedFault): ActivePlan[] =>
+  plans.filter(({ steps }) =>
+    steps.some(copy => copy.do === 'fault' && copy.id === id && copy.type === type && isDeepEqual(copy.params, params)),
+  )
+
+function faultOfStep({ plans, faults }: PlayedFaults, id: string, step: PlannedFault) {
+  const ids = new Set([id, ...plansWithCopy(plans, id, step).map(({ name }) => `${name}.${id}`)])
+  return faults.find(fault => ids.has(fault.id))
 }
 
-/**
- * An entry and its due time. The time is null while a plan is waiting to start this entry's fault or an earlier one.
- */
-export interface ScheduledEntry {
-  entry: RunbookEntry
-  atMs: SimMs | null
+/** Without a leader, such a step hits a substitute, of which its cues are not true. */
+const selectsByLeader = ({ params }: PlannedFault): boolean =>
+  Object.values(params)
+    .flat()
+    .some(selector => typeof selector === 'string' && /leader|other/.test(selector))
+
+/** Returns the cues that have come up in a cluster, the earliest first. */
+function reachedCues(runbook: Runbook, played: PlayedFaults): ReachedCue[] {
+  const reached: ReachedCue[] = []
+  for (const { step, id, start, end } of cuedSteps(runbook)) {
+    const fault = faultOfStep(played, id, step)
+    if (fault === undefined || (selectsByLeader(step) && played.leaderlessFaults.has(fault.id))) continue
+    const { type, startedMs, endedMs } = fault
+    const isBack = played.faults.some(next => next.type === type && next.startedMs > startedMs && next.endedMs === null)
+    if (start) reached.push({ cue: start, atMs: startedMs, isTrue: endedMs === null })
+    if (end && endedMs !== null) reached.push({ cue: end, atMs: endedMs, isTrue: !isBack })
+  }
+  const { opening } = runbook.cues
+  if (opening && (runbook.steps.length === 0 || playsOwnPlan(played.plans)))
+    reached.unshift({ cue: opening, atMs: 0, isTrue: reached.length === 0 })
+  return reached.toSorted((a, b) => a.atMs - b.atMs)
 }
 
+/** Returns the latest cue that is true of a cluster, and when it came up. */
+export const currentCue = (runbook: Runbook, played: PlayedFaults): ReachedCue | undefined =>
+  reachedCues(runbook, played).findLast(({ isTrue }) => isTrue)
+
 /**
- * Schedules the runbook for a round that ends at `endMs`. If a plan starts a fault late, its entry and the notes that
- * follow it are delayed by the same amount.
+ * Returns when a cue with this question first came up. That is Infinity while a running plan may yet bring one up,
+ * and null if none will.
  */
-export function scheduleRunbook(
-  runbook: readonly RunbookEntry[],
-  endMs: SimMs,
-  ...[faults, upcoming, nowMs]: [
-    faults: Parameters<typeof runbookEntryStatus>[2],
-    upcoming: Parameters<typeof runbookEntryStatus>[3],
-    nowMs: SimMs,
-  ]
-): ScheduledEntry[] {
-  let delayMs: number | null = 0
-  let lastMs = 0
-  return runbook.flatMap((entry): ScheduledEntry[] => {
-    const status = runbookEntryStatus(runbook, entry, faults, upcoming, nowMs)
-    if (entry.faultType !== undefined)
-      delayMs =
-        status?.state === 'waits' || (delayMs === null && (status === null || status.state === 'comes'))
-          ? null
-          : Math.max(0, (status?.atMs ?? 0) - entry.atMs)
-    const atMs: SimMs | null = delayMs === null ? null : Math.max(lastMs, entry.atMs + delayMs)
-    if (entry.faultType !== undefined && !fitsRound(entry.atMs, endMs)) return []
-    if (entry.atMs >= endMs || (atMs !== null && atMs >= endMs)) return []
-    lastMs = atMs ?? lastMs
-    return [{ entry, atMs }]
-  })
+export function questionTimeMs(runbook: Runbook, played: PlayedFaults, question: string): SimMs | null {
+  const reached = reachedCues(runbook, played).find(({ cue }) => cue.question === question)
+  if (reached !== undefined) return reached.atMs
+  const isToCome = cuedSteps(runbook).some(
+    ({ step, id, start, end }) =>
+      [start?.question, end?.question].includes(question) &&
+      (playsOwnPlan(played.plans) || plansWithCopy(played.plans, id, step).length > 0) &&
+      (faultOfStep(played, id, step)?.endedMs ?? null) === null,
+  )
+  return isToCome ? Infinity : null
 }
 
-export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
+/** A cue and its earliest time, which is Infinity if the plan does not fix one. */
+interface PlannedCue {
+  cue: Cue
+  atMs: SimMs
+}
 
-/**
- * Drops each entry with a fault for which `isCaused` returns false, together with the notes (entries without a fault)
- * that follow it.
- */
-export function filterFaultsWithTheirNotes(
-  entries: readonly ScheduledEntry[],
-  isCaused: (entry: RunbookEntry) => boolean,
-): ScheduledEntry[] {
-  let isIncluded = true
-  return entries.filter(({ entry }) => {
-    if (entry.faultType !== undefined) isIncluded = isCaused(entry)
-    return isIncluded
-  })
+/** Returns the cues that a round of this length may bring up, each once, for reading before the round. */
+export function plannedCues(runbook: Runbook, endMs: SimMs): PlannedCue[] {
+  const { opening } = runbook.cues
+  const planned: PlannedCue[] = opening ? [{ cue: opening, atMs: 0 }] : []
+  for (const { step, start, end } of cuedSteps(runbook)) {
+    const { atMs, durationMs } = step
+    if (start && atMs < endMs) planned.push({ cue: start, atMs })
+    if (end && atMs + (durationMs ?? 0) < endMs) planned.push({ cue: end, atMs: atMs + (durationMs ?? Infinity) })
+  }
+  return planned
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .filter(({ cue }, index, all) => all.findIndex(first => first.cue === cue) === index)
 }

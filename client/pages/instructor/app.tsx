@@ -151,7 +151,7 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
   switch (session.sheet.value) {
     case 'ask':
       return lobby.phase === 'round' ? (
-        <PollSheet session={session} initialText={currentRunbookState(session, lobby).entry?.question ?? ''} inRound />
+        <PollSheet session={session} initialText={currentRunbookState(session, lobby).cue?.question ?? ''} inRound />
       ) : (
         <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
       )

@@ -3,8 +3,9 @@
 // mission.
 
 import type { Fact } from './facts.ts'
-import type { PlanStep } from './plan.ts'
+import type { MissionStep } from './plan.ts'
 import type { NodeId, Self, MissionTypes, SimMs } from './types.ts'
+import type { Cue } from './view/screen.ts'
 
 /** How one round ended, with respect to its start position's closing question. */
 export interface StartPositionOutcome {
@@ -57,7 +58,7 @@ export interface PositionModel<S extends MissionTypes = MissionTypes> {
   /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
   /** The position's fault plan, which runs once. */
-  faultPlan: readonly PlanStep[]
+  faultPlan: readonly MissionStep[]
   /** Conditions that plan steps can wait for. Each is evaluated on the disks of all nodes, indexed by seat. */
   milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
 }
@@ -67,8 +68,8 @@ export interface StartPosition<S extends MissionTypes = MissionTypes> extends Po
   title: string
   /** The student's briefing, at most 60 words. Replaces the mission's. */
   brief: string
-  /** The instructor's cues: what to say and watch for. Replaces the mission's runbook. */
-  runbook: readonly { atMs: number; cue: string }[]
+  /** The instructor's cues: `opening`, and those that `faultPlan` names. They replace the mission's. */
+  cues: { readonly [id: string]: Cue }
   closing: ClosingQuestion
 }
 

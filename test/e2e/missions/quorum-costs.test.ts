@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { LAPTOP_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { showSection } from '../instructor/round-steps.ts'
 import { isMissing } from '../../needs.ts'
@@ -11,9 +12,12 @@ describe.skipIf(isMissing('chromium'))("the runbook's table of quorum costs", ()
 
   test('fits its column', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 1)
-    await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L3' })
-    // The table appears four simulated minutes in.
-    await clock.advanceUntil('the table', () => factsOf(instructor, 0).some(({ atMs }) => atMs > 245_000), 1_000)
+    await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
+    const { lesson, stages } = missions['quorum-store']!
+    const step = stages.guided.plans[0]!.findIndex(({ cues }) => lesson.cues[cues?.end ?? '']?.table)
+    const isShown = () =>
+      factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.fault === `plan${step}`)
+    await clock.advanceUntil('the table', isShown, 1_000)
     await expectOk(instructor.command({ kind: 'pause' }))
     const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     await showSection(page, 'lesson')

@@ -59,7 +59,7 @@ describe('a lesson', () => {
     await playUntilStep(frameText.phases.round({ n: 1 }))
     expect(ada.all('result')).toEqual([])
 
-    await view.find('.runbook-list li', /1:55.*minority/)
+    await view.find('.runbook-list li', /\d:\d\d.*minority/)
     await start(projectorText.roundTitle({ n: 1 }), next.start)
     await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
     await view.press(' ')
@@ -187,16 +187,20 @@ describe('a lesson', () => {
     const [student, view, projector] = [await join(), await openView(), await openProjector()]
     const { text: cue } = heartbeatText.lesson.cues.crash
     const { question, answers } = heartbeatText.lesson.questions[1]
-    const { poll, already } = controlText
+    const { poll } = controlText
     await command({ kind: 'set-up', missionId: 'heartbeat', level: 'L3', clusterSize: 3 }, { kind: 'brief' })
-    await view.find('.runbook-list li', `${cue} ${already.itself}`)
-    expect(view.all('.runbook-list li')).toHaveLength(5)
+    await view.find('.runbook-list li', cue)
     await command({ kind: 'start', chaos: true }, { kind: 'session', plan: missionLesson('heartbeat') })
     await showSection(view, 'lesson')
     await view.find('.frame-step', new RegExp(`${frameText.onTime}.*${frameText.phases.round({ n: 1 })}`))
-    await view.waitForText(controlText.next({ instruction: cue }))
+    await view.find('.runbook', heartbeatText.lesson.cues.opening.text)
+    expect(view.texts('.runbook').join()).not.toContain(cue)
     await command({ kind: 'speed', speed: 10 })
-    await advanceUntilShown(site, view, '.runbook', `${cue} ${already.now}`)
+    await advanceUntilShown(site, view, '.runbook', cue)
+    await command({ kind: 'pause' })
+    const reloaded = await openView()
+    await showSection(reloaded, 'lesson')
+    await reloaded.find('.runbook', cue)
     await endRound()
 
     await view.find('.frame-step b', steps.debrief)

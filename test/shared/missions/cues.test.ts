@@ -30,6 +30,10 @@ describe.each(Object.values(missions))('the cues of $id', mission => {
     for (const plan of guided.plans) expect(cuesOf(plan)).toContain(voted)
   })
 
+  for (const [id, { cues, faultPlan }] of Object.entries(mission.setup.positions ?? {}))
+    test(`in the start position ${id} are the opening and those that its plan names`, () =>
+      expect(Object.keys(cues)).toEqual(['opening', ...faultPlan.flatMap(step => Object.values(step.cues ?? {}))]))
+
   test('are not among the steps that a round runs', () =>
     expect(missionSteps(mission, 1, LAP_MS, { stage: 'guided' }).filter(step => 'cues' in step)).toEqual([]))
 })

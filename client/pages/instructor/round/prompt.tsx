@@ -3,14 +3,13 @@
 
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { firstSentence } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
 import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
 import type { BottomBarProps } from '../frame/bottom-bar.tsx'
 import { askQuestion } from '../lesson/poll/poll-form.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
-import { currentRunbookState, describeEntryStatus } from '../lesson/runbook-panel.tsx'
+import { currentRunbookState } from '../lesson/runbook-panel.tsx'
 import { currentGuidance, headlineOf } from '../session/names.ts'
 import { nextPollAction, withProjectorRestored } from '../session/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
@@ -20,10 +19,12 @@ import { isWaitingToRun, pauseAction } from './time-controls.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { tryOrReport } from '../../../link/page/report-errors.ts'
 
-/** A question is due this long after its runbook entry, so that the students have met the situation. Simulated ms. */
+/** A question is due this long after its cue, so that the students have met the situation. Simulated ms. */
 const QUESTION_DELAY_MS = 15_000
-/** A session's question stays due until it is asked, or its runbook entry is this old. Simulated ms. */
+/** A session's question stays due until it is asked, or its cue is this old. Simulated ms. */
 const PLANNED_QUESTION_AGE_MS_MAX = 180_000
+
+const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
 
 type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
 
@@ -55,10 +56,10 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
     }
   }
   if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
-  const { entry, questionAgeMs, findCause } = currentRunbookState(session, lobby)
-  const wanted = running === null ? entry?.question : plannedQuestion
+  const { cue, cueAgeMs, questionAgeMs } = currentRunbookState(session, lobby)
+  const wanted = running === null ? cue?.question : plannedQuestion
   const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)
-  const ageMs = prepared ? questionAgeMs(prepared.text) : 0
+  const ageMs = plannedQuestion === undefined ? cueAgeMs : questionAgeMs(plannedQuestion)
   const isPast = running !== null && (ageMs > PLANNED_QUESTION_AGE_MS_MAX || wasPausedVoteAsked(lobby))
   if (prepared && !lobby.paused && ageMs >= QUESTION_DELAY_MS && !isPast && !settled?.has(prepared.text))
     return {
@@ -67,10 +68,9 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       skipVote: { label: sessionTexts.next.skipVote, run: () => void settled?.add(prepared.text) },
     }
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
-  if (planned !== '' || entry === null) return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }
-  const status = findCause(entry)
-  const note = [firstSentence(entry.cue), ...(status === null ? [] : [describeEntryStatus(status)])].join(' ')
-  return { prompt: { kind: 'note', text: note }, action: pause }
+  if (planned !== '' || cue === undefined)
+    return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }
+  return { prompt: { kind: 'note', text: firstSentence(cue.text) }, action: pause }
 }
 
 /** Shows the votes in place of the stage. Unlike a dialog, it leaves Space to the bottom bar. */

@@ -13,8 +13,8 @@ export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>
 
 /** Returns the mission's first question about a fault. `answer` is empty if it depends on the round. */
 export function pausedVoteOf(mission: Mission): { question: string; answer: string } | undefined {
-  const entry = Object.entries(mission.lesson.cues).find(([id, { question }]) => id !== 'opening' && question)?.[1]
-  const prepared = missionQuestions(mission).find(({ text }) => text === entry?.question)
+  const cue = Object.entries(mission.lesson.cues).find(([id, { question }]) => id !== 'opening' && question)?.[1]
+  const prepared = missionQuestions(mission).find(({ text }) => text === cue?.question)
   if (prepared === undefined) return undefined
   const { text, options, correctAnswer } = prepared
   return { question: text, answer: correctAnswer ? `${options[correctAnswer.option]}. ${correctAnswer.why}` : '' }

@@ -8,21 +8,12 @@ import { SETUPS } from '../positions/setups.ts'
 import type { PositionId } from '../positions/setups.ts'
 import type { ByzantineTypes } from '../state.ts'
 
-interface Presentation {
-  /** When the instructor's second cue is due. The first is due at the start. */
-  secondCueAtMs: number
-  /** The votes of each loyal lieutenant: ▲ for attack, ▼ for retreat, and – for one that is missing. */
-  votes: { readonly [node: NodeId]: string }
-}
-
-const PRESENTATIONS: { readonly [Id in PositionId]: Presentation } = {
-  'three-generals': { secondCueAtMs: 80_000, votes: { A: '▲▼' } },
-  'two-traitors': {
-    secondCueAtMs: 120_000,
-    votes: { A: '▲▲▲▼▼▲', C: '▲▲▲▼▼▲', D: '▲▲▲▼▼▼', E: '▲▲▲▼▼▼', F: '▲▲▲▼▼▼' },
-  },
-  'slow-link': { secondCueAtMs: 80_000, votes: { A: '▲–▲▼', C: '▲▲▲▼', D: '▲▲▲▼' } },
-  signed: { secondCueAtMs: 80_000, votes: { A: '▲▼', C: '▲▼' } },
+/** The votes of each loyal lieutenant: ▲ for attack, ▼ for retreat, and – for one that is missing. */
+const VOTES: { readonly [Id in PositionId]: { readonly [node: NodeId]: string } } = {
+  'three-generals': { A: '▲▼' },
+  'two-traitors': { A: '▲▲▲▼▼▲', C: '▲▲▲▼▼▲', D: '▲▲▲▼▼▼', E: '▲▲▲▼▼▼', F: '▲▲▲▼▼▼' },
+  'slow-link': { A: '▲–▲▼', C: '▲▲▲▼', D: '▲▲▲▼' },
+  signed: { A: '▲▼', C: '▲▼' },
 }
 
 function watchOutcome(t: PositionsText['outcome']): ReturnType<ClosingQuestion['watch']> {
@@ -42,16 +33,11 @@ function watchOutcome(t: PositionsText['outcome']): ReturnType<ClosingQuestion['
 }
 
 function createPosition(id: PositionId, t: PositionsText): StartPosition<ByzantineTypes> {
-  const { secondCueAtMs, votes } = PRESENTATIONS[id]
-  const { question, answer, legend, runbook, ...intro } = t.positions[id]
-  const rows = Object.fromEntries(Object.entries(votes).map(([node, row]) => [node, row.split('')]))
+  const { question, answer, legend, ...intro } = t.positions[id]
+  const rows = Object.fromEntries(Object.entries(VOTES[id]).map(([node, row]) => [node, row.split('')]))
   return {
     ...SETUPS[id],
     ...intro,
-    runbook: [
-      { ...runbook[0], atMs: 0 },
-      { ...runbook[1], atMs: secondCueAtMs },
-    ],
     closing: {
       question,
       answer,

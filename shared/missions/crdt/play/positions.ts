@@ -7,8 +7,8 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { contentOf } from '../metrics.ts'
 import { tagName } from '../or-set.ts'
 import { diskAfterOutage, fiveLists } from '../positions/five-lists.ts'
-import { diskOf, heal, HEAL_AT_MS, NODES } from '../positions/heal.ts'
-import { lastSeat, SEAT_HEAL_AT_MS } from '../positions/last-seat.ts'
+import { diskOf, heal, NODES } from '../positions/heal.ts'
+import { lastSeat } from '../positions/last-seat.ts'
 import { stateOf } from '../state.ts'
 import type { CrdtFactTypes, CrdtTypes, Disk, Item } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
@@ -48,11 +48,6 @@ const rowOf = (disk: Disk): string[] => PICTURED_ITEMS.map(item => stateOf(disk,
 const createHeal = (t: PositionsText['heal']): StartPosition<CrdtTypes> => ({
   ...heal,
   ...t.intro,
-  runbook: [
-    { ...t.intro.runbook[0], atMs: 0 },
-    { ...t.intro.runbook[1], atMs: HEAL_AT_MS },
-    { ...t.intro.runbook[2], atMs: 60_000 },
-  ],
   closing: {
     ...t.closing,
     picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(diskOf(id))])) },
@@ -88,11 +83,6 @@ function watchLastSeat(t: PositionsText['lastSeat']): ReturnType<ClosingQuestion
 const createLastSeat = (t: PositionsText['lastSeat']): StartPosition<CrdtTypes> => ({
   ...lastSeat,
   ...t.intro,
-  runbook: [
-    { ...t.intro.runbook[0], atMs: 0 },
-    { ...t.intro.runbook[1], atMs: SEAT_HEAL_AT_MS },
-    { ...t.intro.runbook[2], atMs: 70_000 },
-  ],
   closing: {
     ...t.closing,
     picture: { ...t.picture, lost: '', rows: Object.fromEntries(lastSeat.seats.toSorted().map(id => [id, [t.free]])) },
@@ -122,7 +112,7 @@ const createFiveLists = ({ fiveLists: t, heal: { picture } }: PositionsText): St
   ...fiveLists,
   title: t.title,
   brief: t.brief,
-  runbook: [{ cue: t.cue, atMs: 0 }],
+  cues: { opening: { text: t.cue } },
   closing: {
     ...t.closing,
     picture: {

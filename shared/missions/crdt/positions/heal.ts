@@ -12,7 +12,7 @@ import { SMALL_SIDE } from '../workload.ts'
 
 export const NODES = NODE_IDS.slice(0, 5)
 /** Leaves the instructor time to pause the round and take bets. */
-export const HEAL_AT_MS = 12_000
+const HEAL_AT_MS = 12_000
 /** How long the partition has lasted when the round begins. */
 const PARTITIONED_FOR_MS = 45_000
 
@@ -51,5 +51,14 @@ export const heal: PositionModel<CrdtTypes> = {
       lastHeard: Object.fromEntries(neighboursOf(id).map(peer => [peer, clockMs])),
     },
   }),
-  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: SMALL_SIDE }, durationMs: HEAL_AT_MS }],
+  faultPlan: [
+    {
+      do: 'fault',
+      atMs: 0,
+      type: 'partition',
+      params: { side: SMALL_SIDE },
+      durationMs: HEAL_AT_MS,
+      cues: { end: 'healed' },
+    },
+  ],
 }

@@ -6,12 +6,21 @@ import { NEVER_ADDED } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
 
-export const SEAT_HEAL_AT_MS = 34_000
+const SEAT_HEAL_AT_MS = 34_000
 
 export const lastSeat: PositionModel<CrdtTypes> = {
   nodes: 5,
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],
   initialState: (_id, { memory }) => ({ disk: { items: { booking: NEVER_ADDED } }, memory }),
-  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: SMALL_SIDE }, durationMs: SEAT_HEAL_AT_MS }],
+  faultPlan: [
+    {
+      do: 'fault',
+      atMs: 0,
+      type: 'partition',
+      params: { side: SMALL_SIDE },
+      durationMs: SEAT_HEAL_AT_MS,
+      cues: { end: 'healed' },
+    },
+  ],
 }

@@ -7,11 +7,11 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { lateMessage } from '../positions/late-message.ts'
 import { START_POSITION_FLIGHT } from '../positions/script.ts'
 import type { PositionScript } from '../positions/script.ts'
-import { PARTITION_MS, twoGates } from '../positions/two-gates.ts'
+import { twoGates } from '../positions/two-gates.ts'
 import { acceptorState } from '../protocol.ts'
 import type { Gate, PaxosTypes } from '../state.ts'
 
-type PositionText = PositionsText['twoGates']
+type PositionText = PositionsText['twoGates' | 'lateMessage']
 
 /** The index of the accepted proposal in a row of the closing question's picture. The promised ballot comes first. */
 const ACCEPTED_COLUMN = 1
@@ -68,21 +68,17 @@ function createClosingQuestion(
 
 const createPosition = (
   script: PositionScript,
-  secondCueAtMs: number,
-  { title, brief, runbook, closing }: PositionText,
+  { title, brief, cues, closing }: PositionText,
   t: PaxosText,
 ): StartPosition<PaxosTypes> => ({
   ...script,
   title,
   brief,
-  runbook: [
-    { ...runbook[0], atMs: 0 },
-    { ...runbook[1], atMs: secondCueAtMs },
-  ],
+  cues,
   closing: createClosingQuestion(script.closing, closing, t),
 })
 
 export const createPositions = (t: PaxosText) => ({
-  'two-gates': createPosition(twoGates, PARTITION_MS, t.positions.twoGates, t),
-  'late-letter': createPosition(lateMessage, 20_000, t.positions.lateMessage, t),
+  'two-gates': createPosition(twoGates, t.positions.twoGates, t),
+  'late-letter': createPosition(lateMessage, t.positions.lateMessage, t),
 })

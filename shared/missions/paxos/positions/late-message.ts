@@ -4,7 +4,7 @@
 // before it accepts anything. D's delayed Accept arrives after the restart, and only the promise on A's disk keeps it
 // from a majority.
 
-import type { PlanStep } from '../../../sim/model/plan.ts'
+import type { MissionStep } from '../../../sim/model/plan.ts'
 import { acceptorState } from '../protocol.ts'
 import type { Disk } from '../state.ts'
 import { START_POSITION_FLIGHT } from './script.ts'
@@ -24,7 +24,7 @@ const SCRIPT_END_MS = 75_000
 /** D backs off until its client has timed out, because a new ballot would replace the promise under test. */
 const D_BACKOFF_MS = 60_000
 
-const blockLinks = (from: string[], to: string[]): PlanStep => ({
+const blockLinks = (from: string[], to: string[]): MissionStep => ({
   do: 'fault',
   atMs: 0,
   type: 'one-way',
@@ -32,7 +32,7 @@ const blockLinks = (from: string[], to: string[]): PlanStep => ({
   durationMs: SCRIPT_END_MS,
 })
 
-const faultPlan: readonly PlanStep[] = [
+const faultPlan: readonly MissionStep[] = [
   blockLinks(['B', 'E'], ['C', 'D']),
   blockLinks(['C', 'D'], ['B', 'E']),
   {
@@ -51,6 +51,7 @@ const faultPlan: readonly PlanStep[] = [
     type: 'crash',
     params: { nodes: ['A'] },
     durationMs: 7_000,
+    cues: { end: 'restarted' },
   },
   // Ends all faults, which restarts A and releases D's Accept.
   { do: 'halt', atMs: 0, when: { kind: 'after', fault: 'a-crashes', ms: 2_000 } },

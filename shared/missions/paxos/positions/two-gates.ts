@@ -10,7 +10,7 @@ const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } a
 const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
 const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
 /** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
-export const PARTITION_MS = 45_000
+const PARTITION_MS = 45_000
 
 export const twoGates: PositionScript = {
   nodes: 5,
@@ -35,6 +35,15 @@ export const twoGates: PositionScript = {
       operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'south' } as const,
     })),
   ],
-  faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],
+  faultPlan: [
+    {
+      do: 'fault',
+      atMs: 0,
+      type: 'partition',
+      params: { side: ['D', 'E'] },
+      durationMs: PARTITION_MS,
+      cues: { end: 'healed' },
+    },
+  ],
   closing: { acceptors: ACCEPTORS, isDecision: ({ kind }) => kind === 'accept' },
 }

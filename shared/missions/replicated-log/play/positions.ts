@@ -58,11 +58,6 @@ export function createPositions(t: PositionsText): { [id: string]: StartPosition
     'figure-7': {
       ...figure7,
       ...t.figure7.intro,
-      runbook: [
-        { ...t.figure7.intro.runbook[0], atMs: 0 },
-        { ...t.figure7.intro.runbook[1], atMs: 40_000 },
-        { ...t.figure7.intro.runbook[2], atMs: 90_000 },
-      ],
       closing: {
         ...t.figure7.closing,
         picture: { ...t.picture, rows: FIGURE_7_LOGS },
@@ -72,21 +67,11 @@ export function createPositions(t: PositionsText): { [id: string]: StartPosition
     'figure-8': {
       ...figure8,
       ...t.figure8.intro,
-      runbook: [
-        { ...t.figure8.intro.runbook[0], atMs: 0 },
-        { ...t.figure8.intro.runbook[1], atMs: 12_000 },
-        { ...t.figure8.intro.runbook[2], atMs: 30_000 },
-      ],
       closing: figure8Closing,
     },
     'figure-8e': {
       ...figure8e,
       ...figure8eIntro,
-      runbook: [
-        { ...figure8eIntro.runbook[0], atMs: 0 },
-        { ...figure8eIntro.runbook[1], atMs: 12_000 },
-        { ...figure8eIntro.runbook[2], atMs: 60_000 },
-      ],
       closing: { ...figure8Closing, answer },
     },
   }

@@ -77,6 +77,7 @@ export const figure7: PositionModel<ReplicatedLogTypes> = {
       type: 'crash',
       params: { nodes: ['leader'] },
       durationMs: 20_000,
+      cues: { start: 'leaderCrashed' },
       when: { kind: 'reached', milestone: 'logs-repaired' },
     },
   ],

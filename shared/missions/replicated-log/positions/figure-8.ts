@@ -7,7 +7,7 @@
 // committed when the entry is overwritten.
 
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { PlanStep } from '../../../sim/model/plan.ts'
+import type { MissionStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../log.ts'
@@ -29,9 +29,17 @@ const E_TIMEOUT_MS = 30_000
  * The faults for Figure 8 (d). B, C and D can reach only E, which votes for none of them. So only E can win, however
  * long the students take.
  */
-const faultPlanD: readonly PlanStep[] = [
+const faultPlanD: readonly MissionStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
-  { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: SHORT_PARTITION_MS },
+  {
+    do: 'fault',
+    id: 'e-is-away',
+    atMs: 0,
+    type: 'partition',
+    params: { side: ['E'] },
+    durationMs: SHORT_PARTITION_MS,
+    cues: { end: 'returned' },
+  },
   {
     do: 'fault',
     id: 'only-e',
@@ -39,15 +47,32 @@ const faultPlanD: readonly PlanStep[] = [
     type: 'one-way',
     params: { from: ['B', 'C', 'D'], to: ['B', 'C', 'D'] },
     durationMs: null,
+    cues: { end: 'healed' },
   },
   // The network heals once A can no longer be re-elected and restore its entry.
   { do: 'halt', atMs: SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'new-term-on-majority' } },
 ]
 
 /** The faults for Figure 8 (e). A returns first. E returns only once a majority has entry 3, and so cannot win. */
-const faultPlanE: readonly PlanStep[] = [
-  { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: SHORT_PARTITION_MS },
-  { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
+const faultPlanE: readonly MissionStep[] = [
+  {
+    do: 'fault',
+    id: 'a-is-away',
+    atMs: 0,
+    type: 'partition',
+    params: { side: ['A'] },
+    durationMs: SHORT_PARTITION_MS,
+    cues: { end: 'returned' },
+  },
+  {
+    do: 'fault',
+    id: 'e-is-gone',
+    atMs: 0,
+    type: 'partition',
+    params: { side: ['E'] },
+    durationMs: null,
+    cues: { end: 'healed' },
+  },
   { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'current-term-on-majority' } },
 ]
 

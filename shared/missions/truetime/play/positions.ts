@@ -9,7 +9,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { initialBounds, toInterval } from '../clock.ts'
 import { BAD_DRIFT_PERCENT, badClock } from '../positions/bad-clock.ts'
 import { OWNERS } from '../positions/faults.ts'
-import { afterOutage, outage, OUTAGE_MS, OUTAGE_WIDENING_MS } from '../positions/outage.ts'
+import { afterOutage, outage, OUTAGE_WIDENING_MS } from '../positions/outage.ts'
 import type { TrueTimeTypes } from '../state.ts'
 
 function watchOutage(t: PositionsText['outage']): ReturnType<ClosingQuestion['watch']> {
@@ -55,11 +55,6 @@ function intervalRow(id: NodeId): number[] {
 const createOutage = (t: PositionsText['outage']): StartPosition<TrueTimeTypes> => ({
   ...outage,
   ...t.intro,
-  runbook: [
-    { ...t.intro.runbook[0], atMs: 0 },
-    { ...t.intro.runbook[1], atMs: 40_000 },
-    { ...t.intro.runbook[2], atMs: OUTAGE_MS },
-  ],
   closing: {
     ...t.closing,
     picture: { ...t.picture, lost: '', rows: Object.fromEntries(OWNERS.map(id => [id, intervalRow(id)])) },
@@ -70,10 +65,6 @@ const createOutage = (t: PositionsText['outage']): StartPosition<TrueTimeTypes> 
 const createBadClock = (t: PositionsText['badClock']): StartPosition<TrueTimeTypes> => ({
   ...badClock,
   ...t.intro,
-  runbook: [
-    { ...t.intro.runbook[0], atMs: 0 },
-    { ...t.intro.runbook[1], atMs: 60_000 },
-  ],
   closing: {
     ...t.closing,
     picture: {

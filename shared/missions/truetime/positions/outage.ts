@@ -18,7 +18,7 @@ export function afterOutage(id: NodeId, bounds: Bounds): Bounds {
   return { ...bounds, earliestMs: bounds.earliestMs - earlierMs, latestMs: bounds.latestMs + laterMs }
 }
 
-export const OUTAGE_MS = 70_000
+const OUTAGE_MS = 70_000
 
 export const outage: PositionModel<TrueTimeTypes> = {
   nodes: OWNERS.length + MASTER_COUNT,
@@ -28,5 +28,9 @@ export const outage: PositionModel<TrueTimeTypes> = {
     disk,
     memory: { ...memory, bounds: memory.bounds && afterOutage(id, memory.bounds) },
   }),
-  faultPlan: [driftStep(['A'], 9, null), driftStep(['B'], -9, null), outageStep(['A', 'B'], 0, OUTAGE_MS)],
+  faultPlan: [
+    driftStep(['A'], 9, null),
+    driftStep(['B'], -9, null),
+    { ...outageStep(['A', 'B'], 0, OUTAGE_MS), cues: { end: 'healed' } },
+  ],
 }

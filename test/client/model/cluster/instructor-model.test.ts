@@ -9,6 +9,8 @@ import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
+import { faultBetween } from '#shared/missions/kit/stages.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
@@ -17,7 +19,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
-import { playTestRound } from '../../../shared/missions/test-rounds.ts'
+import { playTestRound, withPlan } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -82,6 +84,17 @@ describe('InstructorModel', () => {
     expect(pieces.clusters[0]?.p99Ms()).toBe(whole.clusters[0]?.p99Ms())
     expect(pieces.clusters[0]?.invariantStatuses(300_000)).toEqual(whole.clusters[0]?.invariantStatuses(300_000))
     expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
+  })
+
+  test('tells a crash of the leader from one that found no leader', () => {
+    const crash = faultBetween(0, 1_000, 'crash', { nodes: ['leader'] })
+    const mission = withPlan(election, [crash, { ...crash, when: { kind: 'leader', forMs: 1_000 } }])
+    const facts: Fact[] = []
+    playHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: 90_000, rules: 'good', chaos: 'default' }, fact =>
+      facts.push(fact),
+    )
+    const { observer, leaderlessFaults } = openModel(facts).clusters[0]!
+    expect(observer.faults.map(({ id }) => leaderlessFaults.has(id))).toEqual([true, false])
   })
 
   test('detects a gap without changing state, and ignores duplicate facts', () => {

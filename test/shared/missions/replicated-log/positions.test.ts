@@ -55,7 +55,6 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     const spanish = spanishMissions[mission.id]!.setup.positions![id]!
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
-    expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
     expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
     const plan = {
       format: PLAN_FORMAT,

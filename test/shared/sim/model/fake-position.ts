@@ -7,7 +7,7 @@ export const fakePosition = <S extends MissionTypes = MissionTypes>(
 ): StartPosition<S> => ({
   title: 'Made up',
   brief: 'Play.',
-  runbook: [],
+  cues: {},
   nodes: 3,
   minutes: 1,
   seats: ['A'],
