@@ -4,12 +4,12 @@ import type { CourseEntry } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseEntries } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { readFontScale } from '../../style/rem.ts'
+import { starsBeforeChallenge } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
 import { texts } from '#text/course'
 import { useSize } from '../hooks/use-size.ts'
 import { Stars } from '../stars.tsx'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
-import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
 import './course.css'
 
@@ -83,6 +83,7 @@ function MapTile({
 }: CourseMapProps & { entry: CourseEntry; area: string }) {
   const status = getMissionStatus(entry, progress)
   const number = courseEntries.indexOf(entry) + 1
+  const stars = progress.bestStars?.get(entry.id)
   const { name, question } = missionHeading(entry.id)
   return (
     <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
@@ -98,12 +99,14 @@ function MapTile({
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           <i>{number}</i>{' '}
-          {STAGES.map(stage => (
-            <span key={stage} class="course-stage">
-              <span class="sr-only">{stageTexts.names[stage]}</span>
-              <Stars stars={progress.bestStars?.get(entry.id)?.[stage] ?? 0} />
-            </span>
-          ))}
+          <span class="course-stage">
+            <span class="sr-only">{stageTexts.selfPaced.name}</span>
+            <Stars stars={starsBeforeChallenge(stars)} />
+          </span>
+          <span class="course-stage">
+            <span class="sr-only">{stageTexts.names.challenge}</span>
+            <Stars stars={stars?.challenge ?? 0} />
+          </span>
         </small>{' '}
         <small class="course-unseen">
           {status === 'played' && `${texts.played}.`}

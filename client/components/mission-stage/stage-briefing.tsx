@@ -9,6 +9,7 @@ import { ChallengeGoal } from './challenge-goal.tsx'
 interface BriefedRound {
   stage?: Stage | undefined
   position?: string | undefined
+  isSelfPaced?: boolean
 }
 
 /** Returns the title and the brief of a round: those of its challenge, its start position or else its mission. */
@@ -19,9 +20,15 @@ export function briefingOf(mission: Mission, { stage, position }: BriefedRound):
 
 /** Says how much help the stage gives and whether the network is an adversary. For a challenge, lists the goal. */
 export function StageBriefing({ mission, round }: { mission: Mission; round: BriefedRound }) {
-  const { stage, position } = round
+  const { stage, position, isSelfPaced } = round
   if (stage === undefined) return null
   if (stage === 'challenge') return <ChallengeGoal mission={mission} />
+  if (isSelfPaced)
+    return (
+      <p class="stage-note">
+        <b>{texts.selfPaced.briefing}</b> {stage === 'unguided' && mission.lesson.unguidedNote}
+      </p>
+    )
   const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage].plans.flat()
   const hasAdversary = steps.some(step => step.do === 'fault' && step.type === 'adversary')
   if (stage === 'guided' && !hasAdversary) return null

@@ -22,6 +22,8 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { PACING_POLL_MS, SelfPacing } from '../../model/student/self-pacing.ts'
+import type { PacingView } from '../../model/student/self-pacing.ts'
 import { describeReason } from '../server-errors.ts'
 import type { RoomConnection, LobbyView } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
@@ -39,6 +41,8 @@ export interface LocalRound {
   name: string
   /** The cluster's name. */
   cluster: string
+  /** Whether the clock follows the student. See `SelfPacing`. */
+  isSelfPaced?: boolean
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
   /** Makes the round a retry of one decision. */
@@ -64,6 +68,8 @@ export interface LocalConnection extends RoomConnection {
   /** All inputs so far, from which a recording can be built. */
   readonly inputs: readonly Input[]
   readonly lobby: ReadonlySignal<LobbyView>
+  /** Undefined unless the round is self-paced. */
+  readonly pacing: ReadonlySignal<PacingView | undefined>
   submit(input: UntimedInput): void
   pause(on: boolean): void
   end(): void
@@ -110,7 +116,11 @@ export function createLocalConnection(
       on[type]?.(message)
     },
   }
-  const clock = new SimClock(script?.fromMs ?? 0, mission.setup.speed(settings.level))
+  const normalSpeed = mission.setup.speed(settings.level)
+  const clock = new SimClock(script?.fromMs ?? 0, normalSpeed)
+  const pacing = round.isSelfPaced ? new SelfPacing(mission, sim, seat) : null
+  const pacingView = signal(pacing?.view)
+  let nextPollMs = pacing === null ? Infinity : PACING_POLL_MS
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let lastRunMs = now()
@@ -170,13 +180,14 @@ export function createLocalConnection(
   const applyInput = (input: Input): void => {
     inputs.push(input)
     if (input.kind === 'act') moveTimesMs.push(input.atMs)
-    sim.submit(input)
+    if (pacing === null) sim.submit(input)
+    else pacing.submit(input)
     plan.markApplied(input)
   }
 
   /** Skips the time that the laptop slept. The clock kept running, but nobody could play. */
   function skipSleep(): void {
-    const hasSlept = clock.running && now() - lastRunMs > SLEEP_GAP_MS
+    const hasSlept = clock.running && clock.speed > 0 && now() - lastRunMs > SLEEP_GAP_MS
     lastRunMs = now()
     if (!hasSlept) return
     clock.set(sim.world.nowMs, lastRunMs)
@@ -202,21 +213,52 @@ export function createLocalConnection(
     view.sendSnapshot(page)
   }
 
-  /** Advances the simulation to the current time, applying the fault plan on the way. */
+  /** Advances the simulation, applying the fault plan on the way. */
+  function simulateUntil(targetMs: number): void {
+    runScript(targetMs)
+    runPlanUntil(sim, leaders, plan, Math.min(durationMs, targetMs + 1), applyInput)
+    if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, targetMs))
+    if (targetMs >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
+  }
+
+  /**
+   * Like `simulateUntil`, but a self-paced round stops early if the student is asked. Not so while recorded inputs are
+   * replayed, which include the answers of both the student and the node.
+   */
+  function advanceTo(targetMs: number, isReplaying = false): void {
+    const isStopped = (): boolean => sim.world.ended || (pacing?.speed === 0 && !isReplaying)
+    for (; nextPollMs <= targetMs && nextPollMs < durationMs && !isStopped(); nextPollMs += PACING_POLL_MS) {
+      simulateUntil(nextPollMs)
+      const answer = pacing?.poll()
+      if (answer && !isReplaying) applyInput(answer)
+    }
+    if (!isStopped()) simulateUntil(targetMs)
+  }
+
+  /** Advances the simulation to the current time. */
   function run(): void {
     skipSleep()
     const target = Math.min(durationMs, stopAtMs, Math.floor(clock.simTimeAt(now())))
-    runScript(target)
-    runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), applyInput)
-    if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
+    advanceTo(target)
     if (target === stopAtMs && clock.speed > 0) stopAtCard()
-    if (target >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
+  }
+
+  /** Gives the clock the speed that a self-paced round calls for. */
+  function followPacing(): void {
+    if (pacing === null) return
+    pacingView.value = pacing.view
+    if (clock.speed === normalSpeed * pacing.speed) return
+    clock.setSpeed(normalSpeed * pacing.speed, now())
+    clock.set(sim.world.nowMs, now())
+    publishLobby()
+    view.resyncClock(page)
   }
 
   function pump(): void {
     if (closed) return
     run()
     view.flush(page)
+    followPacing()
     // As in a class, metrics that are not live are sent at the end of the round.
     if (
       sim.world.ended ||
@@ -233,7 +275,13 @@ export function createLocalConnection(
       }
       return
     }
-    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs, stopAtMs)
+    const nextMs = Math.min(
+      sim.nextAtMs() ?? durationMs,
+      plan.nextAtMs() ?? durationMs,
+      durationMs,
+      stopAtMs,
+      nextPollMs,
+    )
     const waitMs = clock.wallTimeAt(nextMs) - now()
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
   }
@@ -268,7 +316,7 @@ export function createLocalConnection(
       script.onChoice(action)
       stopAtMs = Infinity
       lastRunMs = now()
-      clock.setSpeed(mission.setup.speed(settings.level), now())
+      clock.setSpeed(normalSpeed, now())
       publishLobby()
     }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
@@ -289,12 +337,11 @@ export function createLocalConnection(
   function replayProgress({ inputs: recordedInputs, untilMs }: RoundProgress): void {
     for (const input of recordedInputs) {
       if (input.kind === 'fault' || input.kind === 'halt' || input.kind === 'bet') continue
-      clock.set(input.atMs, now())
-      run()
+      advanceTo(input.atMs, true)
       if (!sim.world.ended) applyInput(input)
     }
+    advanceTo(untilMs, true)
     clock.set(untilMs, now())
-    run()
     publishLobby()
   }
 
@@ -317,6 +364,7 @@ export function createLocalConnection(
     sim,
     inputs,
     lobby,
+    pacing: pacingView,
     state: signal('live' as const),
     refusal: signal(null),
     refusedBy: signal(null),

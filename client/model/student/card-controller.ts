@@ -233,7 +233,7 @@ export function createDecisionCardController({
     const press = pressWithin(FEEDBACK_MS)
     // The board shows a setting's new value, and the rule, which may depend on it, should stay visible.
     if (press?.card === null && setsNumber(press.action)) return null
-    if (detour !== null) return null
+    if (detour !== null || isSelfPaced) return null
     const isLingering = lingeringCard() !== null
     const isBack = !isLingering && current !== null && waitedKeys.has(current.key) && !isWaitedOn(current)
     // A guided card states the new facts itself, and needs this line for its rule.
@@ -402,7 +402,9 @@ export function createDecisionCardController({
         prompt: detour?.prompt ?? null,
         options,
         form: detour !== null && 'form' in detour ? detour.form : null,
-        isRuleFolded: (ruleUses.get(situation?.rule ?? '') ?? 0) >= RULE_USES_MAX && lingering === null,
+        isRuleFolded: pacing
+          ? !pacing.question?.showsRule
+          : (ruleUses.get(situation?.rule ?? '') ?? 0) >= RULE_USES_MAX && lingering === null,
         feedback: feedback(),
         queue: situations.filter(({ key }) => key !== situation?.key),
         isQuiet: situations.every(isWaitedOn),

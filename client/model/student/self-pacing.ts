@@ -13,7 +13,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
+import type { ClockMs, SimMs } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
@@ -31,7 +31,7 @@ export const PACING_POLL_MS = 500
 /** The simulated time that a decision takes. Instant decisions would leave a fault no moment at which to strike. */
 export const DECISION_MS = 3_000
 /** Time never jumps, because silence is evidence. It runs slower while the student reads the verdict on an answer. */
-const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 1 }
+const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 0.5 }
 /**
  * Mastered kinds still return as spot checks. Otherwise the student would sit out the faults late in the round, and the
  * appearance of a card would give its answer away. They are spaced so that a round has about this many cards.
@@ -53,8 +53,10 @@ export interface AnswerVerdict {
 export interface PacingView {
   /** The key of the situation that the node is working on or waiting in, if any. */
   key: string | null
-  /** Set while the student is asked about that situation. */
-  question: { showsRule: boolean; isSpotCheck: boolean } | null
+  /** Whether the answer to that situation was Wait, or there is none. */
+  isWaiting: boolean
+  /** Set while the student is asked about it. `clockMs` is the reading at which the node's clock has stopped. */
+  question: { clockMs: ClockMs; showsRule: boolean; isSpotCheck: boolean } | null
   /** Set for a moment after the student's answer. */
   verdict: AnswerVerdict | null
   /** The number of cards that the node has answered, and the label of its answer if it gave the latest one. */
@@ -78,6 +80,8 @@ export class SelfPacing {
   #sinceMs: SimMs | null = null
   /** The kind of the card, while the student is asked. */
   #asked: DecisionKind | null = null
+  /** Whether the node has crashed or been paused since the student's last answer. The next decision is theirs. */
+  #wasInterrupted = false
   #answers: { count: number; lastAtMs: SimMs; verdict: AnswerVerdict | null } = { count: 0, lastAtMs: 0, verdict: null }
   #automatic: PacingView['automatic'] = { count: 0, label: null }
 
@@ -96,7 +100,12 @@ export class SelfPacing {
     const { lastAtMs, verdict } = this.#answers
     return {
       key: this.#card?.key ?? null,
-      question: kind && { showsRule: this.#mastery.needsRule(kind), isSpotCheck: this.#mastery.isMastered(kind) },
+      isWaiting: this.#sinceMs === null,
+      question: kind && {
+        clockMs: this.#sim.self(this.#seat).clockMs,
+        showsRule: this.#mastery.needsRule(kind),
+        isSpotCheck: this.#mastery.isMastered(kind),
+      },
       verdict: this.#sim.world.nowMs - lastAtMs < DECISION_MS ? verdict : null,
       automatic: this.#automatic,
     }
@@ -149,6 +158,7 @@ export class SelfPacing {
   #chooseCard(): void {
     const { isUp, pausedAtMs, level, backlog } = this.#node
     const isRunning = isUp && pausedAtMs === null
+    this.#wasInterrupted ||= !isRunning
     const situations = isRunning ? situationsOf(this.#mission, level, this.#sim.self(this.#seat)) : []
     for (const [key, revision] of this.#waits)
       if (!situations.some(other => other.key === key && other.revision === revision)) this.#waits.delete(key)
@@ -172,6 +182,7 @@ export class SelfPacing {
   }
 
   #recordAnswer(kind: DecisionKind, answer: Pick<AnswerVerdict, 'label' | 'mistake'>): void {
+    this.#wasInterrupted = false
     const wasMastered = this.#mastery.isMastered(kind)
     this.#mastery.record(kind, answer.mistake === null)
     const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
@@ -184,6 +195,6 @@ export class SelfPacing {
     const { nowMs, settings } = this.#sim.world
     const { count, lastAtMs } = this.#answers
     const intervalMs = (settings.durationMs - lastAtMs) / Math.max(0, CARDS_PER_ROUND - count)
-    return risk !== 'none' && nowMs - lastAtMs >= clamp(intervalMs, ...SPOT_CHECK_INTERVAL_MS)
+    return risk !== 'none' && (this.#wasInterrupted || nowMs - lastAtMs >= clamp(intervalMs, ...SPOT_CHECK_INTERVAL_MS))
   }
 }

@@ -4,19 +4,17 @@ import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { courseEntries } from '../../localized/course.ts'
-import { finishesStage, nextStage } from '../../model/course/progress.ts'
-import { listOptionalChallenges, presetOfStage } from '../../solo/choice-url.ts'
+import { finishesStage } from '../../model/course/progress.ts'
+import { listOptionalChallenges, nameOfRound, presetOfStage } from '../../solo/choice-url.ts'
 import { starsOfWholeRound } from '../../solo/solo-game.ts'
 import type { SoloChoice, SoloGame } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
-import { texts as stageTexts } from '#text/stages'
-import { localProgress } from './load.ts'
 
 /** Links to the mission that follows `missionId` in the course. The first one follows the last. */
 function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimary: boolean }) {
   const next = courseEntries[(courseEntries.findIndex(({ id }) => id === missionId) + 1) % courseEntries.length]
   if (next === undefined) return null
-  const path = pathTo(`/solo?mission=${next.id}&stage=${nextStage(next.id, localProgress())}`)
+  const path = pathTo(`/solo?mission=${next.id}`)
   return (
     <a class={isPrimary ? 'button button-primary' : 'button'} href={path}>
       <span>{texts.nextMission({ name: missionHeading(next.id).name })}</span>
@@ -33,7 +31,7 @@ function followingRound(played: SoloChoice): { label: string; choice: SoloChoice
   const following = STAGES[STAGES.indexOf(stage) + 1]
   if (playedIndex < 0 && following !== undefined)
     return {
-      label: texts.nextStage({ name: stageTexts.names[following] }),
+      label: texts.nextStage({ name: nameOfRound(presetOfStage(mission, following)) }),
       choice: { ...presetOfStage(mission, following), seed },
     }
   const next = challenges[playedIndex + 1]

@@ -13,9 +13,9 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { isStaticSite, pathTo } from '../../link/page/paths.ts'
 import { courseEntries, findCourseEntry } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
-import { nextMission, nextStage } from '../../model/course/progress.ts'
+import { nextMission, nextStage, soloStagesOf, starsOfStage } from '../../model/course/progress.ts'
 import type { CourseProgress } from '../../model/course/progress.ts'
-import { listOptionalChallenges, parseSoloChoice, presetOfStage } from '../../solo/choice-url.ts'
+import { listOptionalChallenges, nameOfRound, parseSoloChoice, presetOfStage } from '../../solo/choice-url.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import { localProgress } from './load.ts'
@@ -23,12 +23,6 @@ import { Stars } from '../../components/stars.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import './setup.css'
-
-/** Returns the round that the URL names, which is guided by default, or else the mission's next unfinished stage. */
-function initialChoice(mission: Mission, progress: CourseProgress): SoloChoice {
-  const isLinked = new URLSearchParams(location.search).get('mission') === mission.id
-  return parseSoloChoice(location.search, mission, isLinked ? 'guided' : nextStage(mission.id, progress))
-}
 
 /** Returns the few words above the selected mission's name, which say where it stands in the course. */
 function describeStanding(entry: CourseEntry, progress: CourseProgress): string {
@@ -42,16 +36,21 @@ interface SelectedMissionProps {
   onSelectStage: (stage: Stage) => void
 }
 
-/** The stages of the selected mission, each with its best stars. */
+function describeStage(mission: Mission, stage: Stage): string {
+  if (stage === 'challenge') return mission.stages.challenge.title
+  return presetOfStage(mission, stage).isSelfPaced ? stageTexts.selfPaced.note : stageTexts.notes[stage]
+}
+
+/** The rounds of the selected mission, each with its best stars. A link may have named one more. */
 function StagePicker({ choice: { mission, stage: current, position }, progress, onSelectStage }: SelectedMissionProps) {
   const selected = STAGES.find(stage => stage === current && mission.stages[stage].position === position)
   return (
     <div class="solo-stages" role="radiogroup" aria-label={stageTexts.label}>
-      {STAGES.map(stage => (
+      {STAGES.filter(stage => stage === selected || soloStagesOf(mission).includes(stage)).map(stage => (
         <label key={stage} class={stage === selected ? 'is-chosen' : undefined}>
           <input type="radio" name="stage" checked={stage === selected} onChange={() => onSelectStage(stage)} />
-          <b>{stageTexts.names[stage]}</b> <Stars stars={progress.bestStars?.get(mission.id)?.[stage] ?? 0} />{' '}
-          <small>{stage === 'challenge' ? mission.stages.challenge.title : stageTexts.notes[stage]}</small>
+          <b>{nameOfRound(presetOfStage(mission, stage))}</b> <Stars stars={starsOfStage(mission, stage, progress)} />{' '}
+          <small>{describeStage(mission, stage)}</small>
         </label>
       ))}
     </div>
@@ -136,7 +135,9 @@ interface SoloSetupProps {
 /** The mission map with the player's stars, and one button to start. */
 export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart }: SoloSetupProps) {
   const progress = localProgress()
-  const [choice, setChoice] = useState(() => previousChoice ?? initialChoice(defaultMission, progress))
+  const [choice, setChoice] = useState(
+    () => previousChoice ?? parseSoloChoice(location.search, defaultMission, nextStage(defaultMission, progress)),
+  )
   const requestedId = useRef(choice.mission.id)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const selectMission = async (id: string): Promise<void> => {
@@ -144,7 +145,7 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
     await waitForMission(id)
     const mission = getMissionIfLoaded(id)
     if (mission === null || requestedId.current !== id) return
-    setChoice(current => ({ ...current, ...presetOfStage(mission, nextStage(id, progress)) }))
+    setChoice(current => ({ ...current, ...presetOfStage(mission, nextStage(mission, progress)) }))
   }
   useEffect(() => {
     if (selectsNext) void selectMission((nextMission(courseEntries, progress) ?? choice.mission).id)

@@ -19,7 +19,7 @@ import { texts } from '#text/solo'
 import { useCoach } from '../../screens/coach/use-coach.tsx'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
-import { texts as stageTexts } from '#text/stages'
+import { nameOfRound } from '../../solo/choice-url.ts'
 import './solo-briefing.css'
 
 const CLEARINGS = [{ x: 0.5, y: 0.5, radius: 1.1, clearFraction: 0.6 }] as const
@@ -84,7 +84,7 @@ export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
             {texts.briefing.back}
           </button>
           <p class="solo-briefing-mission">
-            {stage !== undefined && `${stageTexts.names[stage]} · `}
+            {stage !== undefined && `${nameOfRound(choice)} · `}
             {isChallenge ? mission.title : title}
           </p>
           <h1>{isChallenge ? title : mission.play.goal}</h1>

@@ -44,7 +44,7 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
       game={game}
       lobby={lobby}
       seat={seat}
-      solo={{ pause: link.pause, skipUntil: link.skipUntil, runToEnd: link.runToEnd, end }}
+      solo={{ pause: link.pause, skipUntil: link.skipUntil, runToEnd: link.runToEnd, end, pacing: link.pacing.value }}
     />
   )
 }

@@ -2,7 +2,6 @@ import { Emphasis } from '../../components/emphasis.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { Icon } from '../../components/icon.tsx'
 import { digitOf } from '../../model/read-key.ts'
-import { texts } from '#text/play'
 import type { OpenBet } from './bet.ts'
 import './bet-offer.css'
 
@@ -20,7 +19,7 @@ export function BetOffer({ bet, hasKeys }: { bet: OpenBet; hasKeys: boolean }) {
     <div class="bet-offer">
       <Icon name={isPlaced ? 'chosen' : 'help'} sizePx={24} />
       <span role="status">
-        <Emphasis text={isPlaced ? bet.note : texts.bet.whileWaiting(bet)} />
+        <Emphasis text={bet.text} />
       </span>
       {!isPlaced && (
         <div>

@@ -12,8 +12,8 @@ import type { DecisionButton } from './decision-card.tsx'
 /** A question that the student answers with a guess. */
 export interface OpenBet {
   key: string
-  question: string
-  note: string
+  /** The question or, once the bet is placed, the student's answer. */
+  text: string
   options: DecisionButton[]
   place(optionId: string): void
 }
@@ -43,8 +43,10 @@ export function useBet(
   const agoMs = Math.max(0, nowMs - prompt.aboutMs)
   return {
     key: `bet ${promptedAtMs}`,
-    question: bet.question(values),
-    note: chosen === undefined ? texts.bet.note : texts.bet.placed({ answer: chosen }),
+    text:
+      chosen === undefined
+        ? texts.bet.whileWaiting({ question: bet.question(values) })
+        : texts.bet.placed({ answer: chosen }),
     // A bet is final, and another answer that kept the focus would look like the chosen one.
     options: bet.answers
       .map((label, index) => ({ id: String(index), label, state: label === chosen ? 'spent' : 'rest' }) as const)

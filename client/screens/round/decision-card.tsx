@@ -52,6 +52,8 @@ export interface DecisionCardProps {
   onPress: (id: string) => void
   /** Whether the number keys press the options. Default: true. */
   hasKeys?: boolean
+  /** Keeps screen readers from announcing the card. */
+  isSilent?: boolean
   /** Takes the place of the options, for example a form. */
   children?: ComponentChildren
 }
@@ -181,9 +183,13 @@ export function DecisionCard(props: DecisionCardProps) {
           })}
         </div>
       )}
-      <Announcer subject={cardKey} text={facts} changeKey={announcementKey(facts, props.revision)} />
+      <Announcer
+        subject={cardKey}
+        text={props.isSilent ? null : facts}
+        changeKey={announcementKey(facts, props.revision)}
+      />
       <Announcer text={feedback === null ? visibleRule : null} changeKey={visibleRule} />
-      <Announcer text={feedback?.text ?? ''} />
+      <Announcer text={props.isSilent ? null : (feedback?.text ?? '')} />
     </section>
   )
 }

@@ -28,10 +28,13 @@ export function PausedOverlay({
   game,
   seat,
   pausedForMs,
+  hasQuestion,
 }: {
   game: StudentSession
   seat: SeatState
   pausedForMs: number
+  /** False if time runs too fast to read one. */
+  hasQuestion: boolean
 }) {
   const [guess, setGuess] = useState(storedGuess)
   const { student, actions } = game
@@ -58,7 +61,7 @@ export function PausedOverlay({
   }
   useShortcutKeys(event => {
     const option = GUESSES[GUESS_SHORTCUTS.indexOf(readKey(event).toUpperCase())]
-    if (option !== undefined) choose(option)
+    if (hasQuestion && option !== undefined) choose(option)
   })
   const pendingLabels = new Set(
     actions.queuedActions().flatMap(({ kind }) => seat.mission.protocol.actions[kind]?.label(seat.self) ?? []),
@@ -84,19 +87,21 @@ export function PausedOverlay({
             : t.pressed({ keys: [...pendingLabels].join(', '), node: id })}
         </p>
       </div>
-      <fieldset class="asleep-question">
-        <legend>{t.question({ node: id })}</legend>
-        {GUESSES.map((option, index) => (
-          <ShortcutButton
-            key={option}
-            shortcut={GUESS_SHORTCUTS[index] ?? null}
-            label={t.answers[option]}
-            consequence={option === guess ? texts.yourAnswer : null}
-            state={guess === undefined ? 'hot' : option === guess ? 'pressed' : 'rest'}
-            onPress={() => choose(option)}
-          />
-        ))}
-      </fieldset>
+      {hasQuestion && (
+        <fieldset class="asleep-question">
+          <legend>{t.question({ node: id })}</legend>
+          {GUESSES.map((option, index) => (
+            <ShortcutButton
+              key={option}
+              shortcut={GUESS_SHORTCUTS[index] ?? null}
+              label={t.answers[option]}
+              consequence={option === guess ? texts.yourAnswer : null}
+              state={guess === undefined ? 'hot' : option === guess ? 'pressed' : 'rest'}
+              onPress={() => choose(option)}
+            />
+          ))}
+        </fieldset>
+      )}
     </section>
   )
 }

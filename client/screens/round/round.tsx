@@ -20,6 +20,7 @@ import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
 import { createPressGuard } from '../../model/student/press-guard.ts'
+import type { PacingView } from '../../model/student/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import { playSound } from '../../sound/index.ts'
@@ -39,6 +40,7 @@ import { PlayLayout } from './play-layout.tsx'
 import { PastSettings, PolicyCard } from './policy.tsx'
 import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
+import { PacingStatus } from './self-paced.tsx'
 import { SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
@@ -59,6 +61,8 @@ interface SoloControls {
   runToEnd(this: void): void
   /** The menu item that ends the round. */
   end: MenuItem
+  /** Set in a self-paced round, which has no queue and nothing to skip. */
+  pacing?: PacingView | undefined
 }
 
 interface RoundProps {
@@ -154,9 +158,10 @@ function tryUpdateCard(
   cards: DecisionCardController,
   seat: SeatState,
   isCrashed: boolean,
+  pacing: PacingView | undefined,
 ): { card: DecisionCardView; failure?: { error: unknown } } {
   try {
-    return { card: cards.update(seat, isCrashed) }
+    return { card: cards.update(seat, isCrashed, pacing) }
   } catch (error) {
     return { card: FAILED_CARD, failure: { error } }
   }
@@ -176,10 +181,13 @@ export function RoundScreen(props: RoundProps) {
 function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
   useTick(REFRESH_MS)
   const { student, cards } = game
-  const seat = { ...lastStep, self: { ...lastStep.self, clockMs: student.clockMs() } }
+  const pacing = solo?.pacing
+  // The page's clock may have run a little past the moment at which the round stopped.
+  const seat = { ...lastStep, self: { ...lastStep.self, clockMs: pacing?.question?.clockMs ?? student.clockMs() } }
+  const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? true)
   const { mission, level, self } = seat
   const isCrashed = student.crash.value !== null
-  const { card, failure } = tryUpdateCard(cards, seat, isCrashed)
+  const { card, failure } = tryUpdateCard(cards, seat, isCrashed, pacing)
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
   const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
@@ -219,17 +227,22 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       explored,
       names,
       chart,
-      isUnguided: !isGuided(seat.stage),
+      isUnguided: !showsRule,
     })
 
   // The timer counts up in simulated time, as the debrief and the replay do. A retry stops it at the decision.
-  const isTimeStopped = lobby.speed === 0
+  const isTimeStopped = lobby.speed === 0 && pacing === undefined
   const isChallenge = seat.stage === 'challenge'
   const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
-  const canSkip = solo !== undefined && card.isQuiet && !student.isPaused.value && (level !== 'L3' || isCrashed)
+  const canSkip =
+    solo !== undefined &&
+    pacing === undefined &&
+    card.isQuiet &&
+    !student.isPaused.value &&
+    (level !== 'L3' || isCrashed)
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
@@ -254,7 +267,17 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           onFinish={solo?.runToEnd}
         />
       )
-    return <SituationCard game={game} seat={seat} card={card} hasKeys={hasKeys} bet={bet} />
+    return (
+      <SituationCard
+        game={game}
+        seat={seat}
+        card={card}
+        showsRule={showsRule}
+        pacing={pacing}
+        hasKeys={hasKeys}
+        bet={bet}
+      />
+    )
   }
 
   return (
@@ -327,7 +350,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           <p class="sr-only">{texts.youAre({ node: self.id })}</p>
           {isFrozen && question === null && (
             <ErrorBoundary>
-              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />
+              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} hasQuestion={pacing === undefined} />
             </ErrorBoundary>
           )}
           <ErrorBoundary>
@@ -348,7 +371,13 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           {!isReadOnly && <GlossaryTooltip />}
         </>
       }
-      left={<SituationQueue mission={mission} queue={card.queue} onNext={cards.showNext} onSkip={skipAhead} />}
+      left={
+        pacing === undefined ? (
+          <SituationQueue mission={mission} queue={card.queue} onNext={cards.showNext} onSkip={skipAhead} />
+        ) : (
+          <PacingStatus pacing={pacing} />
+        )
+      }
       card={renderCard()}
       right={
         nodeHasClients(mission, self.peers.length + 1, self.id, self.roles) && (

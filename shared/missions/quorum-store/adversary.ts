@@ -37,19 +37,16 @@ function missableVersion(cluster: Cluster, client: number, key: Key): Version | 
 // The network
 
 /** The delay of a message that completes a quorum. The coordinator has time to answer too early. */
-const NEEDED_DELAY_MS = 8_000
+const NEEDED_DELAY_MS = 10_000
 /** In the challenge, the delay of every copy of a value after the second. */
 const SLOW_COPY_DELAY_MS = 12_000
 /** The delay of a message without which there is a quorum. */
 const SURPLUS_DELAY_MS = 15_000
 
-/** The longest delay of a message that would hide a mistake. It outlasts a slow student's next decision. */
-const REPAIR_DELAY_MS = 30_000
-/** The longest delay of a write that the watcher is reading. Its reader has time to decide on the write-back. */
-const WATCHED_DELAY_MS = 20_000
-
 /** The responses of up-to-date replicas are held until a request is this old, so that stale responses come first. */
 const FRESH_RESPONSES_AFTER_MS = 11_000
+/** The reverse. Most responses have arrived by then. */
+const STALE_RESPONSES_AFTER_MS = 7_000
 
 /** Returns the request that a node is coordinating under this operation id, or undefined if it has ended. */
 const findRequest = (cluster: Cluster, node: NodeId, id: string): ActiveRequest | undefined =>
@@ -62,26 +59,17 @@ const isBeingRead = ({ clients }: Cluster, key: Key): boolean =>
 const isKnownToClients = ({ clients }: Cluster, [, writeId]: Version): boolean =>
   clients.some(({ history }) => history.some(({ reply }) => reply?.kind !== 'failed' && reply?.version[1] === writeId))
 
-/** Returns whether a version would keep a client from noticing a mistake, if it spread or were reported. */
-const hidesMistake = (cluster: Cluster, key: Key, version: Version): boolean =>
-  cluster.clients.some((_, client) => {
-    const missable = missableVersion(cluster, client, key)
-    return missable !== null && !isNewerVersion(missable, version)
-  })
-
 function delayStore(arrival: Arrival, store: Extract<Message, { kind: 'store' }>): AdversaryVerdict {
   const { from, to, cluster, stage } = arrival
   const behind = nodesBehind(cluster, store.key, store.versionedValue.version)
-  if (!behind.includes(to)) return 'deliver'
   const active = findRequest(cluster, from, store.operationId)
   if (active === undefined) return 'drop'
   const { operation } = active.request
   if (active.coordination.acks.length >= operation.writeQuorum) return 'drop'
-  if (hidesMistake(cluster, store.key, store.versionedValue.version)) return delayBy(arrival, REPAIR_DELAY_MS)
   const holderCount = cluster.nodes.filter(({ isUp }) => isUp).length - behind.length
   const missingCount = operation.writeQuorum - holderCount
-  if (missingCount > 0 && operation.kind === 'write' && isBeingRead(cluster, store.key))
-    return delayBy(arrival, WATCHED_DELAY_MS)
+  // A write stands still while the watcher reads its key, so that only a write-back can complete it.
+  if (missingCount > 0 && operation.kind === 'write' && isBeingRead(cluster, store.key)) return 'drop'
   // The stalest replicas come last, so that they fall several versions behind.
   const versionAt = (node: NodeId): Version => localValue(observeNode(cluster, node).self, store.key).version
   const fresherCount = behind.filter(node => isNewerVersion(versionAt(node), versionAt(to))).length
@@ -90,17 +78,42 @@ function delayStore(arrival: Arrival, store: Extract<Message, { kind: 'store' }>
   return delayBy(arrival, missingCount > 1 ? 0 : NEEDED_DELAY_MS)
 }
 
-/** Makes replication lag, and lets stale replicas answer first. */
+/**
+ * A stale coordinator hears last of a value that a client expects, so that an early reply is wrong. Otherwise a reader
+ * hears of the newest value first. It then finds an unfinished write, and need not write back a finished one.
+ */
+function delayResponse(arrival: Arrival, response: Extract<Message, { kind: 'query-response' }>): AdversaryVerdict {
+  const { to, cluster, nowMs } = arrival
+  const {
+    key,
+    operationId,
+    versionedValue: { version },
+  } = response
+  const request = findRequest(cluster, to, operationId)?.request
+  if (request === undefined) return 'deliver'
+  const holdUntil = (ageMs: number): AdversaryVerdict =>
+    clockAt(observeNode(cluster, to).clock, nowMs) - request.atMs < ageMs ? 'hold' : 'deliver'
+  const isExpected = (other: Version): boolean =>
+    isKnownToClients(cluster, other) && nodesBehind(cluster, key, other).includes(to)
+  if (isExpected(version)) return holdUntil(FRESH_RESPONSES_AFTER_MS)
+  const newer = cluster.nodes
+    .map(({ self }) => localValue(self, key).version)
+    .filter(other => isNewerVersion(other, version))
+  const comesLast = request.operation.kind === 'read' && newer.length > 0 && !newer.some(isExpected)
+  return comesLast ? holdUntil(STALE_RESPONSES_AFTER_MS) : 'deliver'
+}
+
+/** Makes replication lag, and orders the responses to a query. */
 export function adversary(arrival: Arrival): AdversaryVerdict {
   const { body, to, cluster } = arrival
-  if (body.kind === 'store') return delayStore(arrival, body)
-  if (body.kind !== 'query-response') return 'deliver'
+  if (body.kind === 'query' || body.kind === 'store-ack') return 'deliver'
   const { version } = body.versionedValue
-  const request = findRequest(cluster, to, body.operationId)?.request
-  if (request === undefined || !nodesBehind(cluster, body.key, version).includes(to)) return 'deliver'
-  if (hidesMistake(cluster, body.key, version)) return delayBy(arrival, REPAIR_DELAY_MS)
-  const ageMs = clockAt(observeNode(cluster, to).clock, arrival.nowMs) - request.atMs
-  return ageMs < FRESH_RESPONSES_AFTER_MS && isKnownToClients(cluster, version) ? 'hold' : 'deliver'
+  const isNews = nodesBehind(cluster, body.key, version).includes(to)
+  const missable = cluster.clients.map((_, client) => missableVersion(cluster, client, body.key)).find(Boolean)
+  // While a client can still notice a mistake, nothing that would hide it arrives, and nothing else is delayed.
+  if (missable) return isNews && !isNewerVersion(missable, version) ? 'drop' : 'deliver'
+  if (body.kind === 'query-response') return delayResponse(arrival, body)
+  return isNews ? delayStore(arrival, body) : 'deliver'
 }
 
 // The clients
@@ -111,11 +124,21 @@ type NextStep = ScriptedRequest<QuorumStoreTypes> | { decideAtMs: number }
 const FIRST_REQUEST_MS = 1_000
 const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
+/** In a class the watcher does not rest, because every student should meet it. */
 const WATCHER_REST_MS = 10_000
-/** A student who has had no client for this long gets the next write, and after the second time any request. */
-const IDLE_MS = { write: 4_000, any: 12_000 }
+/** A student who has had no client for this long gets the next write, then the spare writer, and then any read. */
+const IDLE_MS = { write: 4_000, spare: 9_000, read: 12_000 }
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
 const PENDING_MAX = 2
+
+/** Each client has its own instant in a second, so that it sees where the others have just gone. */
+const nextPollMs = ({ nowMs, client }: Context): number => nowMs - (nowMs % POLL_MS) + POLL_MS + 2 * client
+
+/** Returns the node that will probably answer first: a bot, or else the student with the fewest requests. */
+function quickestOf(context: Context, candidates: readonly NodeId[]): NodeId {
+  const bots = candidates.filter(id => observeNode(context.cluster, id).playedBy === 'bot')
+  return leastBusyOf(context, bots.length > 0 ? bots : candidates)
+}
 
 /** Returns a request that reads the key of another operation, with the same quorums. */
 const readAt = ({ nowMs }: Context, node: NodeId, { key, readQuorum, writeQuorum }: Operation): NextStep => ({
@@ -150,45 +173,72 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Cont
   return stage === 'unguided' && toleratesCrash ? shifted : sizes
 }
 
-/** Returns the student who has had no client for longest, if that is at least `idleMs`. At L3 nobody has cards. */
+/** Returns the student who has had no client for longest, if that is at least `idleMs`. Only a class with cards waits. */
 const idleStudent = (context: Context, idleMs: number): NodeId | undefined =>
-  context.level === 'L3' ? undefined : idleStudentNodes(context, idleMs)[0]
+  context.level === 'L3' || studentNodes(context.cluster).length < 2 ? undefined : idleStudentNodes(context, idleMs)[0]
 
-/** Returns a read of the client's last key, at a node that may miss what the client has seen, or at an idle student. */
-function readAgain(context: Context, lastNode: NodeId, operation: Operation): NextStep {
-  const { cluster, client } = context
-  const { key } = operation
-  const missable = missableVersion(cluster, client, key)
-  if (missable !== null) return readAt(context, leastBusyOf(context, nodesBehind(cluster, key, missable)), operation)
-  const isAcrossPartition = (node: NodeId): boolean =>
-    node !== lastNode && !context.reachableFrom(lastNode).includes(node)
-  return readAt(context, idleStudent(context, IDLE_MS.any) ?? stalestNode(context, key, isAcrossPartition), operation)
+/** Returns a read at a node that can miss what the client has just seen, or null if there is none. */
+function probeMistake(context: Context): NextStep | null {
+  const { cluster, client, previous } = context
+  const missable = previous && missableVersion(cluster, client, previous.operation.key)
+  if (previous === null || missable === null) return null
+  return readAt(
+    context,
+    quickestOf(context, nodesBehind(cluster, previous.operation.key, missable)),
+    previous.operation,
+  )
 }
 
-/** A writer writes its own key, reads it twice, and rests. For an idle student it skips the second read and the rest. */
-function writer(context: Context): NextStep {
-  const { client, cluster, n, nowMs, previous, history, nodes, timings } = context
+/** Returns a read at the stalest replica, across a partition if there is one. Bots take the reads that test nothing. */
+function readAtStalest(context: Context, lastNode: NodeId, operation: Operation): NextStep {
+  const { cluster, nodes } = context
+  const { key } = operation
+  const node = stalestNode(context, key, id => id !== lastNode && !context.reachableFrom(lastNode).includes(id))
+  const isStale = cluster.nodes.some(({ self }) =>
+    nodesBehind(cluster, key, localValue(self, key).version).includes(node),
+  )
+  return readAt(context, idleStudent(context, IDLE_MS.read) ?? (isStale ? node : quickestOf(context, nodes)), operation)
+}
+
+/** Returns the next write of the client's own key. */
+function nextWrite(context: Context): Operation {
+  const { client, n, timings } = context
   const key = keyInEpoch(currentEpoch(timings), client)
-  const operation = { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) } as const
+  return { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) }
+}
+
+/** A writer writes its own key, reads it twice, and rests. For an idle student it skips one read and the rest. */
+function writer(context: Context): NextStep {
+  const { client, cluster, n, nowMs, previous, history, nodes } = context
+  const operation = nextWrite(context)
+  const { key } = operation
   if (previous === null) return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation }
+  // The writer's next request would repair what the watcher is about to find.
+  if (nowMs === previous.endedMs || isBeingRead(cluster, key)) return { decideAtMs: nextPollMs(context) }
   const idle = idleStudent(context, IDLE_MS.write)
   const isReadDue = history.slice(idle === undefined ? -2 : -1).some(request => request.operation.kind === 'write')
-  if (isReadDue || missableVersion(cluster, client, key) !== null) return readAgain(context, previous.node, operation)
+  if (isReadDue) return readAtStalest(context, previous.node, operation)
   if (idle !== undefined) return { atMs: nowMs, node: idle, operation }
   const restMs = context.rng.between('rest', String(n), ...WRITER_REST_MS)
-  if (nowMs < previous.endedMs + restMs) return { decideAtMs: nowMs + POLL_MS }
+  if (nowMs < previous.endedMs + restMs) return { decideAtMs: nextPollMs(context) }
   // A version that is chosen too early repeats the last counter. The coordinator's name breaks the tie.
   const wouldLoseTie = (node: NodeId): boolean => previous.reply?.kind === 'value' && node < previous.reply.version[1]
   return { atMs: nowMs, node: stalestNode(context, key, wouldLoseTie), operation }
 }
 
+/** The spare writer serves a student for whom the others have no time, as when a partition holds them up. */
+function spareWriter(context: Context): NextStep {
+  const node = idleStudent(context, IDLE_MS.spare)
+  return node === undefined
+    ? { decideAtMs: nextPollMs(context) }
+    : { atMs: context.nowMs, node, operation: nextWrite(context) }
+}
+
 /** The watcher reads a key whose write has just entered its store phase. It visits the students in turn. */
 function watcher(context: Context): NextStep {
-  const { client, nowMs, previous, history, cluster, nodes } = context
-  if (previous !== null && missableVersion(cluster, client, previous.operation.key) !== null)
-    return readAgain(context, previous.node, previous.operation)
-  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + WATCHER_REST_MS }
+  const { nowMs, previous, history, cluster, nodes } = context
   const students = studentNodes(cluster)
+  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + (students.length > 1 ? 0 : WATCHER_REST_MS) }
   const visitCount = (id: NodeId): number => history.filter(({ node }) => node === id).length
   const fewestVisits = Math.min(...students.map(visitCount))
   const reader = leastBusyOf(
@@ -206,16 +256,19 @@ function watcher(context: Context): NextStep {
         nodesBehind(cluster, operation.key, valueToStore.version).length >=
           Math.min(operation.readQuorum + 1, nodes.length - 1),
     )
-  return write === undefined ? { decideAtMs: nowMs + POLL_MS } : readAt(context, reader, write.request.operation)
+  return write === undefined ? { decideAtMs: nextPollMs(context) } : readAt(context, reader, write.request.operation)
 }
 
 /** One writer for each node, or fewer if students handle the messages themselves. */
 export const writers: StageClients<QuorumStoreTypes> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.max(2, nodes - 3) : nodes),
-  script: writer,
+  script: context => probeMistake(context) ?? writer(context),
 }
 
 export const writersAndWatcher: StageClients<QuorumStoreTypes> = {
-  clientCount: (nodes, level) => writers.clientCount(nodes, level) + 1,
-  script: context => (context.client === context.cluster.clients.length - 1 ? watcher(context) : writer(context)),
+  clientCount: (nodes, level) => writers.clientCount(nodes, level) + 2,
+  script(context) {
+    const countFromEnd = context.cluster.clients.length - 1 - context.client
+    return probeMistake(context) ?? ([watcher, spareWriter][countFromEnd] ?? writer)(context)
+  },
 }

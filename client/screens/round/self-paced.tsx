@@ -1,0 +1,72 @@
+// The parts of the round's screen that only a self-paced round has.
+
+import type { Situation } from '#shared/sim/model/view/play.ts'
+import { Icon } from '../../components/icon.tsx'
+import type { AnswerVerdict, PacingView } from '../../model/student/self-pacing.ts'
+import type { SeatState } from '../../model/student/student-types.ts'
+import { texts } from '#text/play'
+import { EventGlyph } from './decision-card.tsx'
+import type { DecisionCardProps } from './decision-card.tsx'
+
+type Content = Pick<DecisionCardProps, 'cardKey' | 'glyph' | 'facts' | 'feedback' | 'isSilent'>
+
+interface Moment {
+  seat: SeatState
+  /** The situation that the node is working on or waiting in. */
+  situation: Situation | null
+  pacing: PacingView
+}
+
+function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
+  const { mistake, isJudged, isNewlyMastered } = verdict
+  if (mistake !== null)
+    return {
+      cardKey: 'verdict',
+      glyph: <Icon name="cross" sizePx={24} />,
+      facts: texts.pacing.wrong(verdict),
+      feedback: { kind: 'alert', text: mission.view.describeMistake(self.id, mistake).sentence },
+    }
+  return {
+    cardKey: 'verdict',
+    glyph: <Icon name={isJudged ? 'check' : 'chosen'} sizePx={24} />,
+    facts: isJudged ? texts.pacing.right(verdict) : texts.card.youChose(verdict),
+    feedback: isNewlyMastered ? { kind: 'remark', text: texts.pacing.mastered } : null,
+  }
+}
+
+function describeActivity({ seat: { mission, self }, situation, pacing }: Moment): Content {
+  const { label } = pacing.automatic
+  const feedback = label === null ? null : ({ kind: 'done', text: texts.pacing.nodeChose({ label }) } as const)
+  if (situation !== null && !pacing.isWaiting) {
+    const glyph = <EventGlyph mission={mission} event={situation.event} />
+    return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts, feedback }
+  }
+  const status = mission.play.idleStatus?.(self, situation) ?? { facts: texts.card.idle, note: '' }
+  return {
+    cardKey: 'idle',
+    glyph: <Icon name="eye" sizePx={24} />,
+    facts: status.facts,
+    feedback: feedback ?? { kind: 'remark', text: status.note },
+  }
+}
+
+/** Fills the card while time runs: with the verdict on the last answer, and then with what the node does or awaits. */
+export function describeRunningTime(moment: Moment): Content {
+  const { verdict } = moment.pacing
+  // The node's activity changes faster than a screen reader could speak.
+  return verdict === null ? { ...describeActivity(moment), isSilent: true } : describeVerdict(moment.seat, verdict)
+}
+
+/** Says whether time runs, and how much the node has taken over. */
+export function PacingStatus({ pacing: { question, automatic } }: { pacing: PacingView }) {
+  const t = texts.pacing
+  return (
+    <p class="pacing-status">
+      <b>
+        <Icon name={question === null ? 'play' : 'pause'} />
+        {question === null ? t.running : question.isSpotCheck ? t.spotCheck : t.stopped}
+      </b>{' '}
+      {automatic.count > 0 && <span>{t.automatic(automatic)}</span>}
+    </p>
+  )
+}
