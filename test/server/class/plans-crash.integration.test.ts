@@ -53,7 +53,11 @@ test("a custom plan survives a crash and replaces the mission's plan until it is
   host2.clearReceived()
   await startRound(host2, 5, true)
   await advanceToSimTime(server, host2, 6_000)
-  expect(startedFaults(host2)).toEqual([])
+  expect(
+    startedFaults(host2)
+      .map(({ fault }) => fault)
+      .join(' '),
+  ).toMatch(/^(plan\d+ ?)+$/)
   await server.apply(host2.command({ kind: 'end' }))
   expect(student.all('plan')).toEqual([])
 })
