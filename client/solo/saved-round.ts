@@ -64,6 +64,7 @@ export function resumeRound(search: string, mission: Mission): SoloGame | null {
   if (savedSearch !== search) return null
   // Version 1.1 could omit the faults or give a bot a misconception. The same moves would now give another round.
   if (/chaos=no|hidden=yes/.test(search)) return null
-  const role = new URLSearchParams(search).get('role') ?? undefined
-  return deserializeRound(lines.join('\n'), { ...parseSoloChoice(search, mission), role })
+  const params = new URLSearchParams(search)
+  const isSelfPaced = params.has('stage') && parseSoloChoice(search, mission).isSelfPaced === true
+  return deserializeRound(lines.join('\n'), { mission, role: params.get('role') ?? undefined, isSelfPaced })
 }

@@ -68,15 +68,12 @@ describe('a screen reader', () => {
     expect(heard.filter(text => text.includes('no leader'))).toHaveLength(1)
   })
 
-  test.each([
-    ['heartbeat', 'The timeout for all peers', /^Timeout 21 s$/],
-    ['quorum-store', 'Any write quorum', /^[A-E], [A-E], [A-E]$/],
-  ])('gets the value of a moved slider in %s', async (mission, name, value) => {
-    const tab = await playSolo(mission)
-    const slider = await tab.findControl('slider', name)
+  test('gets the value of a moved slider', async () => {
+    const tab = await playSolo('heartbeat')
+    const slider = await tab.findControl('slider', 'The timeout for all peers')
     slider.focus()
     await tab.press('{ArrowLeft}')
-    expect(slider.getAttribute('aria-valuetext')).toMatch(value)
+    expect(slider.getAttribute('aria-valuetext')).toBe('Timeout 21 s')
   })
 
   test('gets the value that a button on the board shows', async () => {

@@ -15,10 +15,10 @@ async function centreOf(element: Locator): Promise<[x: number, y: number]> {
 describe.skipIf(isMissing('chromium'))('the coach', () => {
   const app = setUpApp('coach')
 
-  /** Joins a class whose next mission is the quorum store, by the address that the projector view shows. */
-  async function joinClass(): Promise<Page> {
+  /** Joins a class before a mission, by the address that the projector view shows. */
+  async function joinClass(missionId = 'quorum-store'): Promise<Page> {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
-    await expectOk(instructor.command({ kind: 'set-up', missionId: 'quorum-store', level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L2', clusterSize: 5 }))
     const page = await app.visit(`/${opened.code.toLowerCase()}`)
     await page.getByRole('button', { name: joinText.joinClass }).click()
     await page.getByText(playText.threeTitle).waitFor()
@@ -36,7 +36,29 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
     await expect.poll(async () => (await pixels()) === pixelsBefore).toBe(false)
   })
 
-  test("moves a board's handles by mouse, by two taps and by keyboard", async () => {
+  test("moves a board's slider by keyboard, by mouse and by two taps", async () => {
+    const page = await joinClass('byzantine')
+    await openCoach(page)
+    const slider = page.getByRole('slider')
+    const expectValue = (value: number) => expect.poll(() => slider.getAttribute('aria-valuenow')).toBe(String(value))
+    const stepPx = 40
+    await expectValue(0)
+    await slider.press('ArrowRight')
+    await expectValue(1)
+    const [x, y] = await centreOf(slider)
+    await page.mouse.move(x, y)
+    await page.mouse.down()
+    await page.mouse.move(x + stepPx, y, { steps: 4 })
+    await page.mouse.up()
+    await expectValue(2)
+    await slider.click()
+    await page.mouse.click(x - stepPx, y - 2 * stepPx)
+    await expectValue(1)
+    await slider.press('Escape')
+    await expectValue(0)
+  })
+
+  test("drags a board's handle by mouse, by two taps and by keyboard", async () => {
     const page = await joinClass()
     const openSecondLesson = async (button: string): Promise<void> => {
       await page.getByRole('button', { name: button }).click()
@@ -44,26 +66,6 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
       await page.getByText('Practice 2 of 3').waitFor()
     }
     await openSecondLesson('Practise a few situations')
-    const slider = page.getByRole('slider', { name: 'Any write quorum' })
-    const expectValue = (value: number) => expect.poll(() => slider.getAttribute('aria-valuenow')).toBe(String(value))
-    await expectValue(2)
-    const [startX, y] = await centreOf(slider)
-    await slider.press('ArrowLeft')
-    await expectValue(1)
-    const [x] = await centreOf(slider)
-    const stepPx = startX - x
-    expect(stepPx).toBeGreaterThan(100)
-    await page.mouse.move(x, y)
-    await page.mouse.down()
-    await page.mouse.move(x - stepPx, y, { steps: 4 })
-    await page.mouse.up()
-    await expectValue(0)
-    await slider.click()
-    await page.mouse.click(x, y)
-    await expectValue(1)
-    await slider.press('Escape')
-    await expectValue(2)
-
     const newest = page.getByRole('button', { name: 'The newest value' })
     await newest.hover()
     await page.mouse.down()

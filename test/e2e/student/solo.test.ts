@@ -46,7 +46,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
   })
 
   test('plays a round offline, and opens its replay once online', async () => {
-    const page = await app.visit('/solo?mission=heartbeat&seed=4711')
+    const page = await app.visit('/solo?mission=heartbeat&stage=guided&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
     // The network can be idle between downloading the preloaded modules and importing them, so wait for the imports.

@@ -1,6 +1,7 @@
 import { fireEvent } from '@testing-library/dom'
 import { describe, expect, test } from 'vitest'
 import { texts as coachText } from '#text/coach'
+import { texts as retriesText } from '#text/missions/exactly-once'
 import { texts as quorumText } from '#text/missions/quorum-store'
 import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
@@ -35,18 +36,29 @@ describe('the stages of a mission', () => {
     await tab.waitForText(playText.youAre({ node: 'F' }))
   })
 
-  test('lead from the guided round to the challenge, whose goal is missed and then met', async () => {
-    const { guided, unguided, challenge } = stageText.names
-    const tab = await site.visit('/solo?mission=quorum-store&seed=1')
+  test('are named by role if a student alone plays two', async () => {
+    const tab = await site.visit('/solo?mission=exactly-once')
+    await tab.find('.solo-stages')
+    expect(tab.texts('.solo-stages b')).toEqual([
+      ...Object.values(retriesText.lesson.soloRounds),
+      stageText.names.challenge,
+    ])
+  })
+
+  test('begin at the challenge for a student who has finished the guided round', async () => {
+    const tab = await site.visit('/solo?mission=cap')
+    tab.window.localStorage.setItem('netsplit-played', 'cap:2::')
+    await tab.reload()
+    await tab.find('.solo-stages .is-chosen', stageText.names.challenge)
+  })
+
+  test('lead from the self-paced round to the challenge, whose goal is missed and then met', async () => {
+    const { challenge } = stageText.names
+    const tab = await site.visit('/solo?mission=quorum-store&seed=2')
     await tab.click('button', soloText.start)
     await leaveBriefing(tab)
     await endRound(tab)
     await tab.find('.debrief-buttons .button-primary', soloText.playAgain)
-    await tab.click('button', soloText.nextStage({ name: unguided }))
-    await tab.waitForText(stageText.unguided)
-    expect(tab.url.search).toMatch(/stage=unguided.*seed=2/)
-    await leaveBriefing(tab)
-    await endRound(tab)
     await tab.click('button', soloText.nextStage({ name: challenge }))
     await tab.findByRole('list', { name: stageText.goal })
     await leaveBriefing(tab)
@@ -67,6 +79,6 @@ describe('the stages of a mission', () => {
     await skipRecap(tab)
     await tab.findControl('heading', stageText.met)
     await tab.click('button', soloText.choices)
-    await tab.findControl('radio', new RegExp(`${guided}.*${unguided}.*${challenge} ?3`))
+    await tab.findControl('radio', new RegExp(`${stageText.selfPaced.name}.*${challenge} ?3`))
   })
 })

@@ -28,9 +28,28 @@ const site = setUpSite()
 
 const timeOf = (tab: Tab) => /\d+:\d+/.exec(tab.texts('.round-timer').join())?.[0]
 
-describe('a solo round', () => {
+describe('a self-paced round', () => {
+  /** The first card is about a write with too few replies. */
+  const start = () => startSoloRound(site, 'mission=quorum-store&seed=3')
+
+  test('performs a wrong move without a warning, and then names the mistake', async () => {
+    const tab = await start()
+    expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
+    await tab.find('.decision-head', playText.pacing.wrong({ label: 'Store as v1' }))
+    await tab.find('.decision-card [role="status"]', 'chose a version')
+  })
+
+  test('says when the node takes over a decision', async () => {
+    const tab = await start()
+    await chooseOption(tab, 'wait')
+    await chooseOption(tab, 'store')
+    await tab.find('.decision-rule', playText.pacing.mastered.replaceAll('**', ''))
+  })
+})
+
+describe('a solo round with a running clock', () => {
   test('is paused by its button and while a drawer is open', async () => {
-    const tab = await startSoloRound(site, 'mission=quorum-store&seed=1')
+    const tab = await startSoloRound(site, 'mission=quorum-store&stage=guided&seed=1')
     const isRunning = async (): Promise<boolean> => {
       const before = timeOf(tab)
       await tab.advance(1_500)
@@ -50,7 +69,7 @@ describe('a solo round', () => {
   })
 
   test('closes only the menu on Escape, and the drawer on the next', async () => {
-    const tab = await startSoloRound(site, 'mission=quorum-store&seed=1')
+    const tab = await startSoloRound(site, 'mission=quorum-store&stage=guided&seed=1')
     for (const name of [playText.rules, playText.menu]) await tab.click('button', name)
     await tab.press('{Escape}')
     expect(tab.texts('.play-bar [aria-expanded="true"]')).toEqual([playText.rules])
@@ -59,7 +78,7 @@ describe('a solo round', () => {
   })
 
   test('skips ahead to the next decision', async () => {
-    const tab = await startSoloRound(site, 'mission=heartbeat&seed=4711')
+    const tab = await startSoloRound(site, 'mission=heartbeat&stage=guided&seed=4711')
     await tab.click('button', playText.pause)
     await tab.press('s')
     await tab.find('[data-option="suspect"]')
@@ -79,7 +98,7 @@ describe('a solo round', () => {
   })
 
   test('is restored, paused, after a reload', async () => {
-    const tab = await startSoloRound(site, 'mission=heartbeat&seed=4711')
+    const tab = await startSoloRound(site, 'mission=heartbeat&stage=guided&seed=4711')
     await tab.press('s')
     await chooseOption(tab, 'suspect')
     await tab.advance(500)

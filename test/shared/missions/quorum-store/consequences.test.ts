@@ -55,8 +55,8 @@ describe('a client', () => {
   })
 })
 
-test('most unsafe moves harm a client', tierOf(mission), () => {
-  const { trials } = measureConsequences(mission, { seed: 1, stage: 'guided' }, 12)
+test('most central mistakes harm a client', tierOf(mission), () => {
+  const { trials } = measureConsequences(mission, { seed: 1, stage: 'guided' }, 4)
   expect(trials.filter(({ isHarmful }) => isHarmful).length).toBeGreaterThan(6)
 })
 

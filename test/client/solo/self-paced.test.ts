@@ -1,0 +1,108 @@
+import { afterEach, assert, beforeEach, describe, expect, test, vi } from 'vitest'
+import { kindOfDecision } from '#client/model/student/mastery.ts'
+import { formatSoloChoice, parseSoloChoice } from '#client/solo/choice-url.ts'
+import { resumeRound, saveRound } from '#client/solo/saved-round.ts'
+import { startSolo } from '#client/solo/solo-game.ts'
+import type { SoloGame } from '#client/solo/solo-game.ts'
+import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { missions } from '#shared/missions/index.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { parseRecording } from '#shared/recording/replay.ts'
+import { judgeOption } from '../../shared/missions/card-students.ts'
+
+const mission = missions['quorum-store']!
+/** Waiting for acknowledgements, on a card that also offers to confirm the write. */
+const SERIOUS_KIND = 'wait earlyAck'
+
+beforeEach(() => {
+  let stored = ''
+  vi.useFakeTimers()
+  vi.stubGlobal('document', { documentElement: { dataset: {} } })
+  vi.stubGlobal('sessionStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+async function reload(solo: SoloGame): Promise<SoloGame> {
+  saveRound(solo)
+  solo.game.close()
+  const resumed = resumeRound(formatSoloChoice(solo.choice), mission)!
+  await vi.advanceTimersByTimeAsync(0)
+  resumed.link.pause(false)
+  return resumed
+}
+
+interface Student {
+  thinkMs?: number
+  /** The number of the card of `SERIOUS_KIND` that gets a wrong answer, from 1. */
+  errsOn?: number
+  /** The number of answers after which the page reloads, while the next card is open. */
+  reloadsAfter?: number
+}
+
+/** Plays a round to its end. Returns the cards that were asked, and the wall-clock time for which none was. */
+async function play({ thinkMs = 0, errsOn, reloadsAfter }: Student = {}) {
+  let solo = startSolo(parseSoloChoice('?seed=3', mission))
+  const cards: { kind: string; atMs: number; showsRule: boolean; isSpotCheck: boolean }[] = []
+  let runningMs = 0
+  for (; !solo.isOver.value; runningMs += 250) {
+    await vi.advanceTimersByTimeAsync(250)
+    if (solo.link.pacing.value?.question === null) continue
+    if (cards.length === reloadsAfter) solo = await reload(solo)
+    await vi.advanceTimersByTimeAsync(thinkMs)
+    const { sim, pacing } = solo.link
+    const self = sim.self(solo.seat)
+    const situation = situationsOf(mission, 'L2', self).find(({ key }) => key === pacing.value!.key)!
+    const right = correctAnswerTo(mission, 'L2', self, situation)!
+    const kind = kindOfDecision(mission, 'L2', self, situation, right).id
+    cards.push({ kind, atMs: sim.world.nowMs, ...pacing.value!.question! })
+    const errs = kind === SERIOUS_KIND && cards.filter(card => card.kind === kind).length === errsOn
+    const action = errs ? judgeOption({ mission, self, situation }, situation.options[0]!)[0]!.answer : right
+    await solo.link.request('act', { round: 1, action })
+  }
+  const help = cards
+    .filter(({ kind, isSpotCheck }) => kind === SERIOUS_KIND && !isSpotCheck)
+    .map(({ showsRule }) => (showsRule ? 'rule' : 'no rule'))
+  return { solo, inputs: solo.link.inputs, cards, help, runningMs }
+}
+
+describe('a self-paced round', () => {
+  test('is the same however long the student thinks', async () => {
+    expect((await play({ thinkMs: 120_000 })).inputs).toEqual((await play()).inputs)
+  })
+
+  test('runs for less than half its length on the wall clock', async () => {
+    const { solo, runningMs } = await play()
+    expect(runningMs).toBeLessThan(solo.link.sim.world.settings.durationMs / 2)
+  })
+
+  test('asks a kind with its rule and then without, before the node takes over', async () => {
+    expect((await play()).help).toEqual(['rule', 'no rule'])
+  })
+
+  test('starts a kind over after a mistake', async () => {
+    expect((await play({ errsOn: 2 })).help).toEqual(['rule', 'no rule', 'rule', 'no rule'])
+  })
+
+  test('still makes spot checks in its last minute', async () => {
+    const { cards } = await play()
+    expect(cards.filter(({ atMs, isSpotCheck }) => isSpotCheck && atMs > 120_000)).not.toEqual([])
+  })
+
+  test('continues after a reload with the same card and the same mastery', async () => {
+    expect((await play({ reloadsAfter: 12 })).inputs).toEqual((await play()).inputs)
+  })
+
+  test('counts only the student’s answers, also when its recording is replayed', async () => {
+    const { solo, cards, inputs } = await play()
+    const parsed = parseRecording(missions, encodeRecording(solo.recording()))
+    assert(parsed.ok)
+    const { quality } = runToCompletion(computeResultInSteps(parsed.recording, mission))
+    expect(inputs.filter(({ kind }) => kind === 'act').length).toBeGreaterThan(cards.length)
+    expect(quality.decisions().map(({ atMs }) => atMs)).toEqual(cards.map(({ atMs }) => atMs))
+  })
+})
