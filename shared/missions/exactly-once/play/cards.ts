@@ -3,8 +3,8 @@
 
 import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
-import type { Situation } from '../../../sim/model/view/play.ts'
-import { actionOption, waitOption } from '../../kit/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
@@ -15,10 +15,11 @@ import {
   readyCharge,
   retryAtMs,
   retryTimeoutMs,
+  unconfirmedPayments,
   waitingCount,
 } from '../protocol.ts'
 import type { Payment } from '../protocol.ts'
-import type { Charge, ExactlyOnceTypes, Message, Self } from '../state.ts'
+import type { Charge, ChargeAttempts, ExactlyOnceTypes, Message, Self } from '../state.ts'
 
 type Card = Situation<ExactlyOnceTypes>
 type CardText = PlayText['cards']
@@ -41,15 +42,21 @@ function hasJustSent(self: Self, payment: Payment): boolean {
   return self.clockMs - timerStartedAtMs < quietMs
 }
 
+/** Reads a payment's timer. The time is rounded down, so that it equals the timeout only once that has expired. */
+export const timerOf = ({ clockMs, disk }: Self, attempts: ChargeAttempts) => ({
+  elapsedMs: Math.floor((clockMs - attempts.timerStartedAtMs) / 1_000) * 1_000,
+  timeoutMs: retryTimeoutMs(disk, attempts),
+})
+
+const latestKeyOf = ({ request, attempts }: Payment): string => attempts.keys.at(-1) ?? purchaseId(request.operation)
+
 function paymentFacts(self: Self, payment: Payment, t: CardText): string {
-  const { request, attempts } = payment
-  const key = attempts.keys.at(-1) ?? purchaseId(request.operation)
+  const { attempts } = payment
+  const key = latestKeyOf(payment)
   if (attempts.confirmedKey !== null) return t.booked({ key: attempts.confirmedKey })
   if (isLastChance(self, payment)) return t.leaving({ key })
-  // The time is rounded down, so that it equals the timeout only once that has expired.
-  const elapsedMs = Math.floor((self.clockMs - attempts.timerStartedAtMs) / 1_000) * 1_000
-  const timeoutMs = retryTimeoutMs(self.disk, attempts)
-  return attempts.isRejected ? t.busy({ elapsedMs, timeoutMs }) : t.silence({ key, elapsedMs, timeoutMs })
+  const timer = timerOf(self, attempts)
+  return attempts.isRejected ? t.busy(timer) : t.silence({ key, ...timer })
 }
 
 /**
@@ -130,6 +137,20 @@ export function listSituations(self: Self, t: PlayText): Card[] {
       .filter(message => awaitsAdmission(self, message))
       .map(message => admissionCard(self, message, t.cards)),
   ]
+}
+
+/** Says what a node waits for. A till with several payments names the one in `situation`, or else the oldest. */
+export function describeIdle(self: Self, situation: Card | null, { idle: t }: PlayText): IdleStatus {
+  if (isBank(self)) {
+    const [head] = self.memory.queue
+    return head === undefined ? t.noCharge : { facts: t.processing.facts(head), note: t.processing.note(self.timings) }
+  }
+  const payments = unconfirmedPayments(self)
+  const payment = payments.find(({ request }) => request.n === requestOnCard(situation)?.n) ?? payments[0]
+  if (payment === undefined) return t.noClient
+  const { facts, note } = payment.attempts.isRejected ? t.rejected : t.sent
+  const values = { key: latestKeyOf(payment), ...timerOf(self, payment.attempts) }
+  return { facts: facts(values), note: note(values) }
 }
 
 const hasSentCharge = (self: Self, { n }: PendingRequest): boolean => self.memory.attempts[n] !== undefined

@@ -5,7 +5,7 @@ import type { Mistake } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBank } from './bank-board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createBankLessons, createTillLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -15,6 +15,7 @@ export const createPlay = ({ play: t, debrief }: ExactlyOnceText): PlayDefinitio
   goal: t.goal,
   board: (self, context) => (isBank(self) ? drawBank(self, context, t) : drawTill(self, context, t)),
   situations: self => listSituations(self, t),
+  idleStatus: (self, situation = null) => describeIdle(self, situation, t),
   bets: createBets(debrief),
   coach: role => (role === 'bank' ? createBankLessons(t) : createTillLessons(t)),
   explain: (decision, names) => explainDecision(decision, names, t),

@@ -14,6 +14,7 @@ import { bankId, confirmedKeys, freshKey, purchaseId, retryTimeoutMs } from '../
 import type { Payment } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ChargeAttempts, ExactlyOnceTypes, Operation, Self } from '../state.ts'
+import { timerOf } from './cards.ts'
 import { drawStories, storyLayout } from './stories.ts'
 import type { Entry, Story, StoryPicture } from './stories.ts'
 
@@ -203,9 +204,8 @@ const withTimeouts = (
 
 /** Draws an unconfirmed payment without the stories that could explain it. */
 function drawSilence(self: Self, { request, attempts }: Payment, frame: PictureContext, t: PlayText): Board {
-  const { isRejected, timerStartedAtMs } = attempts
-  const elapsedMs = Math.floor((self.clockMs - timerStartedAtMs) / 1_000) * 1_000
-  const headline = (isRejected ? t.board.busySince : t.board.silentFor)({ elapsedMs })
+  const { isRejected } = attempts
+  const headline = (isRejected ? t.board.busySince : t.board.silentFor)(timerOf(self, attempts))
   const stories: Story[] = [{ kind: isRejected ? 'busy' : 'sent', entries: null }]
   return withTimeouts(drawPurchase(self, request, { headline, stories }, frame, t), self, attempts, frame, t)
 }

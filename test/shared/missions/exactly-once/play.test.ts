@@ -116,6 +116,25 @@ describe('a till', () => {
   })
 })
 
+describe('the idle status', () => {
+  const busy = { from: 'B', message: { kind: 'busy', key: 'c2-1' } }
+
+  test.each<[string, string, ScriptStep[], RegExp]>([
+    ['a till without a client', 'till', [], /next customer/],
+    ['a till that has retried', 'till', [...retried, { afterMs: 5_900 }], /sent c2-1 .* 5\ss ago.*timeout is 24\ss/],
+    ['a till that was rejected', 'till', [...timedOut, busy, { afterMs: 2_000 }], /“busy” to c2-1 2\ss ago/],
+    ['a bank without a charge', 'bank', [], /waiting for a shop/],
+    ['a bank at work', 'bank', processes('c2-1').slice(0, 1), /processing the charge c2-1/],
+  ])('says what %s waits for', (_name, role, steps, expected) => {
+    expect(Object.values({ ...play.idleStatus?.(run(role, steps), null) }).join(' ')).toMatch(expected)
+  })
+
+  test('names the payment on which the student has chosen to wait', () => {
+    const self = run('till', [coat, { request: { ...coat.request, client: 3 } }, { afterMs: 8_000 }])
+    expect(play.idleStatus?.(self, situationsOf(mission, 'L2', self)[1]!).facts).toContain('c3-1')
+  })
+})
+
 describe('the bank', () => {
   test('sees the entry with the key of a duplicate, however old it is', () => {
     const self = run('bank', [ledgerOf('c2-1', 'c2-2', 'c2-3', 'c2-4', 'c2-5'), ...processes('c2-1')])
