@@ -26,7 +26,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<ExactlyOnceTypes> =>
   defineMission<ExactlyOnceTypes, Mistake>(t, kit, {
     id: 'exactly-once',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

@@ -19,7 +19,8 @@ const duplicates: MissionStep[] = [
 ]
 
 /** Charges and their retries are held back, and then reach the bank all at once. */
-const burstAt = (atMs: SimMs) => cued(faultBetween(atMs - 20_000, atMs, 'hold', TO_BANK), { end: 'burst' })
+const burstAt = (atMs: SimMs) => cued(faultBetween(atMs - 27_000, atMs, 'hold', TO_BANK), { end: 'burst' })
+const partitionAt = (atMs: SimMs) => cued(partitionBetween(atMs, atMs + 20_000, 'student'), { start: 'partition' })
 const bankCrashAt = (atMs: SimMs) =>
   cued(faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] }), { end: 'bankRestarted' })
 
@@ -27,9 +28,22 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
   guided: {
     clients,
     role: 'till',
+    // The adversary returns a second after a burst, so that it drops none of the retries in it.
     plans: [
-      adversaryAround(cued(partitionBetween(110_000, 135_000, 'student'), { start: 'partition' }), burstAt(240_000)),
-      adversaryAround(burstAt(85_000), cued(partitionBetween(145_000, 170_000, 'student'), { start: 'partition' })),
+      [
+        adversaryBetween(0, 110_000),
+        partitionAt(110_000),
+        adversaryBetween(130_000, 213_000),
+        burstAt(240_000),
+        adversaryBetween(241_000, LAP_MS),
+      ],
+      [
+        adversaryBetween(0, 58_000),
+        burstAt(85_000),
+        adversaryBetween(86_000, 145_000),
+        partitionAt(145_000),
+        adversaryBetween(165_000, LAP_MS),
+      ],
     ],
   },
   unguided: {
