@@ -7,8 +7,9 @@ import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { observeNode, pickOne, studentNodes } from '../kit/stages.ts'
+import { observeNode, pickOne, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
 import { findSurvivingAdd } from './invariants.ts'
+import { contentOf } from './metrics.ts'
 import { covers } from './or-set.ts'
 import { GROCERIES, stateOf } from './state.ts'
 import type { CrdtTypes, Item, Operation, OwnAdd } from './state.ts'
@@ -40,6 +41,10 @@ export function adversary({ to, body, cluster, nowMs }: AdversaryContext<CrdtTyp
 const POLL_MS = 1_000
 /** The time from one owner's turn to the next one's. */
 const TURN_MS = 12_000
+/** A student who has had no work for this many turns gets an extra one. */
+const IDLE_TURNS_MAX = 1.5
+/** By this time after an update, its message has reached the peers. */
+const SPREAD_MS = 3_000
 
 const turnLengthMs = ({ level }: Context): number => TURN_MS * (handlesMessagesManually(level) ? 2 : 1)
 
@@ -55,11 +60,35 @@ function targetOf({ cluster, nodes }: Context, turn: number): NodeId {
   return targets[turn % targets.length] ?? 'A'
 }
 
-/** Adds the item at a peer of the target or, half of the times that the target lists it, removes it there. */
+/** Returns a student's replica that has long had no merge and no client to decide about, as happens in a minority. */
+function findIdleReplica(context: Context): NodeId | undefined {
+  const { cluster, nowMs } = context
+  const idleMs = IDLE_TURNS_MAX * turnLengthMs(context)
+  const recentReads = cluster.clients
+    .flatMap(({ history, pending }) => [
+      ...history,
+      ...(pending === null ? [] : [{ ...pending, node: pending.contacted }]),
+    ])
+    .filter(({ operation, startedMs }) => operation.kind === 'read-own' && nowMs - startedMs < idleMs)
+  return runningNodes(context).find(
+    ({ id, memory, clockMs }) =>
+      studentNodes(cluster).includes(id) &&
+      memory.queue.length === 0 &&
+      clockMs - memory.stepAtMs >= idleMs &&
+      recentReads.every(({ node }) => node !== id),
+  )?.id
+}
+
+/** Only one owner may at any time, and only once the latest request has had its effect. */
+const mayTakeExtraTurn = (context: Context): boolean =>
+  Math.floor(context.nowMs / POLL_MS) % GROCERIES.length === context.client && sinceLastRequestMs(context) >= SPREAD_MS
+
+/** Adds the item at a peer of the target. Later turns remove it there, half of the times that the target lists it. */
 function startTurn(context: Context, target: NodeId, ownAdd: OwnAdd): NextStep {
   const { item } = ownAdd
   const peer = pickOne(context, 'peer', context.reachableFrom(target)) ?? target
-  const removes = isListedAt(context, target, item) && pickOne(context, 'removes', [true, false])
+  const removes =
+    context.previous !== null && isListedAt(context, target, item) && pickOne(context, 'removes', [true, false])
   return send(
     context,
     peer,
@@ -83,15 +112,25 @@ const findWrongReplica = ({ cluster }: Context, { item, tag }: OwnAdd): NodeId |
     return isUp && covers(state.seen, tag) && state.tags.length > 0 !== (findSurvivingAdd(state) !== undefined)
   })?.self.id
 
-function nextOfOwner(context: Context, item: Item): NextStep {
-  const { client, nowMs, previous, history, cluster } = context
+function latestAddOf({ history }: Context, item: Item): OwnAdd {
   const adds = history.flatMap(({ reply, operation }) =>
     reply?.kind === 'added' ? reply.tag : operation.kind === 'add' ? operation.previous.tag : [],
   )
-  const ownAdd = { item, tag: adds.at(-1) ?? FIRST_ADD }
+  return { item, tag: adds.at(-1) ?? FIRST_ADD }
+}
+
+function nextOfOwner(context: Context, item: Item): NextStep {
+  const { client, nowMs, previous, cluster } = context
+  const ownAdd = latestAddOf(context, item)
   const turn = Math.floor(nowMs / turnLengthMs(context))
   const target = targetOf(context, turn)
-  if (previous?.reply?.kind === 'added') return followAdd(context, target, ownAdd)
+  const idle = findIdleReplica(context)
+  if (previous?.reply?.kind === 'added')
+    return followAdd(
+      context,
+      idle !== undefined && context.reachableFrom(idle).includes(previous.node) ? idle : target,
+      ownAdd,
+    )
   const wrong = previous?.operation.kind === 'read' ? undefined : findWrongReplica(context, ownAdd)
   if (wrong !== undefined) return send(context, wrong, { kind: 'read', item })
   // An owner waits, or skips its turn, while the target or most nodes are merging, so that slow students can keep up.
@@ -100,6 +139,11 @@ function nextOfOwner(context: Context, item: Item): NextStep {
   const isReady = isUp && self.memory.queue.length === 0 && 2 * busy.length < cluster.nodes.length
   const hasHadTurn = previous !== null && previous.startedMs >= turn * turnLengthMs(context)
   if (turn % GROCERIES.length === client && isReady && !hasHadTurn) return startTurn(context, target, ownAdd)
+  // A replica that is cut off from all peers has nothing to merge, but a client may still bring its add from elsewhere.
+  if (idle !== undefined && mayTakeExtraTurn(context))
+    return context.reachableFrom(idle).length > 0
+      ? startTurn(context, idle, ownAdd)
+      : send(context, idle, { kind: 'read-own', ...ownAdd })
   // An item may also be missing because it was removed. The replica must then answer.
   const isGone = previous?.reply?.kind === 'removed' && !isListedAt(context, target, item)
   if (isGone && isUp && covers(stateOf(self.disk, item).seen, ownAdd.tag) && pickOne(context, 'checks', [true, false]))
@@ -107,12 +151,46 @@ function nextOfOwner(context: Context, item: Item): NextStep {
   return { decideAtMs: nowMs + POLL_MS }
 }
 
-/** The owners, of whom that of the eggs begins, because no replica has eggs. A start position keeps its own clients. */
+/**
+ * The owners. A guided round opens with a plain add, of the eggs that no replica has. An unguided one opens with the
+ * milk and the bread, whose adds each meet a concurrent remove. A start position keeps its own clients.
+ */
 export const probingClients: StageClients<CrdtTypes> = {
   ...scheduledClients,
   script(context) {
     if (context.position !== undefined) return scheduledClients.script(context)
-    const item = GROCERIES.at(-1 - context.client)
+    const item = (context.stage === 'guided' ? GROCERIES.toReversed() : GROCERIES)[context.client]
     return item === undefined ? null : nextOfOwner(context, item)
   },
+}
+
+/** When the owner of the eggs looks whether the challenge is done. The last time leaves 40 s for a few verdicts. */
+const LATE_TURNS_AT_MS = [28_000, 56_000, 84_000, 112_000, 140_000]
+
+/** Adds and removes the eggs concurrently, which gives every replica a merge, but only if all lists are equal. */
+function nextOfLateOwner(context: Context): NextStep {
+  const { nowMs, previous, nodes } = context
+  const item = 'eggs'
+  const ownAdd = latestAddOf(context, item)
+  const node =
+    pickOne(
+      context,
+      'replica',
+      nodes.filter(id => id !== previous?.node),
+    ) ?? 'A'
+  if (previous?.reply?.kind === 'added') return send(context, node, { kind: 'remove', item })
+  const wrong = findWrongReplica(context, ownAdd)
+  if (wrong !== undefined)
+    return previous?.operation.kind === 'read' ? null : send(context, wrong, { kind: 'read', item })
+  const hasConverged = new Set(runningNodes(context).map(({ disk }) => contentOf(disk))).size === 1
+  if (hasConverged && LATE_TURNS_AT_MS.includes(nowMs))
+    return send(context, node, { kind: 'add', item, previous: ownAdd, isOwner: true })
+  return { decideAtMs: nowMs - (nowMs % POLL_MS) + POLL_MS }
+}
+
+/** The clients of the challenge: those of its start position, and an owner for a cluster that finishes early. */
+export const challengeClients: StageClients<CrdtTypes> = {
+  clientCount: (nodes, level) => scheduledClients.clientCount(nodes, level) + 1,
+  script: context =>
+    context.client === context.cluster.clients.length - 1 ? nextOfLateOwner(context) : scheduledClients.script(context),
 }

@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
   defineMission<CrdtTypes, Mistake>(t, kit, {
     id: 'crdt',
-    version: 3,
+    version: 4,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

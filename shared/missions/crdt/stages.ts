@@ -3,7 +3,7 @@
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { probingClients as clients } from './adversary.ts'
+import { challengeClients, probingClients as clients } from './adversary.ts'
 import type { CrdtTypes } from './state.ts'
 
 const partition = (fromMs: number, toMs: number, side: string) =>
@@ -23,15 +23,23 @@ export const stages: StagesDefinition<CrdtTypes> = {
     plans: [
       adversaryAround(partition(47_000, 115_000, 'students-minority'), partition(200_000, 245_000, 'half')),
       adversaryAround(
-        faultBetween(30_000, 60_000, 'crash', { nodes: ['students-peer'] }),
+        cued(faultBetween(30_000, 60_000, 'crash', { nodes: ['students-peer'] }), { end: 'restarted' }),
         partition(95_000, 140_000, 'students-majority'),
       ),
       adversaryAround(
         partition(35_000, 80_000, 'students-majority'),
-        faultBetween(105_000, 150_000, 'reorder', { from: ['all'], to: ['all'], share: 40, gap: 2 }),
+        cued(faultBetween(105_000, 150_000, 'reorder', { from: ['all'], to: ['all'], share: 40, gap: 2 }), {
+          start: 'reordered',
+        }),
       ),
     ],
   },
   // A merge has one right result, so there is nothing to trade.
-  challenge: { position: 'five-lists', plans: [], goal: { agreement: { atLeast: 100 } }, solution: {} },
+  challenge: {
+    position: 'five-lists',
+    clients: challengeClients,
+    plans: [],
+    goal: { agreement: { atLeast: 100 } },
+    solution: {},
+  },
 }
