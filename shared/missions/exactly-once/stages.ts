@@ -18,8 +18,11 @@ const duplicates: MissionStep[] = [
   cued(faultBetween(40_000, LAP_MS, 'duplicate', { ...TO_BANK, share: 10 }), { start: 'duplicates' }),
 ]
 
-/** Charges and their retries are held back, and then reach the bank all at once. */
-const burstAt = (atMs: SimMs) => cued(faultBetween(atMs - 27_000, atMs, 'hold', TO_BANK), { end: 'burst' })
+/** Charges and their retries are duplicated and held back, and then overfill the bank's queue all at once. */
+const burstAt = (atMs: SimMs) => [
+  faultBetween(atMs - 22_000, atMs, 'duplicate', { ...TO_BANK, share: 100 }),
+  cued(faultBetween(atMs - 22_000, atMs, 'hold', TO_BANK), { end: 'burst' }),
+]
 const partitionAt = (atMs: SimMs) => cued(partitionBetween(atMs, atMs + 20_000, 'student'), { start: 'partition' })
 const bankCrashAt = (atMs: SimMs) =>
   cued(faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] }), { end: 'bankRestarted' })
@@ -33,13 +36,13 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
       [
         adversaryBetween(0, 110_000),
         partitionAt(110_000),
-        adversaryBetween(130_000, 213_000),
-        burstAt(240_000),
+        adversaryBetween(130_000, 218_000),
+        ...burstAt(240_000),
         adversaryBetween(241_000, LAP_MS),
       ],
       [
-        adversaryBetween(0, 58_000),
-        burstAt(85_000),
+        adversaryBetween(0, 63_000),
+        ...burstAt(85_000),
         adversaryBetween(86_000, 145_000),
         partitionAt(145_000),
         adversaryBetween(165_000, LAP_MS),
