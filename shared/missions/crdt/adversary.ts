@@ -60,6 +60,12 @@ function targetOf({ cluster, nodes }: Context, turn: number): NodeId {
   return targets[turn % targets.length] ?? 'A'
 }
 
+/** Returns whether no peer within reach has a later update. More updates would not help a paused replica. */
+function isUpToDate({ cluster, reachableFrom }: Context, id: NodeId): boolean {
+  const changedAtMs = (node: NodeId, item: Item) => stateOf(observeNode(cluster, node).self.disk, item).changedAtMs
+  return reachableFrom(id).every(peer => GROCERIES.every(item => changedAtMs(peer, item) <= changedAtMs(id, item)))
+}
+
 /** Returns a student's replica that has long had no merge and no client to decide about, as happens in a minority. */
 function findIdleReplica(context: Context): NodeId | undefined {
   const { cluster, nowMs } = context
@@ -75,11 +81,12 @@ function findIdleReplica(context: Context): NodeId | undefined {
       studentNodes(cluster).includes(id) &&
       memory.queue.length === 0 &&
       clockMs - memory.stepAtMs >= idleMs &&
-      recentReads.every(({ node }) => node !== id),
+      recentReads.every(({ node }) => node !== id) &&
+      isUpToDate(context, id),
   )?.id
 }
 
-/** Only one owner may at any time, and only once the latest request has had its effect. */
+/** Allows one owner at a time an extra turn, once the latest request has had its effect. */
 const mayTakeExtraTurn = (context: Context): boolean =>
   Math.floor(context.nowMs / POLL_MS) % GROCERIES.length === context.client && sinceLastRequestMs(context) >= SPREAD_MS
 
@@ -124,13 +131,11 @@ function nextOfOwner(context: Context, item: Item): NextStep {
   const ownAdd = latestAddOf(context, item)
   const turn = Math.floor(nowMs / turnLengthMs(context))
   const target = targetOf(context, turn)
-  const idle = findIdleReplica(context)
-  if (previous?.reply?.kind === 'added')
-    return followAdd(
-      context,
-      idle !== undefined && context.reachableFrom(idle).includes(previous.node) ? idle : target,
-      ownAdd,
-    )
+  const isOwnTurn = turn % GROCERIES.length === client
+  const hasJustAdded = previous?.reply?.kind === 'added' && previous.endedMs === nowMs
+  if (hasJustAdded && isOwnTurn) return followAdd(context, target, ownAdd)
+  // Messages take seconds, so the first card of a round comes from a client.
+  if (turn === 0 && previous?.reply?.kind === 'removed') return send(context, target, { kind: 'read-own', ...ownAdd })
   const wrong = previous?.operation.kind === 'read' ? undefined : findWrongReplica(context, ownAdd)
   if (wrong !== undefined) return send(context, wrong, { kind: 'read', item })
   // An owner waits, or skips its turn, while the target or most nodes are merging, so that slow students can keep up.
@@ -138,9 +143,10 @@ function nextOfOwner(context: Context, item: Item): NextStep {
   const busy = cluster.nodes.filter(node => node.isUp && node.self.memory.queue.length > 0)
   const isReady = isUp && self.memory.queue.length === 0 && 2 * busy.length < cluster.nodes.length
   const hasHadTurn = previous !== null && previous.startedMs >= turn * turnLengthMs(context)
-  if (turn % GROCERIES.length === client && isReady && !hasHadTurn) return startTurn(context, target, ownAdd)
+  if (isOwnTurn && isReady && !hasHadTurn) return startTurn(context, target, ownAdd)
+  const idle = !isOwnTurn && mayTakeExtraTurn(context) ? findIdleReplica(context) : undefined
   // A replica that is cut off from all peers has nothing to merge, but a client may still bring its add from elsewhere.
-  if (idle !== undefined && mayTakeExtraTurn(context))
+  if (idle !== undefined)
     return context.reachableFrom(idle).length > 0
       ? startTurn(context, idle, ownAdd)
       : send(context, idle, { kind: 'read-own', ...ownAdd })
@@ -172,12 +178,8 @@ function nextOfLateOwner(context: Context): NextStep {
   const { nowMs, previous, nodes } = context
   const item = 'eggs'
   const ownAdd = latestAddOf(context, item)
-  const node =
-    pickOne(
-      context,
-      'replica',
-      nodes.filter(id => id !== previous?.node),
-    ) ?? 'A'
+  const others = nodes.filter(id => id !== previous?.node)
+  const node = pickOne(context, 'replica', others) ?? 'A'
   if (previous?.reply?.kind === 'added') return send(context, node, { kind: 'remove', item })
   const wrong = findWrongReplica(context, ownAdd)
   if (wrong !== undefined)
