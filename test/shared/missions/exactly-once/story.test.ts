@@ -8,11 +8,11 @@ const mission = missions['exactly-once']!
 
 describe('the story', tierOf(mission), () => {
   test('names the lost confirmation behind a hidden charge', () => {
-    const recording = sampleRound(mission, 1, 'violation')
+    const recording = sampleRound(mission, 2, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-hidden-charge')
-    expect(sentences['fault']).toBe('A partition dropped “charged c4-4” on its way from B to D.')
+    expect(sentences['fault']).toBe('The network dropped “charged c3-2” on its way from A to B.')
     expect(sentences['context']).toBe(
-      'Node B, the bank, charged client 4 $8 and recorded the idempotency key c4-4 in its ledger.',
+      'Node A, the bank, charged client 3 $12 and recorded the idempotency key c3-2 in its ledger.',
     )
   })
 
@@ -20,7 +20,7 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-double-charge')
     expect(sentences['what-if']).toBe(
-      'Had D kept to the key c5-3, purchase c5-3 would have been charged exactly once, before client 5 was told “paid”.',
+      'Had A kept to the key c1-1, purchase c1-1 would have been charged exactly once, before client 1 was told “paid”.',
     )
   })
 })
