@@ -18,11 +18,12 @@ const duplicates: MissionStep[] = [
   cued(faultBetween(40_000, LAP_MS, 'duplicate', { ...TO_BANK, share: 10 }), { start: 'duplicates' }),
 ]
 
-/** Charges and their retries are duplicated and held back, and then overfill the bank's queue all at once. */
-const burstAt = (atMs: SimMs) => [
-  faultBetween(atMs - 22_000, atMs, 'duplicate', { ...TO_BANK, share: 100 }),
-  cued(faultBetween(atMs - 22_000, atMs, 'hold', TO_BANK), { end: 'burst' }),
-]
+const HOLD_MS = 22_000
+
+/** Charges and their retries are held back, and then reach the bank all at once. */
+const burstAt = (atMs: SimMs) => cued(faultBetween(atMs - HOLD_MS, atMs, 'hold', TO_BANK), { end: 'burst' })
+/** Doubles a burst, so that it overfills the queue even if the tills are slow to retry. */
+const duplicatesUntil = (atMs: SimMs) => faultBetween(atMs - HOLD_MS, atMs, 'duplicate', { ...TO_BANK, share: 100 })
 const partitionAt = (atMs: SimMs) => cued(partitionBetween(atMs, atMs + 20_000, 'student'), { start: 'partition' })
 const bankCrashAt = (atMs: SimMs) =>
   cued(faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] }), { end: 'bankRestarted' })
@@ -31,22 +32,9 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
   guided: {
     clients,
     role: 'till',
-    // The adversary returns a second after a burst, so that it drops none of the retries in it.
     plans: [
-      [
-        adversaryBetween(0, 110_000),
-        partitionAt(110_000),
-        adversaryBetween(130_000, 218_000),
-        ...burstAt(240_000),
-        adversaryBetween(241_000, LAP_MS),
-      ],
-      [
-        adversaryBetween(0, 63_000),
-        ...burstAt(85_000),
-        adversaryBetween(86_000, 145_000),
-        partitionAt(145_000),
-        adversaryBetween(165_000, LAP_MS),
-      ],
+      [...adversaryAround(partitionAt(110_000), burstAt(240_000)), duplicatesUntil(240_000)],
+      [...adversaryAround(burstAt(85_000), partitionAt(145_000)), duplicatesUntil(85_000)],
     ],
   },
   unguided: {

@@ -15,18 +15,19 @@ test('retries do not keep a slow bank from serving two clients in three', tier, 
   const { availability } = scoreDecisionCards(exactlyOnce, {
     seed: 2,
     stage: 'unguided',
-    paceMs: BEGINNER_PACE_MS,
+    paceMs: 10_000,
   }).result()
   expect(availability.served / availability.ended).toBeGreaterThan(2 / 3)
 })
 
-test('the adversary drops nothing from a burst', tier, () => {
+test('a burst makes the bank of a slow class shed load', tier, () => {
   const kinds = new Set<string>()
   runDecisionCards(exactlyOnce, {
-    seed: 1,
+    seed: 3,
     stage: 'guided',
-    untilMs: 86_000,
-    onFact: fact => void (fact.atMs >= 85_000 && kinds.add(fact.kind)),
+    paceMs: BEGINNER_PACE_MS,
+    untilMs: 120_000,
+    onFact: fact => void (fact.kind === 'sent' && kinds.add(fact.body.kind)),
   })
-  expect(['delivered', 'dropped'].filter(kind => kinds.has(kind))).toEqual(['delivered'])
+  expect(kinds).toContain('busy')
 })
