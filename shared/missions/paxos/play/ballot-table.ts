@@ -6,7 +6,7 @@ import type { PlayText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arrow, centredRect, grip, line, mark, nodeMark, packet, rect } from '../../../sim/model/view/shapes.ts'
+import { arrow, centredRect, line, mark, nodeMark, packet, rect } from '../../../sim/model/view/shapes.ts'
 import { partitionLine, strong, tag, text } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -25,10 +25,8 @@ export interface Column {
   fault?: 'crashed' | 'paused'
 }
 
-/** A run of adjacent columns. */
 interface AcceptorSet {
-  first: number
-  count: number
+  members: readonly NodeId[]
   label: string
 }
 
@@ -37,9 +35,9 @@ export interface BallotTable {
   ownId: NodeId
   columns: readonly Column[]
   /** The set that the student has gathered. Its label is above the table. */
-  ownSet?: { members: readonly NodeId[]; label: string }
+  ownSet?: AcceptorSet
   /** A majority to compare it with, whose label is below the table. It covers only the ballots below `belowBallot`. */
-  otherSet?: AcceptorSet & { color: BoardColor; belowBallot?: number; handle?: Handle }
+  otherSet?: AcceptorSet & { color: BoardColor; belowBallot?: number }
   /** Draws a line after this number of columns. */
   majority?: number
   /** A Prepare or Accept on its way to the student's column. */
@@ -67,16 +65,10 @@ function ballotsOf({ columns, request, earlierBallots = [] }: BallotTable): numb
   return [...distinct].filter(ballot => ballot > 0).toSorted((a, b) => a - b)
 }
 
-/** Returns the distance between the centres of two columns, in px. */
-export function columnPitch({ isCompact }: PictureContext['size'], columnCount: number): number {
-  const { left, right } = isCompact ? COMPACT : WIDE
-  return (right - left) / columnCount
-}
-
 function layoutOf(table: BallotTable, { size }: PictureContext) {
   const frame = size.isCompact ? COMPACT : WIDE
   const ballots = ballotsOf(table)
-  const pitch = columnPitch(size, table.columns.length)
+  const pitch = (frame.right - frame.left) / table.columns.length
   const rowHeight = (frame.bottom - frame.top) / Math.max(ROW_COUNT_MIN, ballots.length)
   // A spare row goes below the others, where it makes a promise look high.
   const firstRow = ballots.length < ROW_COUNT_MIN ? 1 : 0
@@ -186,53 +178,52 @@ function requestMarks({ request, ownId, earlierBallots = [] }: BallotTable, layo
   return [...earlier, mark('request path', [tipX, y], ending), mark('request', [x, y], shapes, handle)]
 }
 
-/** Returns the outline of a set, from `top` to `bottom`, and the x of its label, which stays within the table. */
-function outlineOf({ first, count, label }: AcceptorSet, top: number, bottom: number, paint: Paint, layout: Layout) {
-  const { left, right, pitch, isCompact, labelPx } = layout
-  const [x, width] = [left + pitch * first, pitch * count]
-  const halfLabel = estimateTextWidth(label, labelPx) / 2 + 6
-  return {
-    at: [x, top] as const,
-    shapes: [rect([0, 0], width, bottom - top, { strokeWidth: isCompact ? 2.5 : 4, ...paint }, isCompact ? 10 : 26)],
-    labelX: clamp(x + width / 2, left + halfLabel, right - halfLabel),
-  }
-}
-
-/** Returns the positions of the columns in the student's set. */
-const ownPositions = ({ columns, ownSet }: BallotTable): number[] =>
-  columns.flatMap(({ id }, position) => (ownSet?.members.includes(id) === true ? [position] : []))
-
-/** Splits ascending positions into runs of adjacent ones. */
-function runsOf(positions: readonly number[]): Omit<AcceptorSet, 'label'>[] {
+/** Returns the runs of adjacent columns that belong to `members`. Columns never change places. */
+function runsOf({ columns }: BallotTable, members: readonly NodeId[]): { first: number; count: number }[] {
+  const positions = columns.flatMap(({ id }, position) => (members.includes(id) ? [position] : []))
   const firsts = positions.filter(position => !positions.includes(position - 1))
   const lasts = positions.filter(position => !positions.includes(position + 1))
   return firsts.map((first, run) => ({ first, count: (lasts[run] ?? first) - first + 1 }))
 }
 
-/** Outlines each run of members, because columns never change places. The label is above the first run. */
-function ownSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
-  if (table.ownSet === undefined) return []
-  const { label } = table.ownSet
-  const top = layout.top - (layout.isCompact ? 13 : 22)
-  const outline = (run: Omit<AcceptorSet, 'label'>) =>
-    outlineOf({ ...run, label }, top, layout.setBottom, { stroke: 'accent-ink' }, layout)
-  const outlines = runsOf(ownPositions(table)).map(outline)
-  const { labelX } = outlines[0] ?? outline({ first: 0, count: 0 })
+interface SetStyle {
+  name: string
+  top: number
+  bottom: number
+  labelY: number
+  paint: Paint & { stroke: BoardColor }
+}
+
+/** Outlines each run of a set's members. The label is on the first run, and stays within the table. */
+function setMarks(table: BallotTable, { members, label }: AcceptorSet, style: SetStyle, layout: Layout): BoardMark[] {
+  const { name, top, bottom, labelY, paint } = style
+  const { left, right, pitch, isCompact, labelPx } = layout
+  const runs = runsOf(table, members)
+  const outline = (count: number): Shape =>
+    rect([0, 0], pitch * count, bottom - top, { strokeWidth: isCompact ? 2.5 : 4, ...paint }, isCompact ? 10 : 26)
+  const [labelled = { first: 0, count: 0 }] = runs
+  const halfLabel = estimateTextWidth(label, labelPx) / 2 + 6
+  const labelX = clamp(left + pitch * (labelled.first + labelled.count / 2), left + halfLabel, right - halfLabel)
   return [
-    ...outlines.map(({ at, shapes }, run) => mark(`own set ${run}`, at, shapes)),
-    mark('own label', [labelX, top], tag(label, strong(layout.labelPx, 'accent-ink'))),
+    ...runs.map(({ first, count }, run) => mark(`${name} set ${run}`, [left + pitch * first, top], [outline(count)])),
+    mark(`${name} label`, [labelX, labelY], tag(label, strong(labelPx, paint.stroke))),
   ]
 }
 
-function otherSetMarks({ otherSet }: BallotTable, layout: Layout): BoardMark[] {
-  if (otherSet === undefined) return []
-  const { color, belowBallot, handle, label } = otherSet
+function ownSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
+  if (table.ownSet === undefined) return []
+  const top = layout.top - (layout.isCompact ? 13 : 22)
+  const paint = { stroke: 'accent-ink' } as const
+  return setMarks(table, table.ownSet, { name: 'own', top, bottom: layout.setBottom, labelY: top, paint }, layout)
+}
+
+function otherSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
+  if (table.otherSet === undefined) return []
+  const { color, belowBallot } = table.otherSet
   const top = belowBallot === undefined ? layout.top - 3 : layout.floorY(belowBallot) + 6
   const bottom = layout.setBottom + (layout.isCompact ? 26 : 28)
-  const { at, shapes, labelX } = outlineOf(otherSet, top, bottom, { stroke: color, dash: 'dotted' }, layout)
-  const labelShapes =
-    handle === undefined ? tag(label, strong(layout.labelPx, color)) : grip(label, layout.fontPxMin, 'ink').shapes
-  return [mark('other set', at, shapes), mark('other label', [labelX, bottom], labelShapes, handle)]
+  const paint = { stroke: color, dash: 'dotted' } as const
+  return setMarks(table, table.otherSet, { name: 'other', top, bottom, labelY: bottom, paint }, layout)
 }
 
 function dividerMarks({ majority, partitionAfter }: BallotTable, layout: Layout, t: PlayText): BoardMark[] {
@@ -253,11 +244,11 @@ function dividerMarks({ majority, partitionAfter }: BallotTable, layout: Layout,
 
 /** Returns a highlight behind the acceptors that are in both sets. */
 function overlapMarks(table: BallotTable, { left, pitch, base, setBottom, isCompact }: Layout): BoardMark[] {
-  const { otherSet } = table
-  if (otherSet === undefined) return []
-  const shared = ownPositions(table).filter(at => at >= otherSet.first && at < otherSet.first + otherSet.count)
+  const { ownSet, otherSet } = table
+  if (ownSet === undefined || otherSet === undefined) return []
+  const shared = ownSet.members.filter(id => otherSet.members.includes(id))
   const paint = { fill: 'accent', opacity: 0.22 } as const
-  const shapes = runsOf(shared).map(({ first, count }) =>
+  const shapes = runsOf(table, shared).map(({ first, count }) =>
     rect([pitch * first, 0], pitch * count, setBottom - base, paint, isCompact ? 10 : 26),
   )
   return shapes.length === 0 ? [] : [mark('overlap', [left, base], shapes)]
@@ -276,7 +267,8 @@ function summarize(
 ): string {
   const sentences = [
     `${board.flight({ flight })}.`,
-    ...[ownSet, otherSet].flatMap(set => (set === undefined ? [] : `${set.label}.`)),
+    ...(ownSet ? [`${ownSet.label}.`] : []),
+    ...(otherSet ? [`${otherSet.label} (${otherSet.members.join(', ')}).`] : []),
     ...columns.flatMap(({ id, promisedBallot, accepted }) =>
       promisedBallot === null
         ? []

@@ -6,9 +6,9 @@ import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/vie
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
 import { centredRect, client, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { majority } from '../../kit/protocol.ts'
-import { acceptorState, clusterSize, instanceOf, isProposerRequest, pendingAttempts, preemptedBy } from '../protocol.ts'
+import { acceptorState, ballotOf, instanceOf, isProposerRequest, pendingAttempts, preemptedBy } from '../protocol.ts'
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'
-import { columnPitch, drawBallotTable } from './ballot-table.ts'
+import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import { backoffSecondsLeft } from './cards.ts'
 import { gateSign } from './gate-sign.ts'
@@ -43,12 +43,13 @@ export function acceptorTable(self: Self, flight: number, request: BallotTable['
   }
 }
 
-/** Returns what a peer's responses to an attempt say about it. */
+/** Returns what a peer's responses to an attempt say about it. Its report stays, as it may prove a value chosen. */
 function peerColumn(id: string, { ballot, value, promises, acceptedBy, rejections }: BallotAttempt): Column {
   const report = promises[id]
   const accepted = report ? [report] : []
   const higherBallot = rejections[id]
-  if (value !== null && acceptedBy.includes(id)) return { id, promisedBallot: ballot, accepted: [{ ballot, value }] }
+  if (value !== null && acceptedBy.includes(id))
+    return { id, promisedBallot: ballot, accepted: [...accepted, { ballot, value }] }
   // A student may reject a ballot that is not below their promise.
   if (higherBallot !== undefined) return { id, promisedBallot: higherBallot, accepted, rejectedBallot: ballot }
   return report === undefined ? unknownColumn(id) : { id, promisedBallot: ballot, accepted }
@@ -69,7 +70,8 @@ function proposerTable(
   const countLabel = value === null ? t.board.promiseCount({ count, ballot }) : t.board.acceptCount({ count, ballot })
   const own = { ...columnFromDisk(self, flight), ...(self.id in rejections && { rejectedBallot: ballot }) }
   // The node's own report counts as it was when the ballot began, whatever the node has accepted since.
-  if (value === null) own.accepted = peerColumn(self.id, attempt).accepted
+  const later = own.accepted.filter(proposal => value !== null && proposal.ballot > ballot)
+  own.accepted = [...peerColumn(self.id, attempt).accepted, ...later]
   return {
     flight,
     ownId: self.id,
@@ -97,16 +99,17 @@ export function flightTable(self: Self, flight: number, t: PlayText, isUnguided 
     : table
 }
 
-/** Returns a majority that the student can slide along the acceptors, to see that it cannot avoid their own. */
-function movableMajority(self: Self, ballot: number, { size, explored }: Context, t: PlayText) {
-  const count = majority(self)
-  const max = clusterSize(self) - count
-  const first = Math.min(max, explored['majority'] ?? max)
-  const label = t.board.anyMajority
-  const slider = { name: 'majority', value: first, min: 0, max, step: 1, pxPerStep: columnPitch(size, max + count) }
-  const valueText = [self.id, ...self.peers].slice(first, first + count).join(', ')
-  const handle: Handle = { kind: 'slide', label, valueText, size: [200, 44], ...slider }
-  return { first, count, label, color: 'ink', belowBallot: ballot, handle } as const
+/**
+ * Returns the majority that could have chosen a value with the fewest of the acceptors that have promised. Of those, it
+ * takes the ones with the highest reports. Exactly half of the nodes cannot be avoided, and yet are no majority, so
+ * there is then nothing to draw.
+ */
+function worstMajority(self: Self, { ballot, promises }: BallotAttempt, t: PlayText): BallotTable['otherSet'] {
+  const ids = [self.id, ...self.peers]
+  if (2 * Object.keys(promises).length === ids.length) return undefined
+  const rankOf = (id: string): number => (promises[id] === undefined ? Number.MAX_VALUE : ballotOf(promises[id]))
+  const members = ids.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-majority(self))
+  return { members: members.toSorted(), label: t.board.worstMajority, color: 'ink', belowBallot: ballot }
 }
 
 const proposeHandle = (request: number, value: Gate, t: PlayText): Handle => ({
@@ -150,9 +153,10 @@ function tableInFocus(self: Self, context: Context, t: PlayText): BallotTable {
   const { attempt, chosen } = instanceOf(self, flight)
   if (attempt === null || attempt.value !== null || chosen !== null) return table
   const waiting = waitingClient(self, flight, context)
+  const otherSet = worstMajority(self, attempt, t)
   return {
     ...table,
-    otherSet: movableMajority(self, attempt.ballot, context, t),
+    ...(otherSet && { otherSet }),
     ...(waiting && { handleFor: value => proposeHandle(waiting.n, value, t) }),
   }
 }

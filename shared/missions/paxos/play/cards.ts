@@ -3,8 +3,8 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/paxos'
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { requestOnCard, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -161,6 +161,22 @@ export function listSituations(self: Self, { cards, gates }: PlayText): Situatio
     ]
   })
   return [...asAcceptor, ...asProposer]
+}
+
+/** Says what the node waits for: on behalf of the client in `situation`, or else of its oldest one. */
+export function describeIdle(self: Self, situation: Situation<PaxosTypes> | null, { idle: t }: PlayText): IdleStatus {
+  const request = requestOnCard(situation) ?? self.requests[0]
+  if (request === undefined) return t.noClient
+  const { flight } = request.operation
+  const { attempt } = instanceOf(self, flight)
+  const phase = phaseOf(self, flight)
+  const isPending = attempt !== null && (phase === 'preparing' || phase === 'proposed')
+  if (!isPending || backoffSecondsLeft(self, attempt) === 0)
+    return { facts: t.ownMove({ flight }), note: t.ownMoveNote }
+  const values = { flight, ballot: attempt.ballot }
+  return preemptedBy(self, attempt) === null
+    ? { facts: t[phase](values), note: t.silenceNote }
+    : { facts: t.backoff(values), note: t.backoffNote }
 }
 
 const inPhase =

@@ -49,13 +49,13 @@ function twoChosenValues(ids: readonly NodeId[], first: Proposal, last: Proposal
     ownId: 'A',
     columns: ids.map((id, index) => columnOf(id, ...(index <= 2 ? [first] : []), ...(index >= 2 ? [last] : []))),
     ownSet: { members: ids.slice(0, 3), label: t.board.chosen({ value: t.gates[first.value] }) },
-    otherSet: { first: 2, count: 3, color: 'fault', label: t.pictures.alsoChosen({ value: t.gates[last.value] }) },
+    otherSet: { members: ids.slice(2), color: 'fault', label: t.pictures.alsoChosen({ value: t.gates[last.value] }) },
   }
 }
 
 /** Draws the risk of waiting with a majority of promises: the other acceptors stay silent. */
 function drawSilence(self: Self, context: BoardContext<PaxosTypes>, t: PlayText): Board {
-  const otherSet = { first: 3, count: 2, color: 'fault', label: t.pictures.mayNeverAnswer } as const
+  const otherSet = { members: ['D', 'E'], color: 'fault', label: t.pictures.mayNeverAnswer } as const
   return drawBallotTable({ ...flightTable(self, flight, t), otherSet }, context, t)
 }
 
@@ -69,8 +69,7 @@ const proposeRequestedValue = (t: PlayText): Lesson => ({
     const proposal = { ballot: FIRST_BALLOT, value: parseGate(option) }
     const columns = [...['A', 'B', 'C'].map(id => columnOf(id, proposal)), ...['D', 'E'].map(unknownColumn)]
     const otherSet = {
-      first: 0,
-      count: 3,
+      members: ['A', 'B', 'C'],
       color: 'fault',
       label: t.pictures.unrequested({ value: t.gates[proposal.value] }),
     } as const

@@ -219,14 +219,14 @@ function majorityTable(self: Self, flight: number, ballot: number, value: Gate |
 function proposalTable(self: Self, flight: number, proposal: Proposal, t: PlayText): BallotTable {
   const table = flightTable(self, flight, t)
   const highest = highestReport(reportsOf(self, flight))
-  const reporter = table.columns.findIndex(({ accepted }) => accepted.some(({ ballot }) => ballot === highest?.ballot))
+  const reporter = table.columns.find(({ accepted }) => accepted.some(({ ballot }) => ballot === highest?.ballot))
   const columns = table.columns.map(column =>
     column.id === self.id && column.promisedBallot === proposal.ballot
       ? { ...column, accepted: [...column.accepted, proposal] }
       : column,
   )
   const label = t.cards.propose({ value: t.gates[proposal.value] })
-  return { ...table, columns, otherSet: { first: Math.max(0, reporter), count: 1, color: 'ink', label } }
+  return { ...table, columns, otherSet: { members: [reporter?.id ?? self.id], color: 'ink', label } }
 }
 
 function proposerAdvice({ self, action }: Decision, { flight, requestedValue }: Subject, t: PlayText): Panel {

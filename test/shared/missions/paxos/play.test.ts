@@ -19,10 +19,10 @@ const allowedOptions = (self: Self): string[][] =>
     situation.options.filter(option => isOptionAllowed(mission, self, situation, option)).map(({ id }) => id),
   )
 
-const boardOf = (self: Self, explored = {}) =>
-  play.board(self, { size: WIDE_BOARD, situation: play.situations(self, 'L2')[0] ?? null, explored, names: {} })
+const boardOf = (self: Self) =>
+  play.board(self, { size: WIDE_BOARD, situation: play.situations(self, 'L2')[0] ?? null, explored: {}, names: {} })
 
-const markOf = (self: Self, key: string, explored = {}) => boardOf(self, explored).marks.find(mark => mark.key === key)
+const markOf = (self: Self, key: string) => boardOf(self).marks.find(mark => mark.key === key)
 
 function withMajority() {
   const node = proposer()
@@ -64,6 +64,19 @@ describe('the cards', () => {
   })
 })
 
+test('the idle status follows a proposer through its ballot', () => {
+  const { idle } = texts.play
+  const values = { flight, ballot: 13 }
+  const { self, deliver, perform } = withMajority()
+  const statusOf = (node: Self) => play.idleStatus?.(node).facts
+  expect(statusOf(proposer().self)).toBe(idle.preparing(values))
+  expect(statusOf(self)).toBe(idle.ownMove(values))
+  perform({ kind: 'propose', request: 1, value: 'south' })
+  expect(statusOf(self)).toBe(idle.proposed(values))
+  for (const from of 'ABD') deliver(from, { kind: 'nack', rejectedKind: 'accept', ...values, promisedBallot: 25 })
+  expect(statusOf(self)).toBe(idle.backoff(values))
+})
+
 describe('the board', () => {
   test('shows a phone how long a preempted proposer must back off', () => {
     const { self, deliver } = proposer()
@@ -85,10 +98,15 @@ describe('the board', () => {
     expect(markOf(self, `chosen ${flight}`)?.shapes).toMatchObject([{ text: '?' }])
   })
 
-  test('lets another majority avoid the promises only while they are no majority', () => {
-    const overlaps = (self: Self) => [0, 1, 2].map(majority => markOf(self, 'overlap', { majority }) !== undefined)
-    expect(overlaps(proposer().self)).toEqual([true, false, false])
-    expect(overlaps(withMajority().self)).toEqual([true, true, true])
+  test('draws a majority that avoids too few promises, even if its columns are not adjacent', () => {
+    const { self, deliver } = proposer()
+    deliver('B', { kind: 'promise', flight, ballot: 13, accepted: null })
+    expect(boardOf(self).summary).toContain(`${texts.play.board.worstMajority} (A, D, E)`)
+  })
+
+  test('draws no overlap with exactly half of the nodes', () => {
+    const { self } = withMajority()
+    expect(markOf({ ...self, peers: [...self.peers, 'F'] }, 'overlap')).toBeUndefined()
   })
 
   test('makes a reported value a shortcut for the option that proposes it', () => {
