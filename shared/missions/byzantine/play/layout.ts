@@ -19,9 +19,9 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
-import { battleOf, battleStartMs, hasSent, isCommander, pastBattlesOf, SCHEDULE } from '../state.ts'
+import { battleOf, battleStartMs, hasSent, isCommander, movesOf, pastBattlesOf, SCHEDULE } from '../state.ts'
 import type { Self } from '../state.ts'
-import { heldOrderOf } from '../votes.ts'
+import { heldOrderOf, tallyOf } from '../votes.ts'
 import { drawIcon, drawMask, ORDER_COLORS } from './icons.ts'
 import type { Icon } from './icons.ts'
 
@@ -64,10 +64,14 @@ export function layoutOf({ isCompact }: BoardSize, laneCount: number) {
 }
 export type Layout = ReturnType<typeof layoutOf>
 
-/** Returns the index of the phase that a general is in. One who acts promptly is ahead of the deadlines. */
+/**
+ * Returns the index of the phase that a general is in. One who acts promptly is ahead of the deadlines, but is not
+ * prompted to decide while a vote is due.
+ */
 function phaseOf(self: Self): number {
-  if (hasSent(self)) return 2
-  return isCommander(self) || heldOrderOf(self) === 'due' ? 0 : 1
+  if (isCommander(self)) return hasSent(self) ? 2 : 0
+  if (!hasSent(self)) return heldOrderOf(self) === 'due' ? 0 : 1
+  return tallyOf(self).due === 0 || movesOf(self).decision !== null ? 2 : 1
 }
 
 /** Draws the three phases of the battle, each up to its deadline, above a bar for the time that has passed. */

@@ -132,10 +132,11 @@ function summaryOf(self: Self, t: Text): string {
     const { status, order } = messageFrom(self, id)
     return t.said[status]({ node: id, order: order === null ? '' : t.orders[order] })
   })
-  const { decision } = movesOf(self)
+  const { decision, sent } = movesOf(self)
   return [
     t.commands({ node: commanderOf(self) }),
     ...messages,
+    ...(sent === null || usesSignatures(self) ? [] : [t.said.own({ order: t.orders[sent] })]),
     ...(decision === null ? [] : [t.decided[decision]]),
   ].join(' ')
 }

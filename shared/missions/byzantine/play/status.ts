@@ -4,7 +4,7 @@ import type { PlayText } from '#text/missions/byzantine'
 import type { IdleStatus } from '../../../sim/model/view/play.ts'
 import { commanderOf, hasSent, isCommander, hasTooFewGenerals, isTraitor, movesOf, usesSignatures } from '../state.ts'
 import type { Self } from '../state.ts'
-import { couldBeTraitor } from '../votes.ts'
+import { couldBeTraitor, heldOrderOf, tallyOf } from '../votes.ts'
 import { expectedByTraitor } from './board.ts'
 import { outcomeOf } from './overview.ts'
 
@@ -25,13 +25,22 @@ function describeProof(self: Self, t: Text): string {
   return others.length === 0 ? t.proven({ node: first }) : t.unproven
 }
 
+/** Says what a loyal general lacks before it decides. That may be only its own move. */
+function describeWait(self: Self, t: Text): string {
+  if (!hasSent(self)) return t.ownMessage
+  if (isCommander(self)) return t.ordered
+  const { due } = tallyOf(self)
+  return t.relayed({ due })
+}
+
+/** Returns the idle status of a general in any role. */
 export function describeStatus(self: Self, t: Text): IdleStatus {
   if (isTraitor(self)) return traitorStatus(self, t)
-  const { decision, sent, battle } = movesOf(self)
+  const { decision, battle } = movesOf(self)
   if (decision === null)
-    return sent === null
+    return !isCommander(self) && heldOrderOf(self) === 'due'
       ? { facts: t.awaitsOrder({ commander: commanderOf(self) }), note: t.lateOrder }
-      : { facts: isCommander(self) ? t.ordered : t.relayed, note: t.armyWaits }
+      : { facts: describeWait(self, t), note: t.armyWaits }
   const facts = t.ended[decision]({ battle })
   if (!isCommander(self)) return { facts, note: describeProof(self, t) }
   return { facts, note: hasTooFewGenerals(self) ? t.tooFew : t.orderHolds }

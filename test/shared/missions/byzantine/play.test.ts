@@ -171,6 +171,16 @@ describe('a battle', () => {
     expect(truth.board.summary).toMatch(/Order not followed\.$/)
   })
 
+  test('tells a lieutenant what it is waiting for', () => {
+    const { status } = texts.play
+    const { selfAt, act } = startWith('B', 5, ['A', 'B', 'C', 'D'])
+    expect(statusOf(selfAt('A', 500))).toContain(status.awaitsOrder({ commander: 'B' }))
+    act('B', 1_000, { kind: 'betray', plan: planOf(['attack', 'retreat', 'retreat', 'retreat']) })
+    expect(statusOf(selfAt('A', 5_000))).toContain(status.ownMessage)
+    act('A', 6_000, { kind: 'relay', order: 'attack' })
+    expect(statusOf(selfAt('A', 9_000))).toContain(status.relayed({ due: 2 }))
+  })
+
   test('ends with the decision and what the votes prove', () => {
     const { selfAt, act } = startWith('B', 5, ['B'])
     act('B', 1_000, { kind: 'betray', plan: planOf(['attack', 'retreat', 'retreat', 'retreat']) })
