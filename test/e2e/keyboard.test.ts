@@ -96,7 +96,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     await expectOk(peer.act({ kind: 'start-election' }))
     await clock.advance(5_000)
     await chooseByKey(page, 'grant-vote')
-    await waitForEffect(boardSummary(page).filter({ hasText: 'Your vote: B' }))
+    await waitForEffect(boardSummary(page).filter({ hasText: 'voted B' }))
     await page.keyboard.press('?')
     await page.locator('.drawer-rules :focus').waitFor()
     await page.keyboard.press('Escape')

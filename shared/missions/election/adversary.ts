@@ -2,6 +2,7 @@
 // leads for ever. Here each leader soon loses its heartbeats, first those to two nodes that then compete for the next
 // term: the successor gets a bare majority, and its rival is one wrong vote short of another. The old leader hears of
 // all this last, and a client that one node has served goes straight to any other that believes that it leads.
+// Otherwise the clients visit whichever student has had nothing to decide, and avoid a leader whose lease is running out.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
@@ -9,37 +10,61 @@ import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
-import { delayBy, leastBusyOf, observeNode, runningNodes, sinceLastRequestMs, studentNodes } from '../kit/stages.ts'
+import { delayBy, observeNode, runningNodes, studentNodes } from '../kit/stages.ts'
 import {
   electionDueAtMs,
   electionTimeoutMs,
+  hasWonElection,
   holdsLease,
   isCandidate,
   isLeader,
   isVoteDelayed,
   knowsLeader,
-  leaseExpiresAtMs,
+  silenceNoticedAtMs,
 } from './protocol.ts'
 import type { ElectionTypes, Self } from './state.ts'
 import { requestOf } from './workload.ts'
 
 type Arrival = AdversaryContext<ElectionTypes>
+type Cluster = Arrival['cluster']
+
+/** A beginner decides within this time. */
+const DECISION_MS = 12_000
 
 const hasWonAndLeads = (node: Self): boolean => isLeader(node) && node.memory.votes.length >= majority(node)
 
 // The network
 
-/** Periods of a leader's tenure, in heartbeat intervals since its election. */
+/** Periods of a leader's tenure, in heartbeat intervals since its election. A lone student's round is short. */
 const TENURE = {
-  /** Until then, its predecessor and its rival do not hear it. */
+  /** Until then, its rival does not hear it, and nor does a bot that it has replaced. */
   hidden: { student: 3, bot: 2, loneStudent: 1, fromLoneStudent: 3 },
-  /** Its last heartbeat that arrives. A lone student's round is short, and so is every tenure in it. */
-  last: { inClass: 6, alone: 3, beforeLoneStudent: 4 },
+  /** By then a student whom it has replaced hears it, even without having faced enough of its clients. */
+  hiddenFromDeposed: { inClass: 8, alone: 5 },
+  /** Its last heartbeat that reaches a majority. */
+  last: { inClass: 10, firstInClass: 6, alone: 3, afterLoneStudent: 4 },
   /** If nobody has replaced it by then, its tenure starts again. */
-  renewed: 16,
+  renewed: 20,
 }
 /** The delay of the vote that completes a majority, by voter. The candidate has time to lead too early. */
 const DECIDING_VOTE_DELAY_MS = { bot: 4_000, student: 2_000 }
+/** How long a student usually takes to notice a card and answer it. */
+const NOTICE_MS = 8_000
+/** Shorter than any election timeout, so that the first candidate wins even without a lone student's vote. */
+const FIRST_VOTE_WAIT_MS = 15_000
+
+function lastHeartbeatOf({ id, disk }: Self, students: readonly NodeId[]): number {
+  if (students.length !== 1) return TENURE.last[disk.term === 1 ? 'firstInClass' : 'inClass']
+  return TENURE.last[disk.term === 1 || students.includes(id) ? 'alone' : 'afterLoneStudent']
+}
+
+/** Returns the follower that stays with a lone student to the end. Its acknowledgements alone make no lease. */
+function loyalFollowerOf({ cluster }: Arrival, leader: Self): NodeId | undefined {
+  const students = studentNodes(cluster)
+  const seats = cluster.nodes.map(({ self }) => self.id)
+  if (students.length !== 1 || students[0] !== leader.id || seats.length < 5) return undefined
+  return seats.at(seats.indexOf(leader.id) - 2)
+}
 
 /** Returns the nodes that should compete to replace `leader`. A cluster of fewer than five cannot afford a rival. */
 function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term: number }): NodeId[] {
@@ -55,8 +80,8 @@ function contendersAfter({ cluster, stage }: Arrival, leader: { id: NodeId; term
   }
   const inTurn = others.filter(id => students.includes(id)).toSorted((a, b) => Number(hasLed(a)) - Number(hasLed(b)))
   const isAlone = students.length === 1
-  // In the guided stage, a lone student has led the first term, and votes in the next two contested elections.
-  const order = isAlone && stage === 'guided' && leader.term <= 3 ? bots : [...inTurn, ...bots]
+  // A lone student who has led votes in the next contested elections.
+  const order = isAlone && students.some(hasLed) ? bots : [...inTurn, ...bots]
   // A split vote would leave a deposed lone student with nothing to do.
   const hasRival = seats.length >= 5 && !(isAlone && students.includes(leader.id))
   return order.filter((_, rank) => rank === 0 || (rank === 2 && hasRival))
@@ -70,34 +95,67 @@ const hasDeniedRival = ({ disk, inbox }: Self, leader: Self): boolean =>
       handled && from !== leader.id && body.kind === 'request-vote' && body.term === leader.disk.term,
   )
 
-function routeHeartbeat(arrival: Arrival, leader: Self, receiver: Self, seq: number): AdversaryVerdict {
+/** Returns whether `receiver` should not yet learn that `leader` has been elected. */
+function isHiddenFrom(arrival: Arrival, nodes: readonly Self[], leader: Self, receiver: Self, tenure: number): boolean {
+  const { id, disk, timings } = leader
+  const students = studentNodes(arrival.cluster)
+  const isAlone = students.length === 1
+  const deposed = nodes
+    .filter(node => hasWonAndLeads(node) && students.includes(node.id) && node.disk.term === receiver.disk.term)
+    .find(node => node.disk.term < disk.term && [node.id, loyalFollowerOf(arrival, node)].includes(receiver.id))
+  if (deposed !== undefined) {
+    const isDone = !awaitsProbe(arrival.cluster, deposed) && idleMsOf(deposed) >= NOTICE_MS
+    return !isDone && tenure < TENURE.hiddenFromDeposed[isAlone ? 'alone' : 'inClass']
+  }
+  const mayBackRival = receiver.disk.term === disk.term && receiver.disk.votedFor === null && !knowsLeader(receiver)
+  if (receiver.memory.role === 'follower' && !mayBackRival) return false
+  // A rival that timed out would depose the leader before it has served.
+  if (!isLeader(receiver) && electionDueAtMs(receiver) - receiver.clockMs < 2 * timings.heartbeatIntervalMs)
+    return false
+  if (isAlone && nodes.some(node => students.includes(node.id) && hasDeniedRival(node, leader))) return false
+  const botKind = isAlone && disk.term > 1 ? 'fromLoneStudent' : 'bot'
+  // The clients that wait at the predecessor should reach a lone student while their lease lasts.
+  const studentKind = isAlone && hasWonAndLeads(leader) ? 'loneStudent' : 'student'
+  return tenure < TENURE.hidden[students.includes(id) ? studentKind : botKind]
+}
+
+function routeHeartbeat(
+  arrival: Arrival,
+  nodes: readonly Self[],
+  leader: Self,
+  receiver: Self,
+  seq: number,
+): AdversaryVerdict {
   const { id, disk, memory, timings } = leader
   const sentAtMs = memory.recentHeartbeats.find(heartbeat => heartbeat.seq === seq)?.atMs
   if (sentAtMs === undefined || memory.electedAtMs === null) return 'deliver'
   const tenure = Math.round((sentAtMs - memory.electedAtMs) / timings.heartbeatIntervalMs)
-  const isFollower = receiver.memory.role === 'follower'
-  const mayBackRival = receiver.disk.term === disk.term && receiver.disk.votedFor === null && !knowsLeader(receiver)
+  if (isHiddenFrom(arrival, nodes, leader, receiver, tenure)) return 'drop'
+  // The answer would tell the leader that it has been replaced.
+  if (receiver.disk.term > disk.term && nodes.some(node => isLeader(node) && node.disk.term > disk.term)) return 'drop'
+  const isUnaffected = receiver.memory.role !== 'follower' || receiver.id === loyalFollowerOf(arrival, leader)
+  if (isUnaffected && receiver.disk.term <= disk.term) return 'deliver'
   const students = studentNodes(arrival.cluster)
-  const isAlone = students.length === 1
-  const botKind = isAlone && disk.term > 1 ? 'fromLoneStudent' : 'bot'
-  // The clients that wait at the predecessor should reach a lone student while their lease lasts.
-  const studentKind = isAlone && hasWonAndLeads(leader) ? 'loneStudent' : 'student'
-  const isHidden = tenure < TENURE.hidden[students.includes(id) ? studentKind : botKind]
-  const isSettled =
-    isAlone && students.some(student => hasDeniedRival(observeNode(arrival.cluster, student).self, leader))
-  if (isHidden && !isSettled && (!isFollower || mayBackRival)) return 'drop'
-  if (!isFollower && receiver.disk.term <= disk.term) return 'deliver'
-  const contenders = contendersAfter(arrival, { id, term: disk.term })
-  const kindIfAlone = contenders.some(contender => students.includes(contender)) ? 'beforeLoneStudent' : 'alone'
-  const last = TENURE.last[isAlone ? kindIfAlone : 'inClass']
-  const remainingMs = (last - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
+  const remainingMs = (lastHeartbeatOf(leader, students) - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
   if (remainingMs < 0) return 'drop'
+  // The lease needs a majority, of which neither the contenders nor the nodes of earlier terms are part.
+  const spareCount = nodes.filter(node => node.disk.term >= disk.term).length - majority(leader)
+  const isContender = contendersAfter(arrival, { id, term: disk.term }).some(
+    (contender, rank) => contender === receiver.id && rank < spareCount,
+  )
   // A contender should time out just before the others may vote. A student needs time to notice.
-  const noticeMs = students.includes(receiver.id) ? (isAlone ? 2 : 1) * timings.heartbeatIntervalMs : 0
-  const isContender = contenders.includes(receiver.id)
+  const noticeMs = students.includes(receiver.id) ? NOTICE_MS : 0
   const wouldBeLate = electionTimeoutMs(receiver) + noticeMs > remainingMs + timings.voteDelayMs
   return isContender && wouldBeLate && receiver.memory.leader?.term === disk.term ? 'drop' : 'deliver'
 }
+
+const isSuccessor = (arrival: Arrival, { id, memory: { leader } }: Self): boolean =>
+  leader !== null && contendersAfter(arrival, leader)[0] === id
+
+const isAboutToStand = (arrival: Arrival, node: Self): boolean =>
+  isSuccessor(arrival, node) && Math.abs(node.clockMs - electionDueAtMs(node)) <= DECISION_MS
+
+const candidacyAgeMs = ({ clockMs, memory }: Self): number => clockMs - memory.electionTimerStartedAtMs
 
 /** Returns the candidate that should win `term`: the intended successor, or else the first to stand. */
 function favouriteOf(arrival: Arrival, nodes: readonly Self[], term: number): NodeId | undefined {
@@ -105,10 +163,8 @@ function favouriteOf(arrival: Arrival, nodes: readonly Self[], term: number): No
   const candidates = nodes.filter(
     ({ id, disk, memory }) => disk.term === term && (disk.votedFor === id || memory.role !== 'follower'),
   )
-  const ageOf = ({ clockMs, memory }: Self): number => clockMs - memory.electionTimerStartedAtMs
-  const isSuccessor = ({ id, memory: { leader } }: Self): boolean =>
-    leader !== null && contendersAfter(arrival, leader)[0] === id
-  return (candidates.find(isSuccessor) ?? candidates.toSorted((a, b) => ageOf(b) - ageOf(a))[0])?.id
+  const successor = candidates.find(node => isSuccessor(arrival, node))
+  return (successor ?? candidates.toSorted((a, b) => candidacyAgeMs(b) - candidacyAgeMs(a))[0])?.id
 }
 
 function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: Self, voter: Self): AdversaryVerdict {
@@ -133,6 +189,15 @@ function routeVoteRequest(arrival: Arrival, nodes: readonly Self[], candidate: S
   if (awaited.some(node => node.memory.role === 'follower' && node.disk.term < body.term && isVoteDelayed(node)))
     return 'hold'
   const followers = nodes.filter(({ memory }) => memory.role === 'follower')
+  if (isAlone && followers.some(node => students.includes(node.id) && isAboutToStand(arrival, node))) return 'hold'
+  // The first election of a lone student's round waits a while for their vote.
+  const awaitsStudent =
+    isAlone &&
+    body.term === 1 &&
+    candidacyAgeMs(candidate) < FIRST_VOTE_WAIT_MS &&
+    followers.some(({ id }) => students.includes(id))
+  const spareBots = followers.filter(({ id }) => !students.includes(id)).slice(majority(candidate) - 2)
+  if (awaitsStudent && spareBots.includes(voter)) return 'hold'
   // After a power failure there is no old leader, so a bot that the favourite can spare backs the rival.
   const hasSpareVote =
     !nodes.some(node => isLeader(node) && node.disk.term < body.term) &&
@@ -155,7 +220,7 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
   const nodes = runningNodes(arrival)
   const [sender, receiver] = [from, to].map(id => nodes.find(node => node.id === id))
   if (sender === undefined || receiver === undefined) return 'deliver'
-  if (body.kind === 'heartbeat') return routeHeartbeat(arrival, sender, receiver, body.seq)
+  if (body.kind === 'heartbeat') return routeHeartbeat(arrival, nodes, sender, receiver, body.seq)
   if (body.kind === 'request-vote') return routeVoteRequest(arrival, nodes, sender, receiver)
   const students = studentNodes(cluster)
   const isDeciding = receiver.memory.votes.length === majority(receiver) - 1
@@ -168,111 +233,121 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
 // The clients
 
 const POLL_MS = 1_000
-/** A lease that has been expired for this long is unlikely to be renewed. */
-const LAPSE_MS = 3_000
-/** The shortest time between two ordinary requests. */
-const REQUEST_GAP_MS = { alone: 18_000, inClass: 1_000, atLeader: 9_000, atLoneLeader: 7_000 }
-/** No client sends an ordinary request while more than this are pending, so the load follows the students' pace. */
-const PENDING_MAX = 3
-/** A lease with this much left outlasts a student's decision. */
-const FRESH_LEASE_MS = 6_500
-/** A lone student whose lease expired this long ago gets a client even if there is no successor yet. */
-const SUCCESSION_MS_MAX = 32_000
+/** How long a node has had nothing to decide when a client comes to it. */
+const IDLE_MS = { opening: 3_500, leader: 10_000, deposed: 11_000, follower: 22_000, lastCall: 4_000 }
+/** After this long, a client comes even if it will be stranded. Bots replace a lone student sooner. */
+const IDLE_MS_MAX = { inClass: 28_000, alone: 40_000 }
+/** How many of its successor's clients a deposed leader faces. */
+const PROBES_MAX = { inClass: 3, alone: 2, bot: 1 }
 
-/** Returns whether a request would give a node a decision, without ending up at a leader that is cut off. */
-function isWorthAsking(node: Self, nodes: readonly Self[]): boolean {
-  if (node.requests.length > (knowsLeader(node) ? 0 : 1) || isLeader(node)) return false
-  const actualLeader = nodes.find(other => isLeader(other) && other.disk.term === node.disk.term)
-  if (isCandidate(node))
-    return (
-      node.memory.votes.length === 1 &&
-      nodes.some(({ memory, disk }) => disk.term === node.disk.term && memory.votes.length > 1)
-    )
-  const { leader } = node.memory
-  if (!knowsLeader(node) || leader === null) return node.disk.term > (leader?.term ?? 0)
-  const hasJustHeard = node.clockMs - leader.atMs < node.timings.heartbeatIntervalMs / 2
-  return hasJustHeard && actualLeader !== undefined
+/** Returns how long ago a node last got something to decide, or was seen to decide it. */
+function idleMsOf(node: Self): number {
+  const { clockMs, memory, requests, inbox } = node
+  const voteRequests = inbox.filter(({ body }) => body.kind === 'request-vote')
+  const hasWork =
+    (requests.length > 0 && (holdsLease(node) || knowsLeader(node))) ||
+    voteRequests.some(({ handled }) => !handled) ||
+    hasWonElection(node) ||
+    (!isLeader(node) && clockMs >= (knowsLeader(node) ? silenceNoticedAtMs : electionDueAtMs)(node))
+  if (hasWork) return 0
+  const wasTimerStartedByHeartbeat = memory.electionTimerStartedAtMs - (memory.leader?.atMs ?? -Infinity) < POLL_MS
+  const votes = inbox.filter(({ body }) => isCandidate(node) && body.kind === 'vote' && body.granted)
+  const timesMs = [
+    ...[...requests, ...voteRequests, ...votes].map(({ atMs }) => atMs),
+    memory.answeredAtMs,
+    memory.electedAtMs,
+    wasTimerStartedByHeartbeat ? null : memory.electionTimerStartedAtMs,
+  ]
+  return clockMs - Math.max(...timesMs.map(atMs => atMs ?? -Infinity))
 }
 
-const isAboutToLead = (node: Self): boolean =>
-  isCandidate(node) || (!isLeader(node) && Math.abs(electionDueAtMs(node) - node.clockMs) < REQUEST_GAP_MS.atLeader)
-
-/** Returns a leader whose reply would contradict the one that the node `server` gave in `term`. */
-function findPretender(nodes: readonly Self[], server: NodeId, term: number): Self | undefined {
-  const leaders = nodes.filter(isLeader)
-  const others = leaders.filter(({ id }) => id !== server)
-  const stale = others.find(({ disk, requests }) => disk.term < term && requests.length <= PENDING_MAX)
-  return others.find(({ disk }) => disk.term === term) ?? (leaders.some(({ id }) => id === server) ? stale : undefined)
+/** Returns how long a leader can still serve before the network lets its lease expire. */
+function serviceLeftMs(leader: Self, students: readonly NodeId[]): number {
+  const { clockMs, memory, timings } = leader
+  const tenureMs = (clockMs - (memory.electedAtMs ?? clockMs)) % (TENURE.renewed * timings.heartbeatIntervalMs)
+  const plannedMs = lastHeartbeatOf(leader, students) * timings.heartbeatIntervalMs + timings.leaseMs - tenureMs
+  return holdsLease(leader) ? plannedMs : 0
 }
 
-/**
- * Returns the node to contact while a lone student leads. Once their lease runs out, a client comes to them only from
- * the successor, because no other could tell that their reply is stale.
- */
-function chooseAroundLeader(student: Self, nodes: readonly Self[], quietMs: number): NodeId | undefined {
-  const successor = nodes.find(node => isLeader(node) && node.disk.term > student.disk.term)
-  if (successor !== undefined)
-    return successor.requests.length === 0 && (!holdsLease(successor) || student.requests.length === 0)
-      ? successor.id
-      : undefined
-  if (quietMs < REQUEST_GAP_MS.atLoneLeader) return undefined
-  const leftMs = (leaseExpiresAtMs(student) ?? student.clockMs) - student.clockMs
-  return (leftMs >= FRESH_LEASE_MS || leftMs <= -SUCCESSION_MS_MAX) && student.requests.length === 0
-    ? student.id
-    : undefined
+/** Returns whether a node is due a client that will not be stranded at a leader whose lease runs out meanwhile. */
+function isWorthAsking(node: Self, nodes: readonly Self[], students: readonly NodeId[]): boolean {
+  const { clockMs, disk, memory, requests } = node
+  const idleMs = idleMsOf(node)
+  if (requests.length > 0) return false
+  if (isLeader(node)) {
+    const isNew = (memory.answeredAtMs ?? -Infinity) <= (memory.electedAtMs ?? clockMs)
+    const spareMs = serviceLeftMs(node, students) - DECISION_MS
+    return spareMs >= 0 && (isNew || spareMs < POLL_MS || idleMs >= IDLE_MS.leader)
+  }
+  const inTerm = nodes.filter(other => other.disk.term === disk.term)
+  // A client at the winner would be there before its first lease.
+  if (isCandidate(node)) return memory.votes.length === 1 && inTerm.some(other => other.memory.votes.length > 1)
+  if (!knowsLeader(node)) {
+    const isElectionUnderWay = disk.term > (memory.leader?.term ?? 0)
+    const isOpening = disk.term === 0 && memory.firstTimeoutMs === null && idleMs >= IDLE_MS.opening
+    return (isElectionUnderWay || isOpening) && idleMs > 0
+  }
+  const leader = inTerm.find(isLeader)
+  // A client would have to wait while the node decides about an election.
+  if (leader === undefined || silenceNoticedAtMs(node) - clockMs < IDLE_MS.lastCall) return false
+  // The last clients of a term come as late as they can, because the followers then have none until the election.
+  const spareMs = serviceLeftMs(leader, students) - 2 * DECISION_MS
+  return spareMs >= 0 && idleMs >= IDLE_MS[spareMs < POLL_MS && students.length > 1 ? 'lastCall' : 'follower']
+}
+
+/** Counts the probes that wait at a node: clients that have been served in a later term than the node's. */
+const probeCountOf = ({ clients }: Cluster, { id, disk }: Self): number =>
+  clients.filter(({ pending, history }) => pending?.contacted === id && (history.at(-1)?.reply?.term ?? 0) > disk.term)
+    .length
+
+function awaitsProbe(cluster: Cluster, deposed: Self): boolean {
+  const students = studentNodes(cluster)
+  const kind = students.includes(deposed.id) ? (students.length === 1 ? 'alone' : 'inClass') : 'bot'
+  return probeCountOf(cluster, deposed) < PROBES_MAX[kind]
 }
 
 /** Returns the node that a client should contact now, if any. */
-function chooseNode(context: ScriptContext<ElectionTypes>): NodeId | undefined {
+function chooseNode(context: ScriptContext<ElectionTypes>): Self | undefined {
   const { previous, cluster } = context
   const nodes = runningNodes(context)
   const students = studentNodes(cluster)
-  if (previous?.reply && !previous.isHarmed) {
-    const { term } = previous.reply
-    const pretender = findPretender(nodes, previous.node, term)
-    if (pretender !== undefined) return pretender.id
-    // A client that was served in a term without a leader waits to see who wins it.
+  const term = previous?.reply?.term
+  if (previous !== null && !previous.isHarmed) {
     const inTerm = nodes.filter(({ disk }) => disk.term === term)
+    const otherLeader = inTerm.find(node => isLeader(node) && node.id !== previous.node)
+    if (otherLeader !== undefined) return otherLeader
+    // A client that was served in a term without a leader waits to see who wins it.
     if (inTerm.some(isCandidate) && !inTerm.some(isLeader)) return undefined
   }
-  const loneStudent = students.length === 1 ? nodes.find(({ id }) => id === students[0]) : undefined
-  if (loneStudent !== undefined && hasWonAndLeads(loneStudent))
-    return chooseAroundLeader(loneStudent, nodes, sinceLastRequestMs(context))
-  const withoutLease = nodes.find(
-    node =>
-      students.includes(node.id) &&
-      isLeader(node) &&
-      node.clockMs > (leaseExpiresAtMs(node) ?? -Infinity) + LAPSE_MS &&
-      node.requests.length === 0,
+  const seats = nodes.filter(({ id }) => students.length === 0 || students.includes(id))
+  const overdue = seats.find(node => idleMsOf(node) >= IDLE_MS_MAX[students.length === 1 ? 'alone' : 'inClass'])
+  const leader = nodes.find(holdsLease)
+  const deposed = nodes.filter(
+    node => isLeader(node) && node.disk.term < (leader?.disk.term ?? 0) && awaitsProbe(cluster, node),
   )
-  if (withoutLease !== undefined) return withoutLease.id
-  // The client with the newest reply is the likeliest to notice a contradiction.
-  const termOf = (request?: typeof previous): number => request?.reply?.term ?? 0
-  if (cluster.clients.some(({ pending, history }) => pending === null && termOf(history.at(-1)) > termOf(previous)))
-    return undefined
-  if (sinceLastRequestMs(context) < REQUEST_GAP_MS[students.length > 1 ? 'inClass' : 'alone']) return undefined
-  // A request that waited for the student's election would reach them before their first lease.
-  if (loneStudent !== undefined && isAboutToLead(loneStudent)) return undefined
-  if (loneStudent?.memory.role === 'follower' && loneStudent.requests.length === 0) return loneStudent.id
-  const newestTerm = Math.max(...nodes.map(({ disk }) => disk.term))
-  const current = nodes.filter(({ disk }) => disk.term === newestTerm)
-  if (current.flatMap(({ requests }) => requests).length > PENDING_MAX) return undefined
-  const candidates = current.filter(node => isWorthAsking(node, nodes)).map(({ id }) => id)
-  if (candidates.length > 0) return leastBusyOf(context, candidates)
-  return sinceLastRequestMs(context) < REQUEST_GAP_MS.atLeader ? undefined : current.find(holdsLease)?.id
+  if (leader !== undefined && deposed.length > 0) {
+    // Only a client of the successor can tell that a deposed leader's reply is stale.
+    if (term === leader.disk.term)
+      return deposed.find(node => probeCountOf(cluster, node) === 0 || idleMsOf(node) >= IDLE_MS.deposed) ?? overdue
+    const hasProbe = cluster.clients.some(({ pending, history }) =>
+      pending === null ? history.at(-1)?.reply?.term === leader.disk.term : pending.contacted === leader.id,
+    )
+    if (!hasProbe) return leader
+  }
+  return overdue ?? seats.find(node => isWorthAsking(node, nodes, students))
 }
 
 /** Each client asks whichever node could give it a reply that contradicts its last one. */
 export const probingClients: StageClients<ElectionTypes> = {
-  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : nodes + 2),
+  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : 4 * nodes),
   // A request may wait at a deposed leader until it hears of the next.
   deadlineMs: 100_000,
   script(context) {
     const { client, n, nowMs } = context
     // The clients look at different moments, so that each sees the requests of the others.
-    if (nowMs === 0) return { decideAtMs: 3_500 + 100 * client }
-    const node = chooseNode(context)
-    if (node === undefined) return { decideAtMs: nowMs + POLL_MS + 10 * client }
-    return { atMs: nowMs, node, operation: requestOf(client, n) }
+    const sinceLookMs = (nowMs + POLL_MS - 10 * client) % POLL_MS
+    const node = sinceLookMs === 0 ? chooseNode(context) : undefined
+    if (node === undefined) return { decideAtMs: nowMs - sinceLookMs + POLL_MS }
+    return { atMs: nowMs, node: node.id, operation: requestOf(client, n) }
   },
 }

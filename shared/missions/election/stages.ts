@@ -1,14 +1,15 @@
-// The stages of `election`. The adversary replaces the leader about once a minute, so that most seats get to lead. It
-// rests during a partition.
+// The stages of `election`. The adversary replaces each leader after a minute or so, so that most seats get to lead.
+// The partitions strike about when it silences a leader. An earlier one would only leave the cluster without any.
 
+import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { onceLeaderExists } from '../kit/defaults.ts'
-import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
 import type { ElectionTypes } from './state.ts'
 
-const timings = { timeoutMarginMs: 5_000, votingTimeMs: 15_000 }
+const timings = { timeoutMarginMs: 5_000, votingTimeMs: 20_000, batchSize: 32 }
 
 /** The leader crashes, and its successor is cut off twice for `outageMs`. */
 const crashAndOutages = (outageMs: number): MissionStep[] => [
@@ -21,14 +22,22 @@ const crashAndOutages = (outageMs: number): MissionStep[] => [
   ),
 ]
 
-const cutOff = (fromMs: number, toMs: number, side: string) =>
-  cued(partitionBetween(fromMs, toMs, side), { start: 'leaderCutOff', end: 'healed' })
+const adversary = adversaryBetween(0, LAP_MS)
+
+const cutOff = (fromMs: number, toMs: number, side: string): MissionStep =>
+  cued(onceLeaderExists({ ...partitionBetween(fromMs, toMs, side), jitterMs: 0 }, 0), {
+    start: 'leaderCutOff',
+    end: 'healed',
+  })
 
 export const stages: StagesDefinition<ElectionTypes> = {
   guided: {
     clients,
     timings,
-    plans: [adversaryAround(cutOff(160_000, 185_000, 'leader')), adversaryAround(cutOff(40_000, 60_000, 'leader'))],
+    plans: [
+      [adversary, cutOff(180_000, 230_000, 'leader')],
+      [adversary, cutOff(80_000, 130_000, 'leader')],
+    ],
   },
   unguided: {
     clients,
@@ -36,12 +45,9 @@ export const stages: StagesDefinition<ElectionTypes> = {
     seat: 2,
     favoursPeer: true,
     plans: [
-      adversaryAround(cutOff(265_000, 300_000, 'leaders-minority')),
-      [
-        ...adversaryAround(cutOff(270_000, 300_000, 'leader')),
-        cued(faultBetween(32_000, 35_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
-      ],
-      adversaryAround(cutOff(150_000, 175_000, 'leaders-minority')),
+      [adversary, cutOff(97_000, 130_000, 'leader')],
+      [adversary, cued(faultBetween(157_000, 160_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' })],
+      [adversary, cutOff(265_000, 300_000, 'leaders-minority')],
     ],
   },
   challenge: {

@@ -34,7 +34,7 @@ describe('a student in an election', () => {
     await press(ana, 'start-election')
     await press(ben, 'grant-vote')
     await ben.waitForText(cards.voteRequested({ node: 'A', term: 1 }))
-    await advanceUntilShown(site, ben, '.live-board .sr-only', board.votedFor({ node: 'A' }))
+    await advanceUntilShown(site, ben, '.live-board .sr-only', board.votedFor({ term: 1, node: 'A' }))
     await advanceUntilShown(site, ana, '.live-board .sr-only', `2 of ${nodes} votes`)
     return { ana, ben, instructor }
   }

@@ -22,7 +22,7 @@ import { hasClusterTimeout, isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MA
 import type { ElectionTypes, Self } from '../state.ts'
 import { pennant } from './pennant.ts'
 import { drawSilences } from './silences.ts'
-import { drawTimeline, nodeStateOf } from './timeline.ts'
+import { ackAgesOf, drawTimeline, nodeStateOf } from './timeline.ts'
 
 type Context = BoardContext<ElectionTypes>
 type BoardText = PlayText['board']
@@ -120,25 +120,24 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
   return [...terms, next]
 }
 
-/**
- * Returns a leader and the peers whose acknowledgements still count. Null before it has any, for other roles, and if
- * the student has to count them.
- */
-function supportersOf(self: Self, isUnguided = false): NodeId[] | null {
-  const acks = Object.entries(self.memory.acks)
-  if (isUnguided || !isLeader(self) || acks.length === 0) return null
-  const recent = acks.filter(([, sentAtMs]) => self.clockMs < sentAtMs + self.timings.leaseMs).map(([peer]) => peer)
-  return [self.id, ...recent.toSorted()]
+/** Returns a leader and the peers whose acknowledgements still count. */
+function supportersOf(self: Self): NodeId[] {
+  const recent = ackAgesOf(self).filter(({ ms }) => ms < self.timings.leaseMs)
+  return [self.id, ...recent.map(({ node }) => node).toSorted()]
 }
 
-/** Returns the node whose votes the seats show, and those of its voters that this node knows of. */
+/**
+ * Returns the node whose support the seats show, and those of its voters that this node knows of. A leader's seats
+ * stand for its lease, because the votes that once elected it would suggest that it may still serve.
+ */
 function tallyOf(
   self: Self,
   { isUnguided }: Pick<Context, 'isUnguided'> = {},
 ): { candidate: NodeId | null; voters: readonly NodeId[]; isLeading: boolean } {
   const { disk, memory } = self
-  if (memory.role !== 'follower')
-    return { candidate: self.id, voters: supportersOf(self, isUnguided) ?? memory.votes, isLeading: isLeader(self) }
+  if (isLeader(self))
+    return { candidate: self.id, voters: isUnguided ? [self.id] : supportersOf(self), isLeading: true }
+  if (isCandidate(self)) return { candidate: self.id, voters: memory.votes, isLeading: false }
   const leader = knowsLeader(self) ? (memory.leader?.id ?? null) : null
   const candidate = leader ?? (disk.votedFor === self.id ? null : disk.votedFor)
   if (candidate === null) return { candidate, voters: [], isLeading: false }
@@ -161,6 +160,7 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
   const { size } = context
   const { centre, innerRadius, outerRadius, letterPx } = layoutOf(size)
   const { voters } = tallyOf(self, context)
+  const acks = isLeader(self) ? ackAgesOf(self) : []
   const ids = [...new Set([...voters, self.id, ...self.peers])]
   const turnOf = (seat: number): number => -0.25 + seat / ids.length / 2
   const seats = ids.flatMap((id, seat) => {
@@ -169,13 +169,19 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
     const isOwn = id === self.id
     const hasVoted = voters.includes(id)
     const isRefusal = !hasVoted && (isOwn ? self.disk.votedFor !== null : isCandidate(self) && hasRefused(self, id))
-    const emptyPaint: Paint = isRefusal || isOwn ? { fill: 'ground', stroke: 'ink-3', strokeWidth: 1.5 } : UNKNOWN
+    const ack = acks.find(({ node }) => node === id)
+    const emptyPaint: Paint =
+      isRefusal || isOwn || ack ? { fill: 'ground', stroke: 'ink-3', strokeWidth: 1.5 } : UNKNOWN
     const paint: Paint = hasVoted ? { fill: isOwn ? 'accent' : 'ink' } : emptyPaint
     const voterInk = isOwn ? 'on-accent' : 'ground'
     const emptyLabel = isOwn ? id : '?'
     const label = hasVoted
       ? text(ORIGIN, id, strong(letterPx, voterInk))
       : text(ORIGIN, isRefusal ? t.refused({ node: id }) : emptyLabel, strong(letterPx - 10, 'ink-2'))
+    const labels =
+      ack === undefined || hasVoted
+        ? [label]
+        : [text([0, -17], id, strong(letterPx - 10)), text([0, 17], t.ackAge(ack), strong(letterPx - 14))]
     const handle: Handle | undefined =
       isCandidate(self) && !hasVoted
         ? { kind: 'act', label: t.askAgain, size: [44, 44], action: { kind: 'resend-request-vote' } }
@@ -186,7 +192,7 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
       ]),
       // The compact timeline has no room for the nodes, so they sit in their seats.
       ...(size.isCompact ? [nodeMark(id, at, { size, names: {} }, { state: nodeStateOf(self, id) })] : []),
-      mark(`voter ${id}`, at, size.isCompact ? [] : [label], handle),
+      mark(`voter ${id}`, at, size.isCompact ? [] : labels, handle),
     ]
   })
   const turn = turnOf(majority(self))
@@ -195,7 +201,8 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
     polyline([pointAt(turn, innerRadius - 8), [x, y]], { stroke: 'ink', strokeWidth: size.isCompact ? 3 : 4 }),
     text([x + 8, y - 2], t.majority, { ...strong(size.fontPxMin), anchor: 'start' }),
   ])
-  return [...seats, line]
+  // Without guidance, a leader's seats do not fill, so the line would always seem to be missed.
+  return context.isUnguided && isLeader(self) ? seats : [...seats, line]
 }
 
 /** Returns the node in the middle of the seats, with a pennant if it leads. */
@@ -219,10 +226,10 @@ function candidateMark(self: Self, size: BoardSize): BoardMark {
 
 function captionOf(self: Self, { isUnguided }: Context, t: BoardText): string {
   const { disk, memory } = self
-  const supporters = supportersOf(self, isUnguided)
-  if (supporters !== null) return t.support({ count: supporters.length, total: self.peers.length + 1 })
-  if (memory.role !== 'follower') return t.votes({ count: memory.votes.length, total: self.peers.length + 1 })
-  return disk.votedFor === null ? t.notVoted : t.votedFor({ node: disk.votedFor })
+  const total = self.peers.length + 1
+  if (isLeader(self)) return isUnguided ? t.latestAcks : t.support({ count: supportersOf(self).length, total })
+  if (isCandidate(self)) return t.votes({ count: memory.votes.length, total })
+  return disk.votedFor === null ? t.notVoted : t.votedFor({ node: disk.votedFor, term: disk.term })
 }
 
 /** Returns the client on the decision card, which can be dragged onto the node itself or onto a peer. */

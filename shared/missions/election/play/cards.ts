@@ -2,15 +2,16 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
-import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { clamp } from '../../../util/arithmetic.ts'
+import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { actionOption, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
+  batchOf,
   electionDueAtMs,
   electionTimeoutMs,
+  firstOfEachBatch,
   hasClusterTimeout,
   hasWonElection,
   holdsLease,
@@ -20,20 +21,28 @@ import {
   isVoteDelayed,
   knowsLeader,
   MANUAL_TIMEOUT_MS_MIN,
+  silenceNoticedAtMs,
 } from '../protocol.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
+import { readTimer } from './timeline.ts'
 
 type Card = Situation<ElectionTypes>
 type Option = DecisionOption<ElectionTypes>
 type CardText = PlayText['cards']
 
-/** After this many heartbeat intervals of silence, a follower is asked whether to start an election. */
-const SILENT_INTERVALS = 2
-/** It is asked at most this long before its timeout. Earlier, there is nothing to think about. */
-const TIMEOUT_NOTICE_MS = 8_000
+/** Returns the node that leads now, if this node led just before it. */
+function replacementOf(self: Self): NodeId | undefined {
+  const [previous, current] = self.memory.leaderHistory.slice(-2)
+  return knowsLeader(self) && previous?.id === self.id ? current?.id : undefined
+}
 
+/** Asks about `request` and the rest of its batch. After Wait, each new client brings the card back. */
 function requestCard(self: Self, request: PendingRequest<ElectionTypes['operation']>, t: CardText): Card {
   const { role, leader } = self.memory
+  const count = batchOf(self, request).length
+  const canAnswer = holdsLease(self) || knowsLeader(self)
+  const node = replacementOf(self)
+  const facts = node === undefined ? t.request({ count }) : t.requestAfterReplacement({ node, count })
   const peers = self.peers.map((to): Option => ({
     id: to,
     label: t.redirectTo({ node: to }),
@@ -41,12 +50,12 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
   }))
   return {
     key: `request ${request.n}`,
-    revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}`,
+    revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}${canAnswer || count === 1 ? '' : count}`,
     event: { on: 'request', request },
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
-    facts: t.request,
-    subject: t.request,
+    facts,
+    subject: facts,
     rule: isLeader(self) ? t.leaseRule : t.redirectRule,
     options: [
       actionOption(t.serve, { kind: 'serve', request: request.n }),
@@ -65,8 +74,7 @@ function openVoteRequests(self: Self): InboxMessage<Message>[] {
   const open = self.inbox.filter(
     message =>
       message.body.kind === 'request-vote' &&
-      (!message.handled ||
-        (isUnanswered(self, message) && !isVoteDelayed(self) && self.memory.leader?.term !== message.body.term)),
+      (!message.handled || (isUnanswered(self, message) && !isVoteDelayed(self))),
   )
   return [...new Map(open.map(message => [`${message.from} ${message.body.term}`, message])).values()]
 }
@@ -117,18 +125,11 @@ function candidacyCards(self: Self, t: CardText, kit: KitText): Card[] {
   ]
 }
 
-/**
- * The card appears before the timeout expires, so its presence does not mean that an election is due. A node that has
- * restarted knows no leader, and is asked at once.
- */
+/** The card appears before the timeout expires, so its presence does not mean that an election is due. */
 function silenceCards(self: Self, t: CardText): Card[] {
-  const { memory, clockMs, timings } = self
+  const { memory, clockMs } = self
   const dueMs = electionDueAtMs(self)
-  const hasJustRestarted = memory.restartedAtMs === memory.electionTimerStartedAtMs && memory.leader === null
-  const silentAtMs = memory.electionTimerStartedAtMs + SILENT_INTERVALS * timings.heartbeatIntervalMs
-  const sinceMs = hasJustRestarted
-    ? memory.electionTimerStartedAtMs
-    : clamp(silentAtMs, dueMs - TIMEOUT_NOTICE_MS, dueMs)
+  const sinceMs = silenceNoticedAtMs(self)
   if (memory.role !== 'follower' || clockMs < sinceMs) return []
   return [
     {
@@ -137,10 +138,7 @@ function silenceCards(self: Self, t: CardText): Card[] {
       event: { on: 'timer', name: 'election', dueMs },
       sinceMs,
       deadlineMs: null,
-      facts: t.silence({
-        ms: clockMs - memory.electionTimerStartedAtMs,
-        timeoutMs: dueMs - memory.electionTimerStartedAtMs,
-      }),
+      facts: t.silence(readTimer(self, dueMs)),
       subject: t.silenceSubject,
       unblocks: true,
       rule: t.timeoutRule,
@@ -152,8 +150,23 @@ function silenceCards(self: Self, t: CardText): Card[] {
 export const listSituations = (self: Self, { cards: t }: PlayText, kit: KitText): Card[] => [
   ...openVoteRequests(self).map(message => voteCard(self, message, t)),
   ...(isCandidate(self) ? candidacyCards(self, t, kit) : silenceCards(self, t)),
-  ...self.requests.map(request => requestCard(self, request, t)),
+  ...firstOfEachBatch(self).map(request => requestCard(self, request, t)),
 ]
+
+/** Says what the node is waiting for. Whether a leader still has its lease is left for the student to see. */
+export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
+  const { clockMs, disk, memory } = self
+  const { term, votedFor } = disk
+  if (isLeader(self)) return { facts: t.leader({ term }), note: t.awaitsAcks({ count: self.requests.length }) }
+  if (isCandidate(self)) return { facts: t.candidate({ term }), note: t.awaitsVotes({ count: memory.votes.length }) }
+  if (memory.leader?.term === term) {
+    const { id: node, atMs } = memory.leader
+    const facts = (replacementOf(self) === undefined ? t.follower : t.replaced)({ node })
+    return { facts, note: t.awaitsHeartbeat({ ms: clockMs - atMs }) }
+  }
+  const hasVotedForPeer = votedFor !== null && votedFor !== self.id
+  return { facts: hasVotedForPeer ? t.voted({ node: votedFor, term }) : t.noLeader, note: t.awaitsLeader }
+}
 
 /** Returns the buttons of the routine cards and the sliders. */
 export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => ({

@@ -5,7 +5,7 @@ import type { Mistake } from '../protocol.ts'
 import type { ElectionTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -18,6 +18,7 @@ export const createPlay = (
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t, kit),
   bets: createBets(debrief),
+  idleStatus: self => describeIdle(self, t),
   tallyLabels: { declined: t.redirected },
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

@@ -240,17 +240,23 @@ function headlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
   return holdsLease(self) ? t.leaseEndsIn({ ms: expiresAtMs - self.clockMs }) : t.leaseExpired
 }
 
-/** Returns a headline that states the limit, and leaves the comparison to the student. */
-function unguidedHeadlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
-  if (isLeader(self)) return t.leaseLength({ ms: self.timings.leaseMs })
-  // The two numbers become equal exactly when the timeout expires.
+/** Returns the election timer in whole seconds. The two numbers become equal exactly when the timeout expires. */
+export function readTimer(self: Self, dueMs: ClockMs): { ms: number; timeoutMs: number } {
   const untilDueMs = (fromMs: ClockMs): number => 1_000 * Math.ceil((dueMs - fromMs) / 1_000)
   const timeoutMs = untilDueMs(self.memory.electionTimerStartedAtMs)
-  return t.timer({ ms: timeoutMs - untilDueMs(self.clockMs), timeoutMs })
+  return { ms: timeoutMs - untilDueMs(self.clockMs), timeoutMs }
 }
 
-const describeAcks = ({ memory, clockMs }: Self, t: BoardText): string[] =>
-  Object.entries(memory.acks).map(([node, sentAtMs]) => t.acknowledged({ node, ms: clockMs - sentAtMs }))
+/** Returns the age of each acknowledgement, newest first. Rounded down, it reaches `leaseMs` as it stops counting. */
+export const ackAgesOf = ({ memory, clockMs }: Self): { node: NodeId; ms: number }[] =>
+  Object.entries(memory.acks)
+    .toSorted(([, a], [, b]) => b - a)
+    .map(([node, sentAtMs]) => ({ node, ms: 1_000 * Math.floor((clockMs - sentAtMs) / 1_000) }))
+
+/** Returns a headline that states the limit, and leaves the comparison to the student. */
+function unguidedHeadlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
+  return isLeader(self) ? t.leaseLength({ ms: self.timings.leaseMs }) : t.timer(readTimer(self, dueMs))
+}
 
 export function drawTimeline(self: Self, context: Context, t: BoardText): Board {
   const { size, explored, isUnguided } = context
@@ -261,7 +267,10 @@ export function drawTimeline(self: Self, context: Context, t: BoardText): Board 
   const dueMs = electionDueAtMs(previewed)
   const rows = isLeader(self) ? leaderRows(self) : followerRows(self, dueMs, t)
   const headline = (isUnguided ? unguidedHeadlineOf : headlineOf)(self, dueMs, t)
-  const details = [...rows.flatMap(({ bar }) => bar?.label ?? []), ...(isUnguided ? describeAcks(self, t) : [])]
+  const details = [
+    ...rows.flatMap(({ bar }) => bar?.label ?? []),
+    ...(isUnguided ? ackAgesOf(self).map(t.acknowledged) : []),
+  ]
   const headlineFont = strong(size.isCompact ? 14 : 28, 'accent-ink')
   const bottom = yOf(rows.length - 1) + pitch / 2
   // The past is dimmed by a mark of its own, so that a bar keeps its shape while it moves.

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
+import type { Self } from '#shared/missions/election/state.ts'
+import { requestOf } from '#shared/missions/election/workload.ts'
 import { missions } from '#shared/missions/index.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import { answerCorrectly, runDecisionCards } from '../card-students.ts'
+import { answerCorrectly, BEGINNER_PACE_MS, classRound, runDecisionCards } from '../card-students.ts'
+import { measureConsequences } from '../consequences.ts'
+import { measurePace } from '../pace.ts'
 import { playChallenge } from '../stages.ts'
 import type { CentralDecision } from '../stages.ts'
 import { isCentralDecision } from './central-decision.ts'
@@ -72,6 +76,65 @@ test.each(['guided', 'unguided'] as const)('a lone student who serves without a 
     onFact: fact => void (fact.kind === 'complained' && violated.push(fact.invariant)),
   })
   expect(violated).toContain('no-stale-serve')
+})
+
+describe('in a stage, three waiting clients', () => {
+  function withClients(memory: Partial<Self['memory']>, count = 3): Self {
+    const self = nodeA(5, { disk: { term: 1 }, memory })
+    const requests = Array.from({ length: count }, (_, n) => ({
+      n,
+      operation: requestOf(n, 1),
+      atMs: 99_000,
+      deadlineAtMs: 199_000,
+    }))
+    return { ...self, requests, timings: { ...self.timings, ...election.stages.guided.timings } }
+  }
+
+  test('share one card', () => {
+    expect(election.play.situations(withClients({ role: 'leader' }), 'L2')).toMatchObject([
+      { subject: '3 clients want the leader.' },
+    ])
+  })
+
+  test('bring back the card on which the student kept two waiting', () => {
+    const [two, three] = [2, 3].flatMap(count => election.play.situations(withClients({ role: 'leader' }, count), 'L2'))
+    expect(three?.revision).not.toBe(two?.revision)
+  })
+})
+
+test('a self-paced student votes, wins, serves, is asked without a lease, and only then learns of the successor', () => {
+  const cards: string[] = []
+  runDecisionCards(missions['election']!, {
+    seed: 2,
+    stage: 'unguided',
+    isSolo: true,
+    isSelfPaced: true,
+    strategy(turn) {
+      const answer = answerCorrectly(turn)
+      const isCentral = (isCentralDecision as CentralDecision)(turn.self, turn.situation)
+      cards.push(isCentral ? 'no lease' : `${turn.situation.subject} ${answer?.kind}`)
+      return answer
+    },
+  })
+  expect(cards.join()).toMatch(/grant-vote.*become-leader.*serve,no lease,no lease,D has replaced you/)
+})
+
+describe('in a class of beginners', () => {
+  const mission = missions['election']!
+
+  test('each of two leaders in turn can harm a client by serving without a lease', () => {
+    const { trials } = measureConsequences(
+      mission,
+      { ...classRound(mission, 'guided', 1), paceMs: BEGINNER_PACE_MS },
+      8,
+    )
+    expect(new Set(trials.filter(({ isHarmful }) => isHarmful).map(({ node }) => node)).size).toBe(2)
+  })
+
+  test('nobody waits over 30 s for a card, even in the minority', () => {
+    const gapsMs = measurePace(mission, 2, 'unguided', BEGINNER_PACE_MS).map(({ longestGapMs }) => longestGapMs)
+    expect(Math.max(...gapsMs)).toBeLessThanOrEqual(30_000)
+  })
 })
 
 test('a lone candidate who also votes for their rival gets a complaint', () => {
