@@ -45,7 +45,7 @@ export const LATENCY_MS_MAX = 120_000
 export const LINK_BUFFER_MAX = 512
 /** Longest time that a reordered message waits for later ones to overtake it. */
 export const REORDER_WAIT_MS_MAX = 20_000
-/** Longest time for which the adversary holds a message. */
+/** Longest time for which the adversary holds a message, unless its mission sets another. */
 export const ADVERSARY_HOLD_MS_MAX = 60_000
 /** The number of its latest requests that a client remembers. */
 export const CLIENT_HISTORY_MAX = 12

@@ -231,9 +231,11 @@ export interface LockTracker {
 export interface FaultModel<S extends MissionTypes> {
   /**
    * Decides what the fault `adversary` does with a message that is about to arrive. It is asked again every second
-   * while it holds the message, for at most `ADVERSARY_HOLD_MS_MAX`.
+   * while it holds the message, for at most `adversaryHoldMsMax`.
    */
   adversary?(message: AdversaryContext<S>): AdversaryVerdict
+  /** The longest time for which the adversary holds a message. Default: `ADVERSARY_HOLD_MS_MAX`. */
+  adversaryHoldMsMax?: number
   /** Bounds random plans. If it omits power failures, they are not allowed in this mission at all. */
   randomLimits: RandomFaultLimits
   /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */

@@ -85,7 +85,7 @@ const RECONSIDER_MS = 1_000
 
 function consultAdversary(run: Run, { from, to, body, copy }: Packet, heldMs: number, rng: Rng): AdversaryVerdict {
   const { world, ids, mission } = run
-  if (heldMs >= ADVERSARY_HOLD_MS_MAX) return 'deliver'
+  if (heldMs >= (mission.faults.adversaryHoldMsMax ?? ADVERSARY_HOLD_MS_MAX)) return 'deliver'
   const context = {
     from: ids[from] as NodeId,
     to: ids[to] as NodeId,

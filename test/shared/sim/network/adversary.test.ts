@@ -7,8 +7,11 @@ import type { Harness } from '../probe.ts'
 const DUE_MS = 1_100
 
 /** Sends one message from A to B, past an adversary with this strategy. */
-function sendPast(adversary: (message: AdversaryContext) => AdversaryVerdict): Harness {
-  const harness = createHarness({ mission: { faults: { adversary } } })
+function sendPast(
+  adversary: (message: AdversaryContext) => AdversaryVerdict,
+  limit: { adversaryHoldMsMax?: number } = {},
+): Harness {
+  const harness = createHarness({ mission: { faults: { adversary, ...limit } } })
   harness.fault(0, 'f', 'adversary', { from: ['A'], to: ['B'] }, null)
   harness.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
   return harness
@@ -36,6 +39,10 @@ describe('the adversary', () => {
 
   test('cannot hold a message for ever', () => {
     expect(arrivalTimesMs(sendPast(() => 'hold'))).toEqual([DUE_MS + ADVERSARY_HOLD_MS_MAX])
+  })
+
+  test('holds a message for longer if its mission allows that', () => {
+    expect(arrivalTimesMs(sendPast(() => 'hold', { adversaryHoldMsMax: 90_000 }))).toEqual([DUE_MS + 90_000])
   })
 
   test('releases its messages when it is healed', () => {
