@@ -1,15 +1,16 @@
 // The network and the clients that look for mistakes in `lease`. Left alone, a lease is far longer than its work, and
 // no stale token ever reaches the file. Here some leases are half over when they arrive, a duplicate of a write turns
 // up after the next holder's, and a client asks for the count or the holder just when the answer would be wrong.
+// Only one worker at a time holds the lock, so clients also read from the caches of the students who wait for it.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
-import { delayBy, observeNode } from '../kit/stages.ts'
-import { activeWaiters } from './queries.ts'
+import { delayBy, observeNode, runningNodes, studentNodes } from '../kit/stages.ts'
+import { activeWaiters, isAwaitingReply, isCacheValid, isInPhase, lockFreeAtMs } from './queries.ts'
 import { fileServerId, lockServiceId } from './state.ts'
-import type { LeaseTypes } from './state.ts'
+import type { LeaseTypes, Operation, Self, WriteId } from './state.ts'
 import { incrementOperation, latestIncrement } from './workload.ts'
 
 type Arrival = AdversaryContext<LeaseTypes>
@@ -33,12 +34,48 @@ function delayRetry(arrival: Arrival, acquireId: number): AdversaryVerdict {
   return isDelayed ? delayBy(arrival, RETRY_DELAY_MS) : 'deliver'
 }
 
-/** Shortens some leases, and holds the duplicate of a write until it would erase a later holder's work. */
+const BOT_READ_DELAY_MS = 6_000
+
+/** Keeps a bot at work while a student at the lock service thinks. Otherwise an early grant finds it done. */
+function delayBotsRead(arrival: Arrival): AdversaryVerdict {
+  const { self, playedBy } = observeNode(arrival.cluster, arrival.to)
+  const isWatched = playedBy === 'bot' && studentNodes(arrival.cluster).includes(lockServiceId(self.roles))
+  return isWatched ? delayBy(arrival, BOT_READ_DELAY_MS) : 'deliver'
+}
+
+/** A duplicate has to outlast two turns with the lock, of which one may be lost to a pause. */
+export const HOLD_MS_MAX = 150_000
+const DUPLICATE_LIFETIME_MS = HOLD_MS_MAX - 1_000
+/** How long the file server must have had no write before a stale one arrives. */
+const QUIET_MS = { afterTwoAccepted: 14_000, harmful: 38_000, harmless: 41_000 }
+
+/**
+ * Spreads the stale duplicates over the file server's quiet times. It prefers those that would erase newer work, and
+ * moments at which they hold up no other write.
+ */
+function delayDuplicate(arrival: Arrival, { token, count }: WriteId): AdversaryVerdict {
+  if (arrival.heldMs >= DUPLICATE_LIFETIME_MS) return 'drop'
+  const nodes = runningNodes(arrival)
+  const file = nodes.find(({ id }) => id === arrival.to)
+  if (file === undefined || token >= file.disk.fence) return 'hold'
+  const quietMs = file.clockMs - (file.inbox.findLast(({ body }) => body.kind === 'write')?.atMs ?? -Infinity)
+  // The rejection would tell a paused worker what it should find out from its clock.
+  const isStillHeld = nodes.some(self => self.memory.lease?.token === token && isInPhase(self, 'working', 'finished'))
+  if (isStillHeld && !studentNodes(arrival.cluster).includes(file.id)) return 'hold'
+  const isHarmful = count < file.disk.count
+  if (quietMs >= (isHarmful ? QUIET_MS.harmful : QUIET_MS.harmless)) return 'deliver'
+  const isWriteComing = nodes.some(self => isCacheValid(self) && isInPhase(self, 'finished', 'sending', 'writing'))
+  const lastWrites = file.memory.recentAccesses.filter(access => access.count !== null).slice(-2)
+  const isDue = lastWrites.every(({ isAccepted }) => isAccepted) && quietMs >= QUIET_MS.afterTwoAccepted
+  return isDue && isHarmful && !isStillHeld && !isWriteComing ? 'deliver' : 'hold'
+}
+
+/** Shortens some leases, and holds the duplicate of a write until its token is stale. */
 export function adversary(arrival: Arrival): AdversaryVerdict {
-  const { body, to, copy, cluster } = arrival
+  const { body, copy } = arrival
   if (body.kind === 'acquire') return delayRetry(arrival, body.acquireId)
-  if (body.kind !== 'write' || copy === 0) return 'deliver'
-  return observeNode(cluster, to).self.disk.lastWriteToken > body.token ? 'deliver' : 'hold'
+  if (body.kind === 'read-reply') return delayBotsRead(arrival)
+  return body.kind === 'write' && copy > 0 ? delayDuplicate(arrival, body) : 'deliver'
 }
 
 // The clients
@@ -57,7 +94,7 @@ function findProbe({ client, cluster, history, previous, level }: Context) {
   const roles = cluster.nodes[0]?.self.roles
   const file = observeNode(cluster, fileServerId(roles))
   const confirmed = latestIncrement(history)
-  if (file.isUp && confirmed?.request === previous && confirmed.count > file.self.disk.count)
+  if (file.isUp && confirmed !== undefined && !confirmed.request.isHarmed && confirmed.count > file.self.disk.count)
     return { node: file.self.id, operation: { kind: 'get-count' } } as const
   // At L0 a query would wait among the worker's increments.
   if (client !== 0 || level === 'L0') return null
@@ -71,12 +108,50 @@ function findProbe({ client, cluster, history, previous, level }: Context) {
   return { node: toldAt === undefined ? lock.self.id : preempted.node, operation: { kind: 'get-holder' } } as const
 }
 
+/** How long a student who waits for the lock goes without a read, if the cache is stale and if it is not. */
+const READ_AFTER_MS = { stale: 25_000, current: 38_000 }
+
+/** Returns whether this client should read from a student's cache. The first choice is one that would find it stale. */
+function isReadDue({ cluster, history, nowMs }: Context, self: Self): boolean {
+  const { lastSeenCount, idleOrReadyAtMs, unconfirmedWrite } = self.memory
+  const isRead = ({ operation }: { operation: Operation }) =>
+    operation.kind === 'get-count' && operation.via === self.id
+  if (cluster.clients.some(({ pending }) => pending !== null && isRead(pending))) return false
+  const sinceReadMs = nowMs - Math.max(...cluster.clients.map(other => other.history.findLast(isRead)?.endedMs ?? 0))
+  const sinceLeaseMs = self.clockMs - idleOrReadyAtMs
+  // A holder is asked while its write is under way, which takes no time from its work.
+  if (isCacheValid(self)) return isInPhase(self, 'writing') && sinceReadMs > sinceLeaseMs
+  if ((latestIncrement(history)?.count ?? 0) > lastSeenCount && !isInPhase(self, 'reading'))
+    return sinceReadMs >= READ_AFTER_MS.stale
+  // A lease with an unconfirmed write has ended without a card.
+  const idleMs = unconfirmedWrite === null ? Math.min(sinceReadMs, sinceLeaseMs) : sinceReadMs
+  return isAwaitingReply(self) && idleMs >= READ_AFTER_MS.current
+}
+
+/** Reads stop once the lock has been free for this long. A stalled class could otherwise score by redirecting alone. */
+const STALLED_MS = 15_000
+
+const isStalled = ({ clockMs, disk: { grant } }: Self): boolean =>
+  grant !== null && clockMs > lockFreeAtMs(grant) + STALLED_MS
+
+/** Returns a student's worker that should get a read. Below L2 a worker has enough to do, and at L3 it has no cards. */
+function cacheToRead(context: Context): NodeId | undefined {
+  const students = studentNodes(context.cluster)
+  if (context.level !== 'L2' || students.length === 0) return undefined
+  const nodes = runningNodes(context)
+  if (nodes.some(isStalled)) return undefined
+  return nodes.find(self => self.role === 'worker' && students.includes(self.id) && isReadDue(context, self))?.id
+}
+
 /**
  * Returns a worker that needs a client. A student always has one for the next batch. Bots release the lock after one
  * batch, and only one at a time competes with students for it.
  */
 function workerInNeed({ cluster, level, nowMs, rng, n }: Context): NodeId | undefined {
-  const pendingAt = (id: NodeId) => cluster.clients.flatMap(({ pending }) => (pending?.contacted === id ? pending : []))
+  const pendingAt = (id: NodeId) =>
+    cluster.clients.flatMap(({ pending }) =>
+      pending?.contacted === id && pending.operation.kind === 'increment' ? pending : [],
+    )
   const workers = cluster.nodes.filter(({ self, isUp }) => isUp && self.role === 'worker')
   const students = workers.filter(({ playedBy }) => playedBy === 'student' && level !== 'L3').map(({ self }) => self)
   const student = students.find(({ id, memory }) => {
@@ -98,15 +173,17 @@ function workerInNeed({ cluster, level, nowMs, rng, n }: Context): NodeId | unde
 export const probingClients: StageClients<LeaseTypes> = {
   clientCount: nodes => CLIENTS_PER_NODE * nodes,
   script(context) {
-    const { client, nowMs, previous, cluster } = context
-    const firstLookMs = Math.max(0, client - 1) * LOOK_OFFSET_MS
-    if (nowMs < firstLookMs) return { decideAtMs: firstLookMs }
+    const { client, nowMs, history, cluster } = context
     const probe = findProbe(context)
     if (probe !== null) return { ...probe, atMs: nowMs }
     if (client === 0) return { decideAtMs: nowMs + WATCH_INTERVAL_MS }
-    // The client whose increment is the latest would be the first to miss it, so it stays free to check.
-    const reply = previous?.reply
-    const isLatest = reply?.kind === 'incremented' && cluster.nodes.every(({ self }) => self.disk.count <= reply.count)
+    const sinceLookMs = (nowMs + LOOK_INTERVAL_MS - (client - 1) * LOOK_OFFSET_MS) % LOOK_INTERVAL_MS
+    if (sinceLookMs > 0) return { decideAtMs: nowMs + LOOK_INTERVAL_MS - sinceLookMs }
+    const via = cacheToRead(context)
+    if (via !== undefined) return { atMs: nowMs, node: via, operation: { kind: 'get-count', via } }
+    // The clients of the latest write would be the first to miss it, so they stay free to check.
+    const token = latestIncrement(history)?.token
+    const isLatest = cluster.nodes.some(({ self }) => self.disk.lastWriteToken === token)
     const node = isLatest ? undefined : workerInNeed(context)
     if (node === undefined) return { decideAtMs: nowMs + LOOK_INTERVAL_MS }
     return { atMs: nowMs, node, operation: incrementOperation(observeNode(cluster, node).self.roles) }

@@ -82,7 +82,8 @@ export function couldCause(
 
 /**
  * Returns whether a fault can expose a move. A reply without the lock needs none, and a duplicate matters only if the
- * file server had already handled the original. Nothing that begins after a write was accepted made it stale.
+ * file server had already handled the original, in which case no pause does. Nothing that begins after a write was
+ * accepted made it stale.
  */
 export function couldExpose(
   { type, n }: FactOf<'fault-started'>,
@@ -90,10 +91,25 @@ export function couldExpose(
   move?: Move,
   facts: readonly LeaseFact[] = [],
 ): boolean {
-  if (move?.action.kind === 'accept-write' && n > move.n) return false
-  if (type !== 'duplicate') return move?.action.kind !== 'reply-without-lock'
-  if (move?.action.kind !== 'accept-write') return false
-  return facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
+  if (move?.action.kind !== 'accept-write') return type !== 'duplicate' && move?.action.kind !== 'reply-without-lock'
+  const isRepeat = facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
+  return n < move.n && type !== (isRepeat ? 'pause' : 'duplicate')
+}
+
+/**
+ * Returns the answer from a cache that a violation is about, if any. `missed` is the latest higher count that had been
+ * confirmed before the read began.
+ */
+export function cachedReadOf({ facts, violation }: Pick<LeaseIncident, 'facts' | 'violation'>) {
+  if (violation?.values['isRead'] !== true) return undefined
+  const replied = facts
+    .slice(Math.max(...violation.because))
+    .find(({ kind, node }) => kind === 'replied' && node === violation.values['node'])
+  if (replied?.kind !== 'replied' || replied.reply.kind !== 'count') return undefined
+  const { count } = replied.reply
+  const request = facts.find(fact => fact.kind === 'requested' && fact.request === replied.request)
+  const missed = incrementsIn(facts.slice(0, request?.n ?? 0)).findLast(({ reply }) => reply.count > count)
+  return { request, replied, count, missed }
 }
 
 /** What an incident is about. A token of 0 stands for none. */
@@ -183,7 +199,10 @@ export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
       ...firstMessagesOf(past, token, 'release'),
       ...acquisitionOf(facts, newerToken),
     ]
-  if (kind === 'lease') return [...acquisitionOf(facts, token), ...firstMessagesOf(facts, token, 'release')]
+  if (kind === 'lease') {
+    const { replied = [], missed = [] } = cachedReadOf(incident) ?? {}
+    return [acquisitionOf(facts, token), firstMessagesOf(facts, token, 'release'), missed, replied].flat()
+  }
   const replies = incrementsIn(witness)
   const updates = updatesOf(incident).flatMap(({ read, write }) => [read, write])
   if (access === undefined) return [decision, ...replies, ...updates]

@@ -9,7 +9,7 @@ import type { LockTracker } from '../../sim/model/mission-model.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import { adversary } from './adversary.ts'
+import { adversary, HOLD_MS_MAX } from './adversary.ts'
 import { couldCause, couldExpose, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
@@ -30,12 +30,16 @@ interface LockTrackerState {
   isWorking: boolean
   /** The number of holders that have been paused while they were working. */
   pauseCount: number
+  acceptedWriteCount: number
   /** Set from a pause until clients are served again. No holder is paused meanwhile, or a slow class would starve. */
   isRecovering: boolean
   /** The workers that have begun a batch manually, and so must be played by students. */
   students: { [node: NodeId]: true }
   everPaused: { [node: NodeId]: true }
 }
+
+/** Students first see the lock work. From then on, the file also has a write that a stale one can erase. */
+const WRITES_BEFORE_FAULTS = 2
 
 /**
  * Tracks the lock holder for the fault plan. If students play workers, the plan waits for one of them, preferably one
@@ -47,12 +51,14 @@ const lockTracker: LockTracker = {
     holder: null,
     isWorking: false,
     pauseCount: 0,
+    acceptedWriteCount: 0,
     isRecovering: false,
     students: {},
     everPaused: {},
   }),
   fold(state: LockTrackerState, fact) {
-    if (fact.kind === 'paused' || fact.kind === 'replied') state.isRecovering = fact.kind === 'paused'
+    if (fact.kind === 'paused') state.isRecovering = true
+    if (fact.kind === 'replied' && fact.reply.kind === 'incremented') state.isRecovering = false
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
     if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking) state.pauseCount++
@@ -60,21 +66,26 @@ const lockTracker: LockTracker = {
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
     if (action.kind === 'begin-batch' && rule === null) state.students[node] = true
+    if (action.kind === 'accept-write') state.acceptedWriteCount++
     if (action.kind === 'accept-grant') state.holder = node
     if (node === state.holder) state.isWorking = action.kind === (state.pauseCount === 1 ? 'write' : 'begin-batch')
   },
   holder: ({ holder }: LockTrackerState) => holder,
-  isInCriticalSection({ holder, isWorking, isRecovering, students, everPaused }: LockTrackerState) {
+  isInCriticalSection({ holder, isWorking, isRecovering, acceptedWriteCount, students, everPaused }: LockTrackerState) {
     const neverPaused = Object.keys(students).filter(node => everPaused[node] === undefined)
     const targets = neverPaused.length > 0 ? neverPaused : Object.keys(students)
-    return isWorking && !isRecovering && (targets.length === 0 || targets.includes(holder ?? ''))
+    return (
+      isWorking &&
+      !isRecovering &&
+      (targets.length === 0 || (targets.includes(holder ?? '') && acceptedWriteCount >= WRITES_BEFORE_FAULTS))
+    )
   },
 }
 
 export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =>
   defineMission<LeaseTypes, Mistake>(t, kit, {
     id: 'lease',
-    version: 5,
+    version: 6,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,
@@ -87,6 +98,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     stages,
     faults: {
       adversary,
+      adversaryHoldMsMax: HOLD_MS_MAX,
       // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
       allowsClockFaults: true,
@@ -94,7 +106,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       lockTracker,
     },
     scoring: {
-      centralMistakes: ['lateWrite', 'staleWrite', 'earlyGrant'],
+      centralMistakes: ['lateWrite', 'cacheWithoutLease', 'staleWrite', 'earlyGrant'],
       invariants,
       metrics,
       couldCause,

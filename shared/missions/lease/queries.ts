@@ -12,6 +12,7 @@ import type {
   Message,
   ReceivedMessage,
   Reply,
+  Request,
   Self,
   Waiter,
   WriteId,
@@ -41,6 +42,18 @@ export const needsHandling = ({ inbox }: Self, { n, from, body, handled }: Recei
 
 // Clients
 
+/** Returns whether a client asks a worker for the count. */
+export const isCacheRead = ({ role }: Self, { operation }: Request): boolean =>
+  role === 'worker' && operation.kind === 'get-count'
+
+/** Returns whether a node can answer a request without a decision. */
+export const isQuery = (self: Self, request: Request): boolean =>
+  request.operation.kind !== 'increment' && !isCacheRead(self, request)
+
+/** Returns the requests for which a worker needs the lock, oldest first. */
+export const pendingIncrements = ({ requests }: Self): Request[] =>
+  requests.filter(({ operation }) => operation.kind === 'increment')
+
 /** Returns a node's answer to a client's query: the file's count, the latest grant, or a worker's valid lease. */
 export function queryResult(self: Self): Reply {
   const { count, grant } = self.disk
@@ -65,8 +78,7 @@ export function phaseOf({ memory: { acquireId, lease } }: Self): Phase {
 
 export const isInPhase = (self: Self, ...phases: Phase[]): boolean => phases.includes(phaseOf(self))
 export const isAwaitingReply = (self: Self): boolean => isInPhase(self, 'acquiring', 'reading', 'writing')
-export const hasRequests = (self: Self): boolean =>
-  self.requests.some(({ operation }) => operation.kind === 'increment')
+export const hasRequests = (self: Self): boolean => pendingIncrements(self).length > 0
 export const heldLease = (self: Self): HeldLease => self.memory.lease ?? fail('the worker holds no lease')
 export const currentBatch = (self: Self): Batch => heldLease(self).batch ?? fail('the worker has no batch')
 
@@ -74,6 +86,7 @@ export const currentBatch = (self: Self): Batch => heldLease(self).batch ?? fail
 export const leaseRemainingMs = ({ clockMs, memory }: Self): number => (memory.lease?.expiresAtMs ?? clockMs) - clockMs
 export const hasTimeForBatch = (self: Self): boolean =>
   leaseRemainingMs(self) > 0 && leaseRemainingMs(self) >= self.disk.marginMs
+export const isCacheValid = (self: Self): boolean => leaseRemainingMs(self) > 0 && !isInPhase(self, 'reading')
 export const retryAtMs = (self: Self): ClockMs => self.memory.lastSentAtMs + self.timings.retryMs
 
 /** A holder gives up when its lease expires, but first waits one retry interval for the reply to a write. */
@@ -184,18 +197,17 @@ export const countToWrite = ({ body }: FileAccess): number | null => (body.kind 
 export const isAlreadyStored = ({ disk }: Self, { token, count }: WriteId): boolean =>
   token === disk.lastWriteToken && count <= disk.count
 
-/** Returns the decision on an earlier duplicate of this access, or null if there is none or it no longer applies. */
-export function earlierDecision(self: Self, access: FileAccess): 'accepted' | 'rejected' | null {
+/** Returns whether an access repeats an accepted one, and still passes the fence. */
+export function isDuplicateAccess(self: Self, access: FileAccess): boolean {
   const { body } = access
-  const earlier = self.memory.recentAccesses.findLast(
-    ({ token, count }) => token === body.token && count === countToWrite(access),
+  if (!passesFence(self, access)) return false
+  if (body.kind === 'write') return isAlreadyStored(self, body)
+  return self.memory.recentAccesses.some(
+    ({ token, count, isAccepted }) => token === body.token && count === null && isAccepted,
   )
-  if (!passesFence(self, access)) return earlier?.isAccepted === false ? 'rejected' : null
-  return (body.kind === 'read' ? earlier?.isAccepted === true : isAlreadyStored(self, body)) ? 'accepted' : null
 }
 
-export const isNewAccess = (self: Self, access: FileAccess): boolean => earlierDecision(self, access) === null
-export const isDuplicateAccess = (self: Self, access: FileAccess): boolean => !isNewAccess(self, access)
+export const isNewAccess = (self: Self, access: FileAccess): boolean => !isDuplicateAccess(self, access)
 export const needsDecision = (self: Self, access: FileAccess): boolean =>
   needsHandling(self, access) && isNewAccess(self, access)
 

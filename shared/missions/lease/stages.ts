@@ -29,24 +29,28 @@ const withPauses = (network: readonly MissionStep[], pauses: { [fromSecond: numb
   ...Object.entries(pauses).map(([fromSecond, seconds]) => pauseHolder(1_000 * Number(fromSecond), 1_000 * seconds)),
 ]
 
-const partitionHolderAt = (atMs: SimMs) => adversaryAround(partitionBetween(atMs, atMs + 30_000, 'holder'))
+/** Loses the holder's release, if it sends one meanwhile. Waiters would lose their places in a longer partition. */
+const partitionLockAt = (atMs: SimMs): MissionStep[] => [
+  ...adversaryAround(),
+  cued(partitionBetween(atMs, atMs + 11_000, 'lock'), { end: 'lockReconnected' }),
+]
 
 export const stages: StagesDefinition<LeaseTypes> = {
   guided: {
     clients,
     role: 'worker',
     plans: [
-      withPauses(adversaryAround(), { 12: 18, 55: 28, 125: 20, 215: 28 }),
-      withPauses(adversaryAround(), { 40: 24, 90: 28, 150: 18, 220: 28 }),
+      withPauses(adversaryAround(), { 22: 44, 75: 36, 165: 30, 230: 30 }),
+      withPauses(adversaryAround(), { 40: 44, 90: 36, 170: 24, 220: 30 }),
     ],
   },
   unguided: {
     clients,
     role: 'lock',
     plans: [
-      withPauses(partitionHolderAt(150_000), { 12: 38, 60: 8, 100: 28, 195: 28, 255: 28 }),
-      withPauses(partitionHolderAt(110_000), { 3: 38, 55: 10, 145: 28, 200: 28, 255: 28 }),
-      withPauses(partitionHolderAt(275_000), { 25: 36, 85: 8, 125: 36, 205: 28 }),
+      withPauses(partitionLockAt(10_000), { 35: 38, 85: 8, 161: 30, 200: 30, 240: 30 }),
+      withPauses(partitionLockAt(135_000), { 38: 38, 90: 10, 161: 30, 200: 30, 245: 30 }),
+      withPauses(partitionLockAt(145_000), { 50: 36, 95: 8, 161: 36, 200: 30, 240: 30 }),
     ],
   },
   // A paused holder blocks everybody until its lease expires. A short lease is over before its work can begin.

@@ -28,14 +28,25 @@ export function latestIncrement(history: History) {
   return request?.reply?.kind === 'incremented' ? { ...request.reply, request } : undefined
 }
 
-/** A count that was stored can fall only after a stale write. */
+/**
+ * A count that was stored can fall only after a stale write. A low count from a cache proves no particular violation,
+ * because the worker's lease may have ended, or have overlapped another.
+ */
 function findFallenCount(history: History): Anomaly<LeaseTypes> | null {
   const read = history.at(-1)
   const confirmed = latestIncrement(history)
   if (read?.reply?.kind !== 'count' || confirmed === undefined || read.reply.count >= confirmed.count) return null
+  const isCached = read.operation.kind === 'get-count' && read.operation.via === read.node
+  const values = {
+    worker: confirmed.request.node,
+    confirmed: confirmed.count,
+    file: read.node,
+    count: read.reply.count,
+  }
+  if (isCached) return { code: 'countFell', values, invariant: null, harmed: read, evidence: [confirmed.request] }
   return {
     code: 'countFell',
-    values: { worker: confirmed.request.node, confirmed: confirmed.count, file: read.node, count: read.reply.count },
+    values,
     invariant: confirmed.token === null ? null : 'fencing-monotonic',
     harmed: confirmed.request,
     evidence: [read],

@@ -131,7 +131,9 @@ function drawServers(self: Self, view: LockView, context: Context, t: BoardText)
     ? { kind: 'act', label: t.acquire, size: [server.iconPx, server.iconPx], action: { kind: 'acquire' } }
     : undefined
   const isCurrent = view.padlock === 'held' && (lease?.cachedCount ?? null) !== null
-  const count = self.role === 'lock' ? '?' : `${lastSeenCount}${isCurrent ? '' : '?'}`
+  // Without verdicts, a question mark would say that a valid cache is in doubt.
+  const isUndecided = view.ring?.showsAge === true && !isInPhase(self, 'reading')
+  const count = self.role === 'lock' ? '?' : `${lastSeenCount}${isCurrent || isUndecided ? '' : '?'}`
   return [
     ...column('lock', lockServiceId(self.roles), server.insetX),
     ...column('file', fileServerId(self.roles), width - server.insetX),

@@ -1,5 +1,5 @@
-// The decision cards of `lease`. A worker has at most one, for its phase. The lock service has one for each ACQUIRE and
-// one for the head of its queue, and the file server one for each read and write.
+// The decision cards of `lease`. A worker has one for its phase, and one for each client's read. The lock service has
+// one for each ACQUIRE and one for the head of its queue, and the file server one for each read and write.
 
 import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
@@ -23,6 +23,8 @@ import {
   hasWaiters,
   isAwaitedReadReply,
   isAwaitedWriteAck,
+  isCacheRead,
+  isCacheValid,
   isDoneWithLease,
   isDuplicateAccess,
   isForHeldLease,
@@ -31,6 +33,7 @@ import {
   isInPhase,
   isLockFree,
   isNewAcquire,
+  isQuery,
   isUnwantedGrant,
   isWantedGrant,
   leaseRemainingMs,
@@ -38,13 +41,14 @@ import {
   needsDecision,
   needsHandling,
   nextToken,
+  pendingIncrements,
   phaseOf,
   releasesLatestGrant,
   subject,
   undecidedAccesses,
 } from '../queries.ts'
 import { lockServiceId, parseRole } from '../state.ts'
-import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Self } from '../state.ts'
+import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Request, Self } from '../state.ts'
 
 type Card = Situation<LeaseTypes>
 type CardText = PlayText['cards']
@@ -83,8 +87,8 @@ const grantCard = (message: ReceivedMessage<'granted'>, t: CardText): Card => ({
 })
 
 function cardsWithoutLease(self: Self, t: CardText): Card[] {
-  const { memory, requests, inbox } = self
-  const [oldest] = requests
+  const { memory, inbox } = self
+  const [oldest] = pendingIncrements(self)
   if (oldest === undefined) return []
   const grant = inbox
     .filter(message => isMessage(message, 'granted'))
@@ -114,6 +118,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
     return [
       {
         ...onTimer('work-done', batch.startedAtMs + self.timings.workMs),
+        sinceMs: batch.finishedAtMs ?? self.clockMs,
         key: `write ${token} ${batch.count}`,
         revision: String(leaseRemainingMs(self) > 0),
         ...withSubject(
@@ -133,7 +138,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('ready', self.memory.idleOrReadyAtMs),
         key: `ready ${token} ${self.memory.idleOrReadyAtMs}`,
         revision: String(hasRequests(self)),
-        ...withSubject(t.ready({ clients: self.requests.length })),
+        ...withSubject(t.ready({ clients: pendingIncrements(self).length })),
         rule: hasRequests(self) ? t.beginRule({ marginMs: self.disk.marginMs }) : t.releaseRule,
         options: hasRequests(self)
           ? [actionOption(t.begin, { kind: 'begin-batch' }), giveUp]
@@ -153,9 +158,26 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
   ]
 }
 
+const readCard = (self: Self, request: Request, t: CardText): Card => ({
+  key: `request ${request.n}`,
+  event: { on: 'request', request },
+  sinceMs: request.atMs,
+  deadlineMs: null,
+  revision: String(isCacheValid(self)),
+  ...withSubject(t.clientReads({ count: self.memory.lastSeenCount })),
+  rule: t.cacheRule,
+  options: [
+    actionOption(t.answerFromCache, { kind: 'answer-from-cache', request: request.n }),
+    actionOption(t.redirect, { kind: 'redirect', request: request.n }),
+  ],
+})
+
 function workerCards(self: Self, t: CardText): Card[] {
   const { lease } = self.memory
-  return lease === null ? cardsWithoutLease(self, t) : cardsWithLease(self, lease, t)
+  return [
+    ...self.requests.filter(request => isCacheRead(self, request)).map(request => readCard(self, request, t)),
+    ...(lease === null ? cardsWithoutLease(self, t) : cardsWithLease(self, lease, t)),
+  ]
 }
 
 // Lock service
@@ -230,12 +252,22 @@ const fileCards = (self: Self, t: CardText): Card[] =>
 export const listSituations = (self: Self, t: CardText): Card[] =>
   ({ worker: workerCards, lock: lockCards, file: fileCards })[parseRole(self.role)](self, t)
 
+function describeIdleLock(self: Self, t: PlayText['idle']): IdleStatus {
+  const grant = blockingGrant(self)
+  if (grant === null) return hasWaiters(self) ? t.lockWanted : t.lockFree
+  const heldMs = self.clockMs - grant.grantedAtMs
+  return { facts: t.lockHeld.facts({ node: grant.node, ms: heldMs - (heldMs % 1_000) }), note: t.lockHeld.note }
+}
+
 /** Says what a node without a card is waiting for. */
 export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
-  if (self.role === 'lock' || self.role === 'file') return t[self.role]
+  if (self.role === 'lock') return describeIdleLock(self, t)
+  if (self.role === 'file') return t.file
   const phase = phaseOf(self)
-  if (phase === 'idle' || phase === 'acquiring' || phase === 'reading') return t[phase]
-  return phase === 'sending' || phase === 'writing' ? t.writing : t.working
+  if (phase === 'idle' || phase === 'reading' || phase === 'ready') return t[phase]
+  if (phase !== 'acquiring') return phase === 'sending' || phase === 'writing' ? t.writing : t.working
+  // The id of an ACQUIRE is the time of its first attempt.
+  return { facts: t.acquiring.facts({ ms: self.clockMs - (self.memory.acquireId ?? 0) }), note: t.acquiring.note }
 }
 
 // Buttons, for the routine steps and the settings
@@ -243,7 +275,12 @@ export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
 const batchCount = ({ memory }: Self): number | null => memory.lease?.batch?.count ?? null
 
 export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes> => ({
-  'answer-query': { label: t.answerQuery, isOffered: (_self, { operation }) => operation.kind !== 'increment' },
+  'answer-query': { label: t.answerQuery, isOffered: isQuery },
+  'answer-from-cache': {
+    label: t.answerFromCache,
+    isOffered: (self, request) => isCacheRead(self, request) && !isInPhase(self, 'reading'),
+  },
+  redirect: { label: t.redirect, isOffered: isCacheRead },
   write: {
     label: self => t.write({ count: batchCount(self) ?? 0 }),
     isOffered: canWrite,

@@ -8,6 +8,7 @@ import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
 import { messageOfAction } from '../../kit/play.ts'
+import { cachedReadOf } from '../blame.ts'
 import type { Mistake } from '../protocol.ts'
 import { grantExpiresAtMs, isInDriftMargin, leaseRemainingMs, nextToken } from '../queries.ts'
 import { fileServerId, lockServiceId, parseRole } from '../state.ts'
@@ -53,7 +54,7 @@ function stateCell(self: Self, t: CauseText): CauseCell {
 const outcomeOf = (node: string, heading: string, value: string) => ({ node, sources: [node], heading, value })
 
 function replyScene(fact: LeaseFact | undefined, isWrong: boolean, t: CauseText): Scene | undefined {
-  if (fact?.kind !== 'replied' || fact.reply.kind !== 'incremented') return undefined
+  if (fact?.kind !== 'replied' || !('count' in fact.reply)) return undefined
   const { node, client, reply } = fact
   return {
     fact,
@@ -153,7 +154,12 @@ function lateWriteStory(cause: Cause, self: Self, t: CauseText): Story | undefin
 function wrongStartStory(cause: Cause, self: Self, action: ActionOf<'accept-grant'>, t: CauseText): Story | undefined {
   const { node, violation, witness, facts, decision } = cause
   const { start, token } = action
-  if (violation.invariant !== 'lease-kept' || violation.values['token'] !== token || start === 'acquire-sent')
+  if (
+    violation.invariant !== 'lease-kept' ||
+    violation.values['token'] !== token ||
+    violation.values['isRead'] === true ||
+    start === 'acquire-sent'
+  )
     return undefined
   const grant = messageOfAction(self, action)?.body
   const acquire = facts
@@ -224,6 +230,19 @@ function withoutLockStory(cause: Cause, t: CauseText): Story | undefined {
   }
 }
 
+function cachedReadStory(cause: Cause, self: Self, t: CauseText): Story | undefined {
+  const { node, decision } = cause
+  const read = cachedReadOf(cause)
+  if (read === undefined) return undefined
+  return {
+    symptom: 'cachedRead',
+    decision: { title: t.readsCache({ node }), outcome: outcomeOf(node, t.cached, t.count({ count: read.count })) },
+    context: replyScene(read.missed, false, t) ?? { fact: read.request ?? decision, title: t.requestArrives({ node }) },
+    effect: replyScene(read.replied, true, t),
+    otherNode: fileServerId(self.roles),
+  }
+}
+
 function storyOf(cause: Cause, self: Self, action: ActionInFact, t: CauseText): Story | undefined {
   switch (action.kind) {
     case 'accept-write':
@@ -236,6 +255,8 @@ function storyOf(cause: Cause, self: Self, action: ActionInFact, t: CauseText): 
     case 'grant':
     case 'grant-next':
       return earlyGrantStory(cause, self, action, t)
+    case 'answer-from-cache':
+      return cachedReadStory(cause, self, t)
     case 'reply-without-lock':
       return withoutLockStory(cause, t)
     default:

@@ -20,10 +20,12 @@ import {
   hasRequests,
   hasTimeForBatch,
   hasWaiters,
+  isCacheValid,
   isInPhase,
   leaseRemainingMs,
   lockFreeAtMs,
   nextToken,
+  pendingIncrements,
 } from '../queries.ts'
 import { fileServerId, nodesWithRole, parseRole } from '../state.ts'
 import type { LeaseTypes, ReceivedMessage, Self } from '../state.ts'
@@ -71,6 +73,11 @@ const leaseStatus = (remainingMs: number) => ({ isValid: remainingMs > 0, remain
 
 // Worker
 
+const isAboutRead = ({ action, situation }: Decision): boolean =>
+  action === 'nothing'
+    ? situation?.event.on === 'request'
+    : action.kind === 'answer-from-cache' || action.kind === 'redirect'
+
 function writeHeadline(decision: Decision, t: DebriefText): Headline {
   const { self, action, mistake } = decision
   if (mistake?.code !== 'lateWrite') {
@@ -86,6 +93,7 @@ function workerHeadline(decision: Decision, t: DebriefText): Headline | null {
   const { self, action, mistake } = decision
   const remainingMs = leaseRemainingMs(self)
   if (action === 'nothing') {
+    if (isAboutRead(decision)) return { decision: t.keptReaderWaiting, consequence: t.costTime }
     if (mistake === null) return isInPhase(self, 'acquiring') ? t.waitedForLock : t.waited
     return mistake.code === 'idleLease' ? { decision: t.heldIdle } : t.keptClientsWaiting
   }
@@ -97,6 +105,13 @@ function workerHeadline(decision: Decision, t: DebriefText): Headline | null {
       return isInPhase(self, 'writing') ? writeHeadline(decision, t) : null
     case 'reply-without-lock':
       return { decision: t.repliedWithoutLock({ count: self.memory.lastSeenCount + 1 }) }
+    case 'answer-from-cache':
+      return {
+        decision: t.answeredFromCache({ count: self.memory.lastSeenCount }),
+        consequence: ifSound(decision, t.cacheWasValid),
+      }
+    case 'redirect':
+      return { decision: t.redirected, consequence: ifSound(decision, t.fileIsCurrent) }
     case 'begin-batch':
       return { decision: t.began(leaseStatus(remainingMs)), consequence: ifSound(decision, t.enoughTime) }
     case 'accept-grant':
@@ -124,6 +139,7 @@ function workerAdvice(decision: Decision): keyof DebriefText['workerAdvice'] {
   const { self, action } = decision
   if (messageOfDecision(decision)?.body.kind === 'granted') return 'countFromRequest'
   if (action !== 'nothing' && action.kind === 'set-margin') return 'margin'
+  if (isAboutRead(decision)) return isCacheValid(self) ? 'useCache' : 'redirect'
   if (self.memory.lease === null) return 'getLock'
   if (remainingAtDecisionMs(self, action) <= 0) return hasRequests(self) ? 'newLease' : 'release'
   if (!isInPhase(self, 'ready')) return 'write'
@@ -131,7 +147,7 @@ function workerAdvice(decision: Decision): keyof DebriefText['workerAdvice'] {
   return hasTimeForBatch(self) ? 'begin' : 'tooShort'
 }
 
-/** Returns a write under the present lease, or the present lease given up and a write under a later one. */
+/** Draws the advice: who answers a read, a write under the present lease, or a write under a later one. */
 function workerAdviceTimeline(decision: Decision, advice: ReturnType<typeof workerAdvice>, t: PlayText): Timeline {
   const { self } = decision
   const held = barOf(self)
@@ -139,6 +155,17 @@ function workerAdviceTimeline(decision: Decision, advice: ReturnType<typeof work
   const lock = serverOf(decision, 'lock')
   const past = held === null ? [] : [{ ...held, toMs: Math.min(0, held.toMs) }]
   const next: Bar = { fromMs: 4_000, toMs: 4_000 + lock.disk.leaseMs, token: nextToken(lock) }
+  if (advice === 'useCache' || advice === 'redirect') {
+    const note = advice === 'useCache' ? t.pictures.answers({ count: self.memory.lastSeenCount }) : t.pictures.redirects
+    const content = advice === 'useCache' ? t.board.roles.file : t.pictures.answers({ count })
+    return {
+      ownId: self.id,
+      lanes: [
+        { id: self.id, bars: held === null ? [] : [held], note },
+        { id: fileServerId(self.roles), content },
+      ],
+    }
+  }
   if (advice === 'release') {
     const other = nodesWithRole('worker', self.roles).find(id => id !== self.id) ?? fail('there is only one worker')
     const lanes = [
@@ -158,7 +185,7 @@ function workerAdviceTimeline(decision: Decision, advice: ReturnType<typeof work
     ],
     write: {
       from: self.id,
-      count: batchCount ?? count + Math.max(1, self.requests.length),
+      count: batchCount ?? count + Math.max(1, pendingIncrements(self).length),
       atMs: batchCount === undefined ? laterAtMs : 0,
       isFaulty: false,
     },

@@ -7,7 +7,16 @@ import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { messageOfAction } from '../../kit/play.ts'
-import { acquisitionOf, firstMessagesOf, incrementsIn, messagesOf, subjectOf, tokensOf, updatesOf } from '../blame.ts'
+import {
+  acquisitionOf,
+  cachedReadOf,
+  firstMessagesOf,
+  incrementsIn,
+  messagesOf,
+  subjectOf,
+  tokensOf,
+  updatesOf,
+} from '../blame.ts'
 import type { LeaseFact, LeaseIncident } from '../blame.ts'
 import { activeGrant, blockingGrant, grantExpiresAtMs, isInPhase, isLockFree, leaseRemainingMs } from '../queries.ts'
 import type { LeaseFactTypes, Self } from '../state.ts'
@@ -101,6 +110,8 @@ function describeContext(incident: LeaseIncident, texts: StoryText): LeaseStatem
     if (first === undefined || first.atMs === decision.atMs) return []
     return [{ text: t.answered({ ...first, ...first.reply, client: first.client + 1 }), facts: [first] }]
   }
+  const [release] = cachedReadOf(incident) ? messagesOf(facts.slice(0, decision.n), 'release', token) : []
+  if (release !== undefined) return [...grantOf(token, t.granted), { text: t.released(release), facts: [release] }]
   if (access?.body.kind !== 'write') return grantOf(token, t.granted)
   const { count } = access.body
   const newerToken = Math.max(...tokensOf(incident))
@@ -120,7 +131,7 @@ function describeContext(incident: LeaseIncident, texts: StoryText): LeaseStatem
   return [{ text: t.storedOnce({ ...stored, count }), facts: [access, stored] }, ...passedOn]
 }
 
-/** Shows the batch that repeated a count, the count that a stale write erased, or the write after a late decision. */
+/** Shows the batch that repeated a count, the count that a stale write erased, a stale read, or a late write. */
 function describeHarm(incident: LeaseIncident, t: StoryText): LeaseStatement | null {
   const { facts, decision, mistake, violation, witness } = incident
   const [first, second] = incrementsIn(witness)
@@ -132,7 +143,13 @@ function describeHarm(incident: LeaseIncident, t: StoryText): LeaseStatement | n
   const { lowersCount, count, countBefore } = mistake?.values ?? {}
   if (violation?.invariant === 'fencing-monotonic' && lowersCount === true)
     return { text: t.erased({ count: Number(count), before: Number(countBefore) }), facts: [decision] }
-  if (violation?.invariant !== 'lease-kept') return null
+  const read = cachedReadOf(incident)
+  if (read?.missed !== undefined) {
+    const { replied, missed } = read
+    const values = { node: replied.node, count: read.count, other: missed.node, confirmed: missed.reply.count }
+    return { text: t.staleRead(values), facts: [missed, replied] }
+  }
+  if (violation?.invariant !== 'lease-kept' || read !== undefined) return null
   const [write] = messagesOf(facts.slice(violation.n), 'write', violation.values['token'])
   return write === undefined ? null : { text: t.lateWrite({ node: write.node, ...write.body }), facts: [write] }
 }
@@ -145,6 +162,12 @@ function describeAlternative(
 ): LeaseStatement | null {
   const { kind, token } = subjectOf(incident)
   const sequel = fork.slice(firstChanged)
+  const read = cachedReadOf(incident)
+  if (read !== undefined) {
+    const same = sequel.find(fact => fact.kind === 'replied' && fact.request === read.replied.request)
+    if (same?.kind !== 'replied' || same.reply.kind !== 'count' || same.node === read.replied.node) return null
+    return { text: t.readFromFile({ client: same.client + 1, count: same.reply.count }), facts: [same] }
+  }
   switch (kind) {
     case 'fence': {
       const [rejection] = messagesOf(sequel, 'stale-token', token)

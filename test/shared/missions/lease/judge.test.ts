@@ -48,8 +48,13 @@ describe('judge, for a worker', () => {
   const finished = [...reading, readReply, { act: { kind: 'begin-batch' } }, { afterMs: 4_000 }]
   const writing = [...finished, { act: { kind: 'write' } }]
   const accept = { kind: 'accept-grant', message: 1 } as const
+  const read = { request: { kind: 'get-count' } }
+  const fromCache = { kind: 'answer-from-cache', request: 2 } as const
 
   testMistakes('worker', [
+    ['cacheWithoutLease', 'unsafe', [...finished, { afterMs: 33_000 }, read], fromCache, { count: 100 }],
+    ['cacheWithoutLease', 'unsafe', [...finished, { act: { kind: 'release' } }, read], fromCache, { count: 100 }],
+    ['unusedCache', 'wasteful', [...finished, read], { kind: 'redirect', request: 2 }, {}],
     ['replyWithoutLock', 'unsafe', [request], { kind: 'reply-without-lock' }, { count: 101 }],
     ['leaseFromArrival', 'unsafe', reading, { ...accept, start: 'grant-received' }, { excessMs: 2_000 }],
     ['leaseFromOtherClock', 'unsafe', reading, { ...accept, start: 'grant-timestamp' }, { isOverestimate: false }],
@@ -61,6 +66,17 @@ describe('judge, for a worker', () => {
     ['earlyRelease', 'wasteful', finished, { kind: 'release' }, {}],
     ['unreasonableMargin', 'wasteful', [], { kind: 'set-margin', marginMs: 0 }, { marginMs: 0 }],
   ])
+
+  test('allows a redirect under a new lease until the file has been read', () => {
+    expect(
+      judgeUnprompted(mission, after('worker', [...reading, read]), { kind: 'redirect', request: 2 }).mistake,
+    ).toBeNull()
+  })
+
+  test('leaves a pending read out of the batch', () => {
+    const { memory } = after('worker', [...reading, readReply, read, { act: { kind: 'begin-batch' } }])
+    expect(memory).toMatchObject({ lease: { batch: { requests: [1], count: 101 } } })
+  })
 
   test('finds an idle lease if finished work is not written', () => {
     expect(judgeIgnoredTimer('worker', finished, 'work-done')?.code).toBe('idleLease')

@@ -6,7 +6,8 @@ import type { FactOf } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { tierOf } from '../../../missions.ts'
 import { findBoardErrors } from '../board-errors.ts'
-import { answerCorrectly, runDecisionCards } from '../card-students.ts'
+import { answerCorrectly, BEGINNER_PACE_MS, runDecisionCards } from '../card-students.ts'
+import { measurePace } from '../pace.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
 const mission = missions['lease']!
@@ -27,6 +28,7 @@ function complaintsAfter(kind: string): FactOf<'complained'>[] {
 describe('a client', tierOf(mission), () => {
   test.each([
     ['accept-write', 'countFell', 'C'],
+    ['answer-from-cache', 'countFell', expect.stringMatching(/[BDE]/)],
     ['grant-next', 'twoHolders', 'A'],
   ])('answers a careless %s with %s, to the node that erred', (kind, code, node) => {
     expect(complaintsAfter(kind)[0]).toMatchObject({ complaint: { code }, nodes: expect.arrayContaining([node]) })
@@ -35,6 +37,11 @@ describe('a client', tierOf(mission), () => {
   test('is protected from late writes by the fencing token', () => {
     expect(complaintsAfter('write')).toEqual([])
   })
+})
+
+test('no seat of a class of beginners waits more than 45 s for a decision', tierOf(mission), () => {
+  const seats = measurePace(mission, 1, 'unguided', BEGINNER_PACE_MS)
+  expect(seats.filter(({ longestGapMs }) => longestGapMs > 45_000)).toEqual([])
 })
 
 describe('the unguided board', () => {
