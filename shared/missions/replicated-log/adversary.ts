@@ -22,6 +22,15 @@ type Context = ScriptContext<ReplicatedLogTypes>
 const MISSED_PER_LATE = 12
 /** The delay on a student's links to the followers that could complete a majority. It invites an early commit. */
 const SLOW_LINK_MS = 10_000
+/** A message is held or dropped only while the follower's timeout is this many heartbeat intervals away. */
+const HEARTBEATS_LEFT_MIN = { hold: 1.25, drop: 2 }
+/** A follower that has received no entry for this long may find its gap, so that its student has work again. */
+const STARVED_MS = 16_000
+
+const isStarved = ({ inbox, clockMs }: Self): boolean =>
+  !inbox.some(
+    ({ body, atMs }) => body.kind === 'append-entries' && body.commands.length > 0 && clockMs - atMs < STARVED_MS,
+  )
 
 /** Returns whether a student leader's messages to this follower are delayed. The undelayed nodes are no majority. */
 function isOnSlowLink(arrival: Arrival, follower: Self): boolean {
@@ -34,7 +43,7 @@ function isOnSlowLink(arrival: Arrival, follower: Self): boolean {
 
 /**
  * Returns whether the follower should miss these entries. The majority can do without those that are slowest to time
- * out. A lone student misses half of all entries.
+ * out, and a leader without a majority needs nobody. A lone student misses half of all entries.
  */
 function isSpare(arrival: Arrival, follower: Self, { prevLog }: AppendEntries): boolean {
   const students = studentNodes(arrival.cluster)
@@ -46,7 +55,7 @@ function isSpare(arrival: Arrival, follower: Self, { prevLog }: AppendEntries): 
       ? electionTimeoutMs(node) < electionTimeoutMs(follower)
       : arrival.stage === 'unguided'
   const others = runningNodes(arrival).filter(node => node.memory.leader === arrival.from && !isLeader(node))
-  return others.filter(isCountedOn).length + 1 >= majority(follower)
+  return others.length + 1 < majority(follower) || others.filter(isCountedOn).length + 1 >= majority(follower)
 }
 
 function routeAppend(arrival: Arrival, leader: Self, follower: Self, append: AppendEntries): AdversaryVerdict {
@@ -57,8 +66,11 @@ function routeAppend(arrival: Arrival, leader: Self, follower: Self, append: App
   if (cluster.nodes.filter(({ self }) => hasEntry(self.disk.log, committed)).length < majority(leader)) return 'drop'
   // A follower is left alone while its log is being repaired, and before it would suspect the leader.
   const isInRepair = memory.lastRejection !== null || lastEntryId(disk.log).term !== append.term
-  if (isInRepair || electionDueAtMs(follower) - clockMs < 2 * timings.heartbeatIntervalMs) return 'deliver'
-  if (heldMs < SLOW_LINK_MS && isOnSlowLink(arrival, follower)) return 'hold'
+  const heartbeatsLeft = (electionDueAtMs(follower) - clockMs) / timings.heartbeatIntervalMs
+  if (isInRepair || (isStarved(follower) && !hasEntry(disk.log, append.prevLog))) return 'deliver'
+  if (heartbeatsLeft > HEARTBEATS_LEFT_MIN.hold && heldMs < SLOW_LINK_MS && isOnSlowLink(arrival, follower))
+    return 'hold'
+  if (heartbeatsLeft < HEARTBEATS_LEFT_MIN.drop) return 'deliver'
   const hasEntries = append.commands.length > 0
   if (hasEntry(disk.log, append.prevLog)) {
     if (!hasEntries || !isSpare(arrival, follower, append)) return 'deliver'
@@ -87,9 +99,11 @@ const POLL_MS = 1_000
 /** Requests come in batches that share one AppendEntries, and so cost each follower one decision. */
 const BATCH_SIZE = 2
 /** The shortest time between two batches at one leader. */
-const REQUEST_GAP_MS = 8_000
-/** A leader gets no ordinary request while it has this many, so the load follows the students' pace. */
+const REQUEST_GAP_MS = 12_000
+/** A leader gets no batch while it has this many requests, so the load follows the students' pace. */
 const PENDING_MAX = 2 * BATCH_SIZE
+/** It then gets single requests this far apart. In a minority, they become the entries that are deleted later. */
+const BACKLOG_GAP_MS = 17_000
 const REQUESTS_PER_READ = 8
 
 type Request = Omit<ScriptedRequest<ReplicatedLogTypes>, 'atMs'>
@@ -139,12 +153,16 @@ function ordinaryRequest(context: Context, nodes: readonly Self[]): Request | nu
   // The client keeps its last reply for a while, in case a slower follower disagrees with it.
   if (previous !== null && nowMs - previous.endedMs < REQUEST_GAP_MS) return null
   const isPartitioned = (node: Self): boolean => reachableFrom(node.id).length + 1 < majority(node)
-  const wasJustAsked = ({ id }: Self): boolean =>
+  const countRecent = ({ id }: Self, withinMs: number): number =>
     cluster.clients.filter(({ pending, history }) => {
       const latest = pending === null ? history.at(-1) : { ...pending, node: pending.contacted }
-      return latest?.node === id && nowMs - latest.startedMs < REQUEST_GAP_MS
-    }).length >= BATCH_SIZE
-  const leader = nodes.find(node => isLeader(node) && node.requests.length < PENDING_MAX && !wasJustAsked(node))
+      return latest?.node === id && nowMs - latest.startedMs < withinMs
+    }).length
+  const hasTime = (node: Self): boolean =>
+    node.requests.length < PENDING_MAX && !isPartitioned(node)
+      ? countRecent(node, REQUEST_GAP_MS) < BATCH_SIZE
+      : countRecent(node, BACKLOG_GAP_MS) === 0
+  const leader = nodes.find(node => isLeader(node) && hasTime(node))
   if (leader === undefined) return null
   const isRead = !isPartitioned(leader) && rng.between('read', String(n), 1, REQUESTS_PER_READ) === 1
   return { node: leader.id, operation: operationOf(context, isRead ? 'read' : 'write') }
@@ -152,7 +170,7 @@ function ordinaryRequest(context: Context, nodes: readonly Self[]): Request | nu
 
 /** Each client writes and reads its own key at whichever node believes that it leads. */
 export const probingClients: StageClients<ReplicatedLogTypes> = {
-  clientCount: () => 8,
+  clientCount: () => 12,
   // A request may wait at a partitioned leader until its entry is deleted.
   deadlineMs: 120_000,
   script(context) {
@@ -164,4 +182,17 @@ export const probingClients: StageClients<ReplicatedLogTypes> = {
       ? { decideAtMs: nowMs + POLL_MS + 10 * client }
       : { ...request, atMs: nowMs }
   },
+}
+
+/** Until then, the partitioned leader of Figure 8 has the log of the paper. */
+const FIGURE_8_QUIET_MS = 40_000
+
+/** The clients of the challenge. One that waits at the old leader is one more reason for it to commit. */
+export const figure8Clients: StageClients<ReplicatedLogTypes> = {
+  ...probingClients,
+  clientCount: () => 6,
+  script: context =>
+    context.nowMs < FIGURE_8_QUIET_MS
+      ? { decideAtMs: FIGURE_8_QUIET_MS + 10 * context.client }
+      : probingClients.script(context),
 }

@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

@@ -1,50 +1,62 @@
 // The stages of `replicated-log`. In each plot two leaders in turn are partitioned, and their new entries are deleted
-// when they return. The adversary rests meanwhile.
+// when they return.
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { probingClients as clients } from './adversary.ts'
+import { figure8Clients, probingClients as clients } from './adversary.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 
-const timings = { patienceMs: 3_000, votingTimeMs: 18_000 }
+const timings = { patienceMs: 2_000, votingTimeMs: 21_000 }
 
 /** The adversary lets the followers catch up before a partition, so that any of them can be elected. */
 const CATCH_UP_MS = 8_000
+/** Long enough for the majority to commit in a new term. A node that then keeps a conflicting entry applies it. */
+const PARTITION_MS = 55_000
 
-/** The first partition is short, because a lone student is in it. */
 const twoPartitions = (firstAtMs: number, side: string[], secondAtMs: number, secondSide = 'leader'): MissionStep[] => [
   adversaryBetween(0, firstAtMs - CATCH_UP_MS),
-  cued(faultBetween(firstAtMs, firstAtMs + 42_000, 'partition', { side }), { start: 'leaderCutOff', end: 'healed' }),
-  adversaryBetween(firstAtMs + 42_000, secondAtMs - CATCH_UP_MS),
-  cued(partitionBetween(secondAtMs, secondAtMs + 60_000, secondSide), { start: 'leaderCutOff', end: 'healed' }),
-  adversaryBetween(secondAtMs + 60_000, LAP_MS),
+  cued(faultBetween(firstAtMs, firstAtMs + PARTITION_MS, 'partition', { side }), {
+    start: 'leaderCutOff',
+    end: 'healed',
+  }),
+  adversaryBetween(firstAtMs, secondAtMs - CATCH_UP_MS),
+  cued(partitionBetween(secondAtMs, secondAtMs + PARTITION_MS, secondSide), { start: 'leaderCutOff', end: 'healed' }),
+  adversaryBetween(secondAtMs, LAP_MS),
 ]
 
 /** A follower misses entries and times out. It returns to ask for votes just after the leader has been partitioned. */
 const outdatedCandidateAt = (atMs: number) =>
-  cued(partitionBetween(atMs - 45_000, atMs + 4_000, 'any-other'), { start: 'followerCutOff' })
+  cued(partitionBetween(atMs - 33_000, atMs + 4_000, 'any-other'), { start: 'followerCutOff' })
 
+// Without guidance, the second partition comes too late for a solo round, which ends with the follower's return.
 export const stages: StagesDefinition<ReplicatedLogTypes> = {
   guided: {
     clients,
     timings,
     plans: [
-      twoPartitions(64_000, ['leaders-minority'], 200_000, 'leaders-minority'),
-      twoPartitions(48_000, ['leader'], 195_000, 'leaders-minority'),
+      twoPartitions(50_000, ['leaders-minority'], 185_000, 'leaders-minority'),
+      twoPartitions(44_000, ['leader'], 180_000, 'leaders-minority'),
     ],
   },
   unguided: {
     clients,
-    timings: { ...timings, patienceMs: 9_000, timeoutOrderShift: 3 },
+    timings: { ...timings, timeoutOrderShift: 2 },
     seat: 2,
     favoursPeer: true,
     plans: [
-      [...twoPartitions(62_000, ['leader', 'student'], 220_000), ...[62_000, 220_000].map(outdatedCandidateAt)],
-      [...twoPartitions(85_000, ['leader', 'student'], 205_000, 'leaders-minority'), outdatedCandidateAt(85_000)],
+      [...twoPartitions(32_000, ['leader', 'student'], 161_000), outdatedCandidateAt(161_000)],
+      [...twoPartitions(35_000, ['leader', 'student'], 164_000), outdatedCandidateAt(164_000)],
     ],
   },
   // Raft has no setting that trades safety for anything, so the challenge is its hardest position.
-  challenge: { position: 'figure-8', minutes: 3, plans: [], goal: { repaired: { atLeast: 5 } }, solution: {} },
+  challenge: {
+    position: 'figure-8',
+    clients: figure8Clients,
+    minutes: 3,
+    plans: [],
+    goal: { repaired: { atLeast: 5 } },
+    solution: {},
+  },
 }

@@ -8,10 +8,17 @@ import type { Self } from './state.ts'
 /** In term 0, nodes time out in seat order: the first after `delay` heartbeat intervals, each next `stagger` later. */
 const FIRST_ELECTION_HEARTBEATS = { delay: 0.5, stagger: 2 }
 const HEAD_START_TIMEOUT_MS = 100
-const JITTER_STEP_PERCENT = 40
+const JITTER_STEP_PERCENT = 60
+/** People have nothing to decide while their leader is silent, so their shortest timeout is this many heartbeats. */
+const HUMAN_TIMEOUT_HEARTBEATS = 2
 
-export const timeoutMinMs = ({ disk, timings }: Self): number =>
-  disk.timingOverride?.timeoutMinMs ?? timings.timeoutMinMs
+/** Returns the election timeout without its jitter, and without the allowance for people. */
+export function timeoutMinMs(self: Self): number {
+  const { disk, timings } = self
+  if (disk.timingOverride !== undefined) return disk.timingOverride.timeoutMinMs
+  return isAtHumanPace(self) ? HUMAN_TIMEOUT_HEARTBEATS * timings.heartbeatIntervalMs : timings.timeoutMinMs
+}
+
 export const heartbeatIntervalMs = ({ disk, timings }: Self): number =>
   disk.timingOverride?.heartbeatIntervalMs ?? timings.heartbeatIntervalMs
 
@@ -21,13 +28,13 @@ export const isAtHumanPace = ({ timings }: Self): boolean => timings.patienceMs 
 /** Returns the time that the election timeout allows for people. A timeout that was set by hand gets none. */
 function allowanceMs({ disk, memory, timings, inbox }: Self): number {
   if (disk.timingOverride !== undefined || timings.patienceMs === 0) return 0
-  const isVoting =
-    memory.leader === null &&
-    (memory.role === 'candidate' ||
-      inbox.some(
-        ({ body }) => body.kind === 'request-vote' && body.term === disk.term && isUpToDate(body.lastLog, disk.log),
-      ))
-  return timings.patienceMs + (isVoting ? timings.votingTimeMs : 0)
+  if (memory.leader !== null) return timings.patienceMs
+  const isAsked = inbox.some(
+    ({ body }) => body.kind === 'request-vote' && body.term === disk.term && isUpToDate(body.lastLog, disk.log),
+  )
+  if (memory.role !== 'candidate') return timings.patienceMs + (isAsked ? timings.votingTimeMs : 0)
+  // A rival has probably split the vote, and then nobody has anything to decide until the next election.
+  return timings.patienceMs + (isAsked ? Math.floor(timings.votingTimeMs / 2) : timings.votingTimeMs)
 }
 
 const seatOf = ({ id, peers }: Self): number => peers.filter(peer => peer < id).length

@@ -13,7 +13,7 @@ const READ_PERCENT = 40
 type Finished = FinishedRequest<ReplicatedLogTypes>
 
 /** Returns the key that only this client writes. Clients are numbered from 1. */
-export const ownKeyOf = (client: number): string => 'pqrstuvw'.charAt(client - 1)
+export const ownKeyOf = (client: number): string => 'pqrstuvwhkmn'.charAt(client - 1)
 
 /** A client notices that a read of its own key misses its latest write. */
 function findLostWrite(harmed: Finished, earlier: readonly Finished[]): Anomaly<ReplicatedLogTypes> | null {

@@ -81,19 +81,19 @@ describe('replicated-log', () => {
   })
 
   test('a stale read is traced to the early commit of the entry that it missed', { tags: 'slow' }, () => {
-    const recording = sampleRound(replicatedLog, 11, 'violation')
+    const recording = sampleRound(replicatedLog, 31, 'violation')
     const results = runToCompletion(computeResultInSteps(recording, replicatedLog))
     const cause = results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')
     const story = runToCompletion(buildStoryInSteps(replicatedLog, recording, { results, cause }))
     expect(story?.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
       [
-        "The network dropped “AppendEntries 4–5” on its way from A to B, C and E.",
-        "Node A led term 1 and had entry 4, “put v=62”, which no follower had acknowledged: 1 of 5 logs.",
-        "Node A committed entry 4 when it knew of only one log with that entry.",
-        "Node B became the leader of term 5 without A’s entry 4.",
-        "Node A deleted entry 4, “put v=62”, when it overwrote its log with that of the leader B.",
-        "A stale read: client 7 got 0 for key v after 62 had been acknowledged.",
-        "Had A waited for a majority, client 7 would have got no OK for entry 4, so losing it would break no promise.",
+        "A partition dropped “AppendEntries 4–5” on its way from A to B, C, D and E.",
+        "Node E became the leader of term 2 without A’s entry 5.",
+        "Node A led term 1 and had entry 5, “put w=72”, which no follower had acknowledged: 1 of 5 logs.",
+        "Node A committed entry 5 when it knew of only one log with that entry.",
+        "Node A deleted entry 5, “put w=72”, when it overwrote its log with that of the leader E.",
+        "A stale read: client 8 got 0 for key w after 72 had been acknowledged.",
+        "Had A waited for a majority, entry 5 would have stayed uncommitted for now, so losing it would harm no client.",
       ]
     `)
   })

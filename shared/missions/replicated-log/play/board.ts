@@ -224,8 +224,11 @@ function captionMarks(self: Self, note: string | null, size: BoardSize, t: PlayT
 export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {
   const { size, situation, isUnguided = false } = context
   const logs = knownLogs(self, messageOnCard(situation), t)
-  // Without guidance, the student counts the replicas and reads the timer here.
-  const { summary, marks } = drawGrid(isUnguided ? { ...logs, footerAt: () => null } : logs, context, t)
+  // Without guidance, the student counts the replicas and reads the timer here. An entry of an earlier term never
+  // gets a count, because no number of replicas commits it.
+  const footerAt = (index: number): string | null =>
+    isUnguided || termAt(self.disk.log, index) !== self.disk.term ? null : (logs.footerAt?.(index) ?? null)
+  const { summary, marks } = drawGrid({ ...logs, footerAt }, context, t)
   const showsTimer = isUnguided && !isLeader(self) && situation?.event.on === 'timer'
   const note = leadershipNote(self, t)
   return {

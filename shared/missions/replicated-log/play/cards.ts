@@ -4,7 +4,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/replicated-log'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
@@ -109,14 +109,15 @@ function messageSituations(self: Self, t: CardText): LogSituation[] {
 
 /**
  * Returns the indexes that a leader is asked about: the uncommitted entries that it has sent, whether or not anybody
- * has acknowledged them. Of a long backlog, it returns those around the end of what a majority has.
+ * has acknowledged them. Of a long backlog, it returns the newest, and those at the end of what a majority has.
  */
 export function commitCandidates(self: Self): number[] {
   if (!isLeader(self)) return []
   const { commitIndex, nextIndex } = self.memory
   const last = Math.min(self.disk.log.length, Math.max(...Object.values(nextIndex)) - 1)
   const first = Math.max(commitIndex + 1, Math.min(majorityMatchIndex(self) - 1, last - COMMIT_OPTIONS_MAX + 1))
-  return Array.from({ length: Math.min(COMMIT_OPTIONS_MAX, last - first + 1) }, (_, n) => first + n)
+  if (first > last) return []
+  return [...Array.from({ length: Math.min(COMMIT_OPTIONS_MAX - 1, last - first) }, (_, n) => first + n), last]
 }
 
 /** Returns whether no peer has acknowledged the entry yet, but a majority is in touch and so soon will. */
@@ -212,6 +213,21 @@ export const listSituations = (self: Self, level: Level, { cards: t }: PlayText)
   ...electionSituation(self, t),
   ...(handlesMessagesManually(level) ? requestSituations(self, t) : []),
 ]
+
+/** Says what the node waits for in its role. */
+export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
+  const { term, log, votedFor } = self.disk
+  const { leader, commitIndex, lastRejection } = self.memory
+  if (isLeader(self))
+    return commitIndex < log.length
+      ? { facts: t.uncommitted.facts({ index: commitIndex + 1 }), note: t.uncommitted.note }
+      : t.noClient
+  if (isCandidate(self)) return { facts: t.candidate.facts({ term, votes: voteCount(self) }), note: t.candidate.note }
+  const note = t.followerNote
+  if (leader === null)
+    return { facts: votedFor === null || votedFor === self.id ? t.noLeader : t.voted({ node: votedFor }), note }
+  return { facts: (lastRejection?.term === term ? t.rejected : t.following)({ node: leader }), note }
+}
 
 /** Returns the buttons of the routine cards and the sliders. */
 export const createButtons = (t: ButtonsText): ActionButtons<ReplicatedLogTypes> => ({

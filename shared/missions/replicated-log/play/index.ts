@@ -6,7 +6,7 @@ import type { Mistake } from '../protocol.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -18,6 +18,7 @@ export const createPlay = (
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: (self, level) => listSituations(self, level, t),
+  idleStatus: self => describeIdle(self, t.idle),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
+import { commitCandidates } from '#shared/missions/replicated-log/play/cards.ts'
 import type { Operation, Self } from '#shared/missions/replicated-log/state.ts'
 import { workload } from '#shared/missions/replicated-log/workload.ts'
 import { tierOf } from '../../../missions.ts'
@@ -80,4 +81,34 @@ test('in a stage, a leader withdraws an acknowledgement that three rejections in
 test.each([0, 1, -1])('always pressing the option at %i misses the challenge', tierOf(mission), position => {
   const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options.at(position)!)[0] ?? null
   expect(playChallenge(mission, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
+})
+
+describe('the cards', () => {
+  const election = [
+    { act: { kind: 'start-election' } },
+    ...['B', 'C'].map(from => ({ from, message: { kind: 'vote', term: 1, granted: true } })),
+  ]
+  const voteRequest = { from: 'B', message: { kind: 'request-vote', term: 1, lastLog: { index: 0, term: 0 } } }
+  const after = (script: Parameters<typeof runScript>[2]) =>
+    runScript(mission, createScriptedNode(mission), script).self as Self
+
+  test('ask once about a vote, although its request was retransmitted meanwhile', () => {
+    const self = after([voteRequest, voteRequest, { act: { kind: 'grant-vote', message: 2 } }])
+    expect(mission.play.situations(self, 'L2')).toEqual([])
+  })
+
+  test('offer a leader with a long backlog its newest entry too', () => {
+    const self = after(election)
+    self.disk.log = Array.from({ length: 6 }, (_, n) => ({ writeNumber: n + 1, term: 1, command: null }))
+    self.memory.nextIndex['B'] = 7
+    expect(commitCandidates(self)).toEqual([1, 2, 6])
+  })
+
+  test.each([
+    ['You are waiting for votes in term 1. You have 2.', election.slice(0, 2)],
+    ['You are waiting to commit entry 1.', election],
+    ['You voted for B, and are waiting to hear who won.', [voteRequest, { act: { kind: 'grant-vote', message: 1 } }]],
+  ])('give way to the status "%s"', (facts, script) => {
+    expect(mission.play.idleStatus?.(after(script)).facts).toBe(facts)
+  })
 })
