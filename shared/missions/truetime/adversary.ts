@@ -7,13 +7,15 @@ import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversa
 import { delayBy, observeNode } from '../kit/stages.ts'
 import type { TrueTimeTypes } from './state.ts'
 
-const POLL_DELAY_MS = 5_000
+const REPLY_DELAY_MS = 5_000
+/** A request is delayed for as long as its reply still arrives before the node polls again. */
+const RETRY_MARGIN_MS = 7_000
 
 /** Delays one direction of each poll, so that true time lies near one end of the node's interval. */
 export function adversary(arrival: AdversaryContext<TrueTimeTypes>): AdversaryVerdict {
   const { body, from, to, cluster } = arrival
-  const isDelayed =
-    (body.kind === 'time-request' && observeNode(cluster, from).clock.driftPpm > 0) ||
-    (body.kind === 'time-reply' && observeNode(cluster, to).clock.driftPpm < 0)
-  return delayBy(arrival, isDelayed ? POLL_DELAY_MS : 0)
+  const { self, clock } = observeNode(cluster, body.kind === 'time-request' ? from : to)
+  if (body.kind === 'time-request' && clock.driftPpm > 0)
+    return delayBy(arrival, self.timings.retryMs - RETRY_MARGIN_MS)
+  return delayBy(arrival, body.kind === 'time-reply' && clock.driftPpm < 0 ? REPLY_DELAY_MS : 0)
 }

@@ -12,7 +12,7 @@ import type { Timestamp } from './clock.ts'
 import { hasMissed } from './queries.ts'
 import { INITIAL_VERSIONS, mastersAmong, ownerOf } from './state.ts'
 import type { Key, Reply, TrueTimeTypes, Version } from './state.ts'
-import { DEADLINE_MS } from './workload.ts'
+import { DEADLINE_MS_MAX } from './workload.ts'
 
 type ReplyFact = FactOf<'replied', TrueTimeTypes>
 
@@ -67,7 +67,7 @@ interface Sighting extends Version {
  */
 function withSighting(sightings: readonly Sighting[], { reply: { key, version }, atMs, n }: ReplyFact): Sighting[] {
   const isHighest = version.timestamp > (sightings.at(-1)?.timestamp ?? -Infinity)
-  const needed = sightings.filter((_, index) => (sightings[index + 1]?.atMs ?? Infinity) >= atMs - DEADLINE_MS)
+  const needed = sightings.filter((_, index) => (sightings[index + 1]?.atMs ?? Infinity) >= atMs - DEADLINE_MS_MAX)
   return isHighest ? [...needed, { ...version, key, atMs, fact: n }] : needed
 }
 

@@ -9,7 +9,7 @@ import { clockAt } from '../../sim/engine/clock.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { HistorySpec, ScriptContext, ScriptedRequest, MissionWorkload } from '../../sim/model/workload.ts'
-import { observeNode } from '../kit/stages.ts'
+import { idleStudentNodes, observeNode } from '../kit/stages.ts'
 import { approximateTime, middleOf } from './clock.ts'
 import type { Timestamp } from './clock.ts'
 import { findAnomaly } from './complaints.ts'
@@ -21,7 +21,9 @@ type Client = ScriptContext<TrueTimeTypes>
 /** A request to send now, if there is one. */
 type Choice = Omit<ScriptedRequest<TrueTimeTypes>, 'atMs'> | undefined
 
-export const DEADLINE_MS = 40_000
+const DEADLINE_MS = 40_000
+/** The deadline of the most patient clients. */
+export const DEADLINE_MS_MAX = 60_000
 const LOOK_INTERVAL_MS = 1_000
 /** Clients decide in turn within each slot, so that no two write the same value to a key. */
 const SLOT_MS = 50
@@ -148,6 +150,21 @@ function chooseRequest(context: Client): Choice {
     chooseProbe(context) ??
     (client < nodes.length - MASTER_COUNT ? chooseForRacer(context, nodes[client]) : chooseForWriter(context))
   )
+}
+
+const IDLE_MS_MAX = 25_000
+
+/** A racer writes its key itself if the writers have left that key's student without work. */
+function writeIfIdle(context: Client): Choice {
+  const node = idleStudentNodes(context, IDLE_MS_MAX).find(id => id === context.nodes[context.client])
+  return node !== undefined && freeOwners(context).some(({ id }) => id === node) ? writeAt(node, context) : undefined
+}
+
+/** The clients of the first two stages. They keep all nodes but one busy, and outlast a long commit wait. */
+export const patientClients: StageClients<TrueTimeTypes> = {
+  clientCount: nodes => 2 * (nodes - MASTER_COUNT) - 1,
+  script: scriptOf(context => chooseRequest(context) ?? writeIfIdle(context)),
+  deadlineMs: DEADLINE_MS_MAX,
 }
 
 /** No poll interval is a multiple of this, so writes arrive at every point between two polls. */

@@ -5,11 +5,11 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Bounds, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, mark, nodeMark, strong, text } from '../../../sim/model/view/shapes.ts'
-import { boundsNow, findTaskFor, uncommittedWrites, versionsOf } from '../queries.ts'
+import { boundsNow, findTaskFor, readableVersion, uncommittedWrites, versionsOf } from '../queries.ts'
 import type { Task } from '../queries.ts'
 import { keyOf, mastersAmong, nodesOf, ownersAmong } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
-import { drawSawtooth, REPLY_WITHIN_MS } from './sawtooth.ts'
+import { drawSawtooth, replyWithinMs } from './sawtooth.ts'
 import { drawTimeline, summarizeTimeline } from './timeline.ts'
 import type { Marker, Timeline, TimelineLayout } from './timeline.ts'
 
@@ -116,11 +116,12 @@ function drawNodes(self: Self, context: Context, t: BoardText): BoardMark[] {
 }
 
 /** Draws the button for an extra poll. While replies may still be on their way, the last poll's state replaces it. */
-function drawPollButton({ memory, clockMs }: Self, size: BoardSize, t: BoardText): BoardMark[] {
+function drawPollButton(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
+  const { memory, clockMs } = self
   const [width, height] = size.isCompact ? [92, 34] : [152, 40]
   const at: Point = size.isCompact ? [338, 228] : [WIDE_ROW.lastX - WIDE_ROW.pitch / 2, WIDE_ROW.y + 54]
   const last = memory.polls.at(-1)
-  if (last !== undefined && clockMs - last.sentAtMs < REPLY_WITHIN_MS) {
+  if (last !== undefined && clockMs - last.sentAtMs < replyWithinMs(self)) {
     const state = last.result === null ? t.polling : t.pollAnswered
     return [mark('poll state', at, [text([0, 0], state, strong(size.fontPxMin, 'beat'))])]
   }
@@ -148,7 +149,9 @@ export function drawBoardWith(timeline: Timeline, self: Self, context: Context, 
 export function drawBoard(self: Self, context: Context, t: BoardText): Board {
   const task = context.situation === null ? undefined : findTaskFor(self, context.situation.event)
   const timeline = timelineOf(self, task, t)
-  timeline.hidesWait = context.isUnguided
+  // A read of a committed version does not wait for a later write.
+  const isReadable = task?.step === 'answer' && readableVersion(self, task.timestamp) !== undefined
+  timeline.hidesWait = context.isUnguided || isReadable
   if (task?.step === 'answer' && timeline.marker !== undefined)
     timeline.marker.movedTo = context.explored['read'] ?? task.timestamp
   // Between cards, the marker of an answered read stays as the last used timestamp.

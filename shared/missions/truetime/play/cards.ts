@@ -2,7 +2,7 @@
 // request, and leaves it to the board to show what decides it. The buttons of all actions follow the cards.
 
 import type { PlayText, TruetimeText } from '#text/missions/truetime'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -16,11 +16,12 @@ import {
   isDue,
   pollIntervalOf,
   tasksOf,
+  uncommittedWrites,
   versionAt,
   versionsOf,
 } from '../queries.ts'
 import type { KnownVersion, OpenRead, Task } from '../queries.ts'
-import { isMaster, keyOf, TIMESTAMP_SOURCES } from '../state.ts'
+import { isMaster, keyOf, ownerOf, TIMESTAMP_SOURCES } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
 
 type Card = Pick<Situation<TrueTimeTypes>, 'facts' | 'rule' | 'options'>
@@ -97,6 +98,24 @@ export const listSituations = (self: Self, t: PlayText['cards']): Situation<True
       subject: card.facts,
     }
   })
+
+/** Says what the node waits for: a time master, the end of commit wait, another key's owner, or a client. */
+export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
+  if (self.memory.bounds === null) return t.noInterval
+  const key = keyOf(self.id)
+  const [write] = uncommittedWrites(self)
+  if (write !== undefined)
+    return {
+      facts: t.commitWait.facts({ key, value: write.value, timestamp: write.timestamp }),
+      note: t.commitWait.note,
+    }
+  if (tasksOf(self).length > 0) return { facts: t.openRequest({ key }), note: t.note }
+  const remoteKey = forwardedReads(self)[0]?.request.operation.key
+  return {
+    facts: remoteKey === undefined ? t.noClient({ key }) : t.forwarded({ node: ownerOf(remoteKey), key: remoteKey }),
+    note: t.note,
+  }
+}
 
 export const createButtons = ({ buttons: t, play }: TruetimeText): ActionButtons<TrueTimeTypes> => ({
   poll: { label: t.poll, isOffered: self => !isMaster(self) },

@@ -5,7 +5,7 @@ import type { TrueTimeTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { explainBadClock } from './bad-clock.ts'
 import { drawBoard, drawBriefing } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -15,6 +15,7 @@ export const createPlay = ({ play: t, debrief }: TruetimeText): PlayDefinition<T
   board: (self, context) => drawBoard(self, context, t.board),
   briefingBoard: () => drawBriefing(t.board),
   situations: self => listSituations(self, t.cards),
+  idleStatus: self => describeIdle(self, t.idle),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: ({ violation, ...decision }) =>

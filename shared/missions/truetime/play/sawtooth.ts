@@ -10,8 +10,9 @@ import type { Poll, Self } from '../state.ts'
 const HISTORY_MS = 120_000
 /** The width of the interval at which the chart is full, unless the interval has been wider. */
 const FULL_WIDTH_MS = 16_000
-/** A poll is drawn as unanswered once this long has passed. */
-export const REPLY_WITHIN_MS = 10_000
+
+/** Returns how long a poll may take before it is drawn as unanswered, which is shortly before the node retries. */
+export const replyWithinMs = ({ timings }: Self): number => timings.retryMs - 2_000
 
 type Sample = readonly [atMs: ClockMs, widthMs: number]
 
@@ -58,7 +59,7 @@ export function drawSawtooth(self: Self, area: Bounds, size: BoardSize, t: PlayT
   const points = samples.map(([atMs, width]): Point => [xOf(atMs), yOf(width)])
   const radius = size.isCompact ? 7 : 12
   const pollMarks = polls.flatMap(({ sentAtMs, result }) => {
-    if (sentAtMs < fromMs || (result === null && nowMs - sentAtMs < REPLY_WITHIN_MS)) return []
+    if (sentAtMs < fromMs || (result === null && nowMs - sentAtMs < replyWithinMs(self))) return []
     const unanswered = circle([0, 0], radius, { fill: 'stage', stroke: 'ink-3', dash: 'dotted', strokeWidth: 2.5 })
     return [
       mark(
