@@ -239,7 +239,7 @@ function cachedReadStory(cause: Cause, self: Self, t: CauseText): Story | undefi
     decision: { title: t.readsCache({ node }), outcome: outcomeOf(node, t.cached, t.count({ count: read.count })) },
     context: replyScene(read.missed, false, t) ?? { fact: read.request ?? decision, title: t.requestArrives({ node }) },
     effect: replyScene(read.replied, true, t),
-    otherNode: fileServerId(self.roles),
+    otherNode: read.missed?.node ?? fileServerId(self.roles),
   }
 }
 
