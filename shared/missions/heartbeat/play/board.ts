@@ -6,7 +6,7 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, grip, mark, polyline, text } from '../../../sim/model/view/shapes.ts'
-import { longestWaitMs, MANUAL_TIMEOUT_MS_MAX, timeoutMsFor } from '../protocol.ts'
+import { longestWaitMs, MANUAL_TIMEOUT_MS_MAX, silenceLimitMs, timeoutMsFor } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { heartbeatOnCard, isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
 import { drawCosts, longestTimeoutMs } from './costs.ts'
@@ -24,9 +24,13 @@ const ALL_PEERS = 'all'
 
 const geometryOf = ({ isCompact }: BoardSize) => (isCompact ? COMPACT : WIDE)
 
-/** Returns the node as it would be if the student released the slider that they are moving. */
-function withDraggedTimeouts(self: Self, explored: Context['explored']): Self {
+/**
+ * Returns the node with the timeouts to draw. For the peer on the card, that is the limit by which the answer is judged,
+ * even if the student has set a timeout that the invariants do not allow. A slider that is being moved overrides it.
+ */
+function withDrawnTimeouts(self: Self, focus: NodeId | null, explored: Context['explored']): Self {
   const manualTimeoutsMs = { ...self.disk.manualTimeoutsMs }
+  if (focus !== null) manualTimeoutsMs[focus] = silenceLimitMs(self, focus)
   for (const peer of self.peers) {
     const timeoutMs = explored[peer] ?? explored[ALL_PEERS]
     if (timeoutMs !== undefined) manualTimeoutsMs[peer] = timeoutMs
@@ -108,11 +112,11 @@ function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText):
 
 /** Draws the board. While the student drags a timeout, it shows the effects of the dragged value. */
 export function drawBoard(actual: Self, { size, names, situation, explored }: Context, t: PlayText): Board {
-  const self = withDraggedTimeouts(actual, explored)
+  const focus = situation === null ? null : peerOf(situation)
+  const self = withDrawnTimeouts(actual, focus, explored)
   const layout = layoutOf(self, { size, names }, geometryOf(size).stripsBottom)
   const costs = drawCosts(self, layout, size, t)
   const timeoutMarks = [...costs.marks, ...drawTimeout(self, layout, size, t)]
-  const focus = situation === null ? null : peerOf(situation)
   const strips = drawStrips(self, layout, { size, names, focus }, timeoutMarks, t)
   const withHandle = (one: BoardMark): BoardMark => {
     const handle = one.node === undefined ? undefined : handleOf(actual, one.node, t)

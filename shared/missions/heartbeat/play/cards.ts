@@ -2,7 +2,7 @@
 
 import type { HeartbeatText, PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Situation } from '../../../sim/model/view/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -35,6 +35,10 @@ const overdueAfterMs = (self: Self, peer: NodeId): number =>
 
 export const isOverdue = (self: Self, peer: NodeId): boolean =>
   !suspects(self, peer) && silenceMs(self, peer) >= overdueAfterMs(self, peer)
+
+/** Returns the trusted peers whose heartbeats are overdue, the longest silence first. */
+const overduePeers = (self: Self): NodeId[] =>
+  self.peers.filter(peer => isOverdue(self, peer)).toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))
 
 /** Returns the peer that a card is about, or null if it is about a routine step. */
 export function peerOf({ event }: Card): NodeId | null {
@@ -136,14 +140,19 @@ function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
  * one fault often silences several peers, and the decision is the same for all of them.
  */
 export function listSituations(self: Self, t: PlayText): Card[] {
-  const silent = self.peers
-    .filter(peer => isOverdue(self, peer))
-    .toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))
-    .filter(
-      (peer, rank) =>
-        rank === 0 || silenceMs(self, peer) >= Math.min(timeoutMsFor(self, peer), silenceLimitMs(self, peer)),
-    )
+  const silent = overduePeers(self).filter(
+    (peer, rank) =>
+      rank === 0 || silenceMs(self, peer) >= Math.min(timeoutMsFor(self, peer), silenceLimitMs(self, peer)),
+  )
   return [...silent.map(peer => silenceCard(self, peer, t)), ...self.peers.flatMap(peer => trustCards(self, peer, t))]
+}
+
+/** Says whose heartbeat the node waits for: that of the peer that is most overdue, or else those of its suspects. */
+export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
+  const [peer] = overduePeers(self)
+  if (peer !== undefined) return { ...t.overdue, facts: t.overdue.facts({ peer }) }
+  const peers = self.peers.filter(other => suspects(self, other))
+  return peers.length === 0 ? t.calm : { ...t.suspects, facts: t.suspects.facts({ peers }) }
 }
 
 // Buttons, for the routine steps and the settings

@@ -4,7 +4,7 @@ import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
@@ -14,6 +14,7 @@ export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),
+  idleStatus: self => describeIdle(self, t),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t, debrief.actual),

@@ -3,7 +3,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/logical-clocks'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { actionOption, waitOption } from '../../kit/play.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
@@ -142,6 +142,12 @@ export function listSituations(self: Self, level: Level, t: PlayText): Card[] {
     ...messages.map(message => deliveryCard(self, message, level, t)),
     ...self.requests.flatMap(request => requestCards(self, request, level, t)),
   ]
+}
+
+/** Says what the node waits for. It does not count the missing causes, which would answer the next card. */
+export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
+  const held = heldMessage(self) ?? pendingMessages(self)[0]
+  return held === undefined ? t.listening : { facts: t.holding(held.body.entry), note: t.holdingNote }
 }
 
 export const createButtons = (t: ButtonsText): ActionButtons<LogicalClocksTypes> => ({

@@ -4,7 +4,7 @@ import type { Mistake } from '../protocol.ts'
 import type { LogicalClocksTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -16,6 +16,7 @@ export const createPlay = ({ play: t, debrief }: LogicalClocksText): PlayDefinit
   board: (self, context) =>
     context.chart === undefined ? drawBoard(self, context, t) : drawTraffic(self, context.chart as Traffic, context, t),
   situations: (self, level) => listSituations(self, level, t),
+  idleStatus: self => describeIdle(self, t),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
