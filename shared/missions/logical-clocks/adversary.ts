@@ -3,7 +3,8 @@
 // are related, which it can check against its own receipts. One more client reads any log that has a gap.
 //
 // Around a lone student, the bots' clients rest, which keeps the clocks small. One of them, the shopper, instead
-// creates, pays and ships one order after another, and the student receives these operations out of order.
+// creates, pays and ships one order after another, and the student receives these operations out of order. The
+// student's own client prefers questions that only the vectors can answer.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
@@ -13,6 +14,7 @@ import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
+import { lamportClock } from './state.ts'
 import type { Entry, LogicalClocksTypes, Self, Verb } from './state.ts'
 import { directCauses, logsReadAt, placedEntries } from './workload.ts'
 
@@ -131,17 +133,34 @@ function latestBatch(placed: readonly Entry[]): Entry[] {
 }
 
 /** Returns the pairs of operations from different nodes about which the client has not asked. */
-function openQuestions({ history }: Context, entries: readonly Entry[]): [string, string][] {
+function openQuestions(
+  { history }: Context,
+  entries: readonly Entry[],
+  isWanted?: typeof needsVectors,
+): [string, string][] {
   const wasAsked = (pair: readonly string[]): boolean =>
     history.some(({ operation }) => operation.kind === 'compare' && operation.pair?.every(id => pair.includes(id)))
   return entries
     .flatMap((later, index) =>
       entries
         .slice(0, index)
-        .filter(({ origin }) => origin !== later.origin)
+        .filter(earlier => earlier.origin !== later.origin && (isWanted?.(earlier, later) ?? true))
         .map(({ id }): [string, string] => [id, later.id]),
     )
     .filter(pair => !wasAsked(pair))
+}
+
+/** Operations whose Lamport times are further apart than this are seldom concurrent. */
+const CLOSE_TICKS = 8
+
+/**
+ * Returns whether only the vectors tell how two operations are related. Equal or distant Lamport times give the answer
+ * away, and so do two steps of one order, and an operation without a past.
+ */
+function needsVectors(a: Entry, b: Entry): boolean {
+  const ticks = Math.abs(lamportClock(a.timestamp) - lamportClock(b.timestamp))
+  const havePasts = [a, b].every(entry => directCauses(entry).length > 0)
+  return havePasts && a.order !== b.order && ticks > 0 && ticks <= CLOSE_TICKS
 }
 
 /** Places a batch, asks `home` about each pair of its operations, and starts again. */
@@ -154,7 +173,8 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   if (!isUp) return pollAgain(context)
   // The client asks only about receipts that it will still remember when the answer comes.
   const placed = placedEntries(history.slice(1 - CLIENT_HISTORY_MAX))
-  const isOpening = n <= OPENING_ORDERS && !isManual && soloRoles(context) !== null
+  const isAlone = !isManual && soloRoles(context) !== null
+  const isOpening = isAlone && n <= OPENING_ORDERS
   const unused = reachableFrom(home).filter(id => placed.every(({ origin }) => origin !== id))
   if (isOpening && unused.length > 0) return createOrder(context, pickOne(context, 'node', unused) ?? home)
   const batch = latestBatch(placed)
@@ -163,7 +183,10 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   const idleMs = nowMs - previous.endedMs
   const isAnswerable = (pair: readonly string[]): boolean => pair.every(id => hasApplied(self, id))
   const hasAsked = history.some(({ operation }) => operation.kind === 'compare')
-  const questions = openQuestions(context, hasAsked ? batch : placed)
+  const questions =
+    isAlone && hasAsked
+      ? openQuestions(context, placed.slice(-OPENING_ORDERS), needsVectors)
+      : openQuestions(context, hasAsked ? batch : placed)
   const restMs =
     hasJustAsked && questions.length > 0
       ? rng.between('rest', String(n), ...REST_MS) + (playedBy === 'student' ? 0 : BOT_REST_MS)

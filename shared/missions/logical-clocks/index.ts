@@ -30,7 +30,7 @@ const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 export const createMission = (t: LogicalClocksText, kit: KitText): Mission<LogicalClocksTypes> =>
   defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
-    version: 10,
+    version: 11,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
@@ -42,7 +42,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       suggested: ['reorder', 'duplicate', 'clock-bump'],
     },
     scoring: {
-      centralMistakes: ['falseOrder'],
+      centralMistakes: ['falseOrder', 'earlyDelivery'],
       invariants,
       metrics,
       involvedFacts,
