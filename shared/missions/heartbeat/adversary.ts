@@ -1,117 +1,191 @@
 // The network and the clients that make a wrong belief costly in `heartbeat`. At every node, one live peer after
-// another stalls: it falls silent, and is heard again just before the initial timeout. The stalls do not follow a
-// timeout that the student has moved, so a shorter one has its price. The clients keep a job at every peer.
+// another falls silent. A stall ends just before the initial timeout, so suspecting early runs the peer's jobs twice.
+// An outage goes on until the node has suspected the peer, so trusting it for longer leaves those jobs stuck. The
+// stalls do not follow a timeout that the student has moved. The clients keep a job at every peer.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
-import type { NodeId, Stage } from '../../sim/model/types.ts'
+import type { Level, NodeId, Stage } from '../../sim/model/types.ts'
 import { observeNode } from '../kit/stages.ts'
-import { requestAnsweredBy } from './jobs.ts'
-import { peerState, silenceWhenSuspectedMs, suspects, timeoutMsFor } from './protocol.ts'
+import { requestAnsweredBy, runningAt } from './jobs.ts'
+import {
+  isSuspicionDue,
+  isUnheardSinceSuspicion,
+  longestWaitMs,
+  peerState,
+  refutationsFrom,
+  silenceMs,
+  silenceWhenSuspectedMs,
+  silentSinceMs,
+  suspects,
+  timeoutMsFor,
+} from './protocol.ts'
 import { isNewerHeartbeat } from './state.ts'
-import type { HeartbeatTypes, Self } from './state.ts'
+import type { HeartbeatId, HeartbeatTypes, JobMessage, Self } from './state.ts'
 import { jobOf } from './workload.ts'
 
 type Arrival = AdversaryContext<HeartbeatTypes>
 
-// The network. Durations are percentages of the initial timeout, which depends on the help level.
+// The network
 
-/**
- * `near` and `far` are the lengths of a stall, and one begins at each node in each `period`. `outageShare` percent of
- * them are outages, which outlast the timeout, so that a correct detector errs too.
- */
-const STALLS = {
-  guided: { near: 90, far: 90, period: 55, outageShare: 12 },
-  unguided: { near: 90, far: 110, period: 70, outageShare: 30 },
-  challenge: { near: 62, far: 115, period: 75, outageShare: 0 },
+/** The length of a stall on each kind of link, as a percentage of the initial timeout of the help level. */
+const STALL_PERCENT = {
+  guided: { near: 90, usual: 90, far: 90 },
+  unguided: { near: 70, usual: 90, far: 110 },
+  challenge: { near: 62, usual: 62, far: 115 },
 }
-const OUTAGE_PERCENT = 160
-
-const percentOfTimeout = ({ timings }: Self, percent: number): number => (timings.initialTimeoutMs * percent) / 100
-
-/** Returns the peer with the worst link to the node: the one two seats further on. */
-const farPeerOf = ({ id, peers }: Self): NodeId =>
-  peers[(peers.filter(peer => peer < id).length + 1) % peers.length] ?? id
-
-/** Returns how long a peer usually stalls. It is heard again within a second after that. */
-export const usualStallMs = (self: Self, peer: NodeId, stage: Stage = 'guided'): number =>
-  percentOfTimeout(self, STALLS[stage][peer === farPeerOf(self) ? 'far' : 'near'])
-
-/** Returns how long the sender's current silence is to last. It depends only on when that silence began. */
-function plannedSilenceMs(
-  { from, to, nowMs, stage = 'guided', rng }: Arrival,
-  receiver: Self,
-  silentMs: number,
-): number {
-  const { peers, timings } = receiver
-  const usualMs = usualStallMs(receiver, from, stage)
-  const sinceMs = nowMs - silentMs
-  // The round opens with one peer already silent.
-  if (sinceMs < 0) return sinceMs < -timings.heartbeatIntervalMs ? usualMs : 0
-  const period = `${to} ${Math.floor(sinceMs / percentOfTimeout(receiver, STALLS[stage].period))}`
-  const candidates = stage === 'challenge' ? peers.flatMap(peer => [peer, farPeerOf(receiver)]) : peers
-  if (candidates[rng.between('stalled peer', period, 0, candidates.length - 1)] !== from) return 0
-  const isOutage = rng.between('outage', period, 1, 100) <= STALLS[stage].outageShare
-  return isOutage ? percentOfTimeout(receiver, OUTAGE_PERCENT) : usualMs
-}
-
-/**
- * Returns whether a silence that outlasted both the timeout and a usual stall also loses the cancelled jobs' results,
- * so that restarting them was useful. A node's first false suspicion is exempt, to show that a timeout can err.
- */
-function losesCancelledResults(receiver: Self, peer: NodeId, stage: Stage = 'guided'): boolean {
-  const earlierErrors = receiver.memory.falseSuspicionCount - (hasBeenHeardAgain(receiver, peer) ? 1 : 0)
-  const longMs = Math.max(timeoutMsFor(receiver, peer), percentOfTimeout(receiver, STALLS[stage].near))
-  return stage !== 'challenge' && earlierErrors > 0 && silenceWhenSuspectedMs(receiver, peer) >= longMs
-}
-
-function hasBeenHeardAgain(receiver: Self, peer: NodeId): boolean {
-  const { newest, whenSuspected } = peerState(receiver, peer)
-  return newest !== null && isNewerHeartbeat(newest, whenSuspected?.newest)
-}
-
+/** A stall may overrun by this much, because the network reconsiders a message only once a second. */
+const STALL_OVERRUN_MS = 1_500
+/** In the challenge, one stall begins at each node in each period of this length. */
+const CHALLENGE_PERIOD_MS = 15_000
+/** A silence becomes an outage if it begins this long after the node's latest suspicion. */
+const OUTAGE_GAP_MS = { guided: [0, 40_000], unguided: [0, 30_000] } as const
+/** An outage outlasts the suspicion by this long, which leaves time to decide on an old heartbeat. */
+const SUSPECTED_MS = 9_000
 /** An overtaken heartbeat is dropped after this long, before the engine would deliver it. */
 const OVERTAKEN_HOLD_MS = 58_000
 
-/** Stalls live peers. It keeps one heartbeat of each stall back, and delivers it once its sender is suspected. */
-export function adversary(arrival: Arrival): AdversaryVerdict {
-  const { from, to, body, cluster, nowMs, heldMs, stage } = arrival
-  const sender = observeNode(cluster, from)
-  const { self: receiver, isUp, clock } = observeNode(cluster, to)
-  if (!isUp || body.kind === 'job') return 'deliver'
-  if (body.kind === 'result') {
-    const isCancelled = requestAnsweredBy(receiver, from, body) === undefined
-    if (isCancelled && losesCancelledResults(receiver, from, stage)) return 'drop'
-    if (body.attempt > 1) return 'deliver'
-  }
-  const { lastHeardAtMs, newest } = peerState(receiver, from)
-  if (lastHeardAtMs === null) return 'deliver'
-  const silentMs = clockAt(clock, nowMs) - lastHeardAtMs
-  const plannedMs = plannedSilenceMs(arrival, receiver, silentMs)
-  if (body.kind === 'result') {
-    // A result waits for the next heartbeat, or until just before the timeout, so that waiting pays to the end.
-    if (silentMs < usualStallMs(receiver, from, stage)) return silentMs < heldMs ? 'deliver' : 'hold'
-    return heldMs === 0 && silentMs < plannedMs && suspects(receiver, from) ? 'drop' : 'deliver'
-  }
-  if (!isNewerHeartbeat(body, newest)) {
+/** Returns the peer `count` seats further on. */
+const peerAfter = ({ id, peers }: Self, count: number): NodeId =>
+  peers[(peers.filter(peer => peer < id).length + count - 1) % peers.length] ?? id
+
+const farPeerOf = (self: Self): NodeId => peerAfter(self, 2)
+
+/** Returns how long a peer usually stalls. It is heard again within a second after that. */
+export function usualStallMs(self: Self, peer: NodeId, stage: Stage = 'guided'): number {
+  const link = peer === farPeerOf(self) ? 'far' : peer === peerAfter(self, 1) ? 'near' : 'usual'
+  return (self.timings.initialTimeoutMs * STALL_PERCENT[stage][link]) / 100
+}
+
+/** Returns whether a student has time to answer the card about a stall of this peer before the stall ends. */
+export const hasLongStalls = (self: Self, peer: NodeId, stage: Stage): boolean =>
+  usualStallMs(self, peer, stage) >= self.timings.normalGapMs + self.timings.heartbeatIntervalMs
+
+/** Returns whether the sender is stalled in the challenge, where the far peer gets most of the stalls. */
+function isStalledInChallenge({ from, to, nowMs, stage, rng }: Arrival, receiver: Self): boolean {
+  const silentMs = silenceMs(receiver, from)
+  if (peerState(receiver, from).lastHeardAtMs === null || silentMs >= usualStallMs(receiver, from, stage)) return false
+  const period = `${to} ${Math.floor((nowMs - silentMs) / CHALLENGE_PERIOD_MS)}`
+  const candidates = receiver.peers.flatMap(peer => [peer, farPeerOf(receiver)])
+  return candidates[rng.between('stalled peer', period, 0, candidates.length - 1)] === from
+}
+
+/** Returns the peer with the longest silence, apart from suspects that seem to be gone for good. */
+const quietestPeerOf = (self: Self): NodeId | undefined =>
+  self.peers
+    .filter(peer => !suspects(self, peer) || silenceMs(self, peer) < longestWaitMs(self))
+    .toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))[0]
+
+/**
+ * Returns whether a suspect stays silent. An outage outlasts every timeout that a student may set. Suspects return one
+ * at a time and after any other decision, or a student could not trust them all in time after a partition.
+ */
+function staysAway({ from, stage }: Arrival, receiver: Self): boolean {
+  const silentMs = silenceMs(receiver, from)
+  const stallMs = usualStallMs(receiver, from, stage)
+  const suspectedAfterMs = silenceWhenSuspectedMs(receiver, from)
+  if (suspectedAfterMs < stallMs) return silentMs < stallMs
+  return (
+    silentMs <= Math.max(longestWaitMs(receiver), suspectedAfterMs + SUSPECTED_MS) ||
+    receiver.peers.some(peer => isSuspicionDue(receiver, peer) || refutationsFrom(receiver, peer).length > 0)
+  )
+}
+
+/** Returns whether the network holds back the sender's new heartbeats. It begins one silence at a time at each node. */
+function isSilenced(arrival: Arrival, receiver: Self): boolean {
+  const { from, to, cluster, stage = 'guided', rng } = arrival
+  if (stage === 'challenge') return isStalledInChallenge(arrival, receiver)
+  if (isUnheardSinceSuspicion(receiver, from)) return !suspects(receiver, from) || staysAway(arrival, receiver)
+  const overrunMs = silenceMs(receiver, from) - usualStallMs(receiver, from, stage)
+  // The silence after a crash or a partition goes on as an outage too.
+  if (overrunMs > STALL_OVERRUN_MS) return true
+  if (suspects(receiver, from) || from !== quietestPeerOf(receiver)) return false
+  const sinceMs = silentSinceMs(receiver, from)
+  const [gapMsMin, gapMsMax] = OUTAGE_GAP_MS[stage]
+  const suspectedAtMs = Math.max(
+    ...receiver.peers.map(
+      peer => peerState(receiver, peer).suspectedAtMs ?? receiver.memory.startedAtMs - gapMsMax / 2,
+    ),
+  )
+  // A crash already calls for a suspicion.
+  const isOutage =
+    cluster.nodes.every(({ isUp }) => isUp) &&
+    sinceMs - suspectedAtMs >= rng.between('outage', `${to} ${suspectedAtMs}`, gapMsMin, gapMsMax)
+  return isOutage || (overrunMs < 0 && hasLongStalls(receiver, from, stage))
+}
+
+/** Keeps one heartbeat of each silence back, and delivers it once its sender is suspected. */
+function routeHeartbeat(arrival: Arrival, receiver: Self, heartbeat: HeartbeatId): AdversaryVerdict {
+  const { from, cluster, heldMs, stage } = arrival
+  const { newest } = peerState(receiver, from)
+  if (!isNewerHeartbeat(heartbeat, newest)) {
     if (stage === 'challenge' || heldMs >= OVERTAKEN_HOLD_MS) return 'drop'
-    return suspects(receiver, from) && silentMs >= receiver.timings.initialTimeoutMs ? 'deliver' : 'hold'
+    const isGone = suspects(receiver, from) && silenceMs(receiver, from) >= receiver.timings.initialTimeoutMs
+    return isGone ? 'deliver' : 'hold'
   }
+  const sender = observeNode(cluster, from)
   // A late heartbeat would hide a short crash altogether.
   if (!sender.isUp) return heldMs > 0 ? 'drop' : 'deliver'
-  const canBeOvertaken = body.seq === (newest?.seq ?? 0) + 1 && sender.self.memory.heartbeatSeq >= body.seq + 2
-  return silentMs < plannedMs || (heldMs > 0 && canBeOvertaken && stage !== 'challenge') ? 'hold' : 'deliver'
+  const { seq } = heartbeat
+  const canBeOvertaken = seq === (newest?.seq ?? 0) + 1 && sender.self.memory.heartbeatSeq >= seq + 2
+  return (heldMs > 0 && canBeOvertaken && stage !== 'challenge') || isSilenced(arrival, receiver) ? 'hold' : 'deliver'
+}
+
+/**
+ * Returns whether a cancelled job's result is lost, so that restarting the job was useful. It is in an outage, apart
+ * from one result in a node's first false suspicion, which shows that a timeout can err.
+ */
+function losesCancelledResult({ from, stage }: Arrival, receiver: Self, { job }: JobMessage): boolean {
+  const outageMs = Math.max(timeoutMsFor(receiver, from), usualStallMs(receiver, from, stage))
+  if (stage === 'challenge' || silenceWhenSuspectedMs(receiver, from) < outageMs) return false
+  const { falseSuspicionCount, assignments } = receiver.memory
+  return falseSuspicionCount > 0 || job !== assignments.find(({ attempt }) => attempt > 1)?.job
+}
+
+/** Lets a result wait for its sender's next heartbeat, so that a silent peer's jobs are at stake to the end. */
+function routeResult(arrival: Arrival, receiver: Self, result: JobMessage): AdversaryVerdict {
+  const { from, heldMs } = arrival
+  if (requestAnsweredBy(receiver, from, result) === undefined)
+    return losesCancelledResult(arrival, receiver, result) ? 'drop' : 'deliver'
+  return result.attempt > 1 || silenceMs(receiver, from) < heldMs ? 'deliver' : 'hold'
+}
+
+/** Silences live peers, by holding back their heartbeats and results. */
+export function adversary(arrival: Arrival): AdversaryVerdict {
+  const { to, body, cluster, nowMs } = arrival
+  const { self, isUp, clock } = observeNode(cluster, to)
+  if (!isUp || body.kind === 'job') return 'deliver'
+  const receiver = { ...self, clockMs: clockAt(clock, nowMs) }
+  return body.kind === 'result' ? routeResult(arrival, receiver, body) : routeHeartbeat(arrival, receiver, body)
 }
 
 // The clients
 
-const REST_MS = [500, 6_000] as const
+const REST_MS = [500, 4_000] as const
+const POLL_MS = 2_000
 
-/** Each node has more clients than peers, and they hardly rest. At L0, students handle every job, and get fewer. */
+const regularCount = (nodes: number, level: Level): number => (level === 'L0' ? 2 : 2 * nodes - 1) * nodes
+
+/** Returns whether the node has trusted a peer because of an old heartbeat, and has too few jobs at stake there. */
+const needsJobForStaleTrust = (self: Self): boolean =>
+  self.peers.some(
+    peer => !suspects(self, peer) && isUnheardSinceSuspicion(self, peer) && runningAt(self, peer).length < 2,
+  )
+
+/**
+ * Each node has about two clients for each peer, who hardly rest. At L0, students handle every job, and get fewer.
+ * A few more clients come when a node trusts a peer that is still silent, so that the round robin soon reaches it.
+ */
 export const busyClients: StageClients<HeartbeatTypes> = {
-  clientCount: (nodes, level) => (level === 'L0' ? 2 : nodes + 2) * nodes,
-  script({ client, n, nowMs, previous, nodes, cluster, rng }) {
+  clientCount: (nodes, level) => regularCount(nodes, level) + nodes,
+  script({ client, n, nowMs, previous, nodes, cluster, level, rng }) {
+    if (client >= regularCount(nodes.length, level)) {
+      const target = cluster.nodes.find(({ self, isUp }) => isUp && needsJobForStaleTrust(self))?.self.id
+      return target === undefined || nowMs === previous?.endedMs
+        ? { decideAtMs: nowMs + POLL_MS }
+        : { atMs: nowMs, node: target, operation: jobOf(client, n) }
+    }
     const node = nodes[client % nodes.length] ?? 'A'
     const isResting = nowMs === (previous?.endedMs ?? 0) || !observeNode(cluster, node).isUp
     if (isResting) return { decideAtMs: nowMs + rng.between('rest', String(n), ...REST_MS) }

@@ -44,7 +44,7 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: HeartbeatText, kit: KitText): Mission<HeartbeatTypes> =>
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
-    version: 10,
+    version: 11,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
@@ -57,7 +57,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       suggested: ['pause', 'slow-node', 'one-way'],
     },
     scoring: {
-      centralMistakes: ['missedSuspicion', 'staleTrust'],
+      centralMistakes: ['hastySuspicion', 'missedSuspicion', 'staleTrust'],
       invariants,
       metrics,
       couldCause,

@@ -46,10 +46,14 @@ export function dispatch(self: Self, request: Request, out: Sender): void {
   const worker = nextWorker(self)
   if (worker === undefined) return
   const { job } = request.operation
-  const attempt = (assignmentOf(self, request)?.attempt ?? 0) + 1
+  const { attempt: previous = 0, stuckAt } = assignmentOf(self, request) ?? {}
+  const attempt = previous + 1
   // Rebuilding the list from the pending requests also forgets the jobs of clients that have gone.
   const others = self.requests.flatMap(other => (other.operation.job === job ? [] : (assignmentOf(self, other) ?? [])))
-  self.memory.assignments = [...others, { job, attempt, worker, sentAtMs: self.clockMs, state: 'running' }]
+  self.memory.assignments = [
+    ...others,
+    { job, attempt, worker, sentAtMs: self.clockMs, state: 'running', ...(stuckAt && { stuckAt }) },
+  ]
   self.memory.lastWorker = worker
   out.send(worker, { kind: 'job', job, attempt })
 }

@@ -1,12 +1,12 @@
-// The stages of `heartbeat`. The adversary supplies the silences that a node should wait out, and the plans those
-// after which it should suspect a peer. In every stage, a timeout moves only when the student moves it.
+// The stages of `heartbeat`. The adversary silences live peers, and the plans add crashes, pauses and partitions, which
+// look the same. In every stage, a timeout moves only when the student moves it.
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
 import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { busyClients as clients, usualStallMs } from './adversary.ts'
+import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary.ts'
 import { peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
@@ -40,7 +40,8 @@ const openOnSilence =
   (self: Self, rng: Rng): void => {
     const { peers, clockMs } = self
     const { normalGapMs, heartbeatIntervalMs } = self.timings
-    const silent = peers[rng.between('silent peer', '', 0, peers.length - 1)]
+    const stalling = peers.filter(peer => hasLongStalls(self, peer, stage))
+    const silent = stalling[rng.between('silent peer', '', 0, stalling.length - 1)]
     self.memory.heartbeatSeq = PAST_HEARTBEATS
     for (const peer of peers) {
       const state = peerState(self, peer)
@@ -63,13 +64,13 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     plans: [
       [
         ...adversaryAround(partition(135_000, 165_000, 'students-majority')),
-        ...stopsAt('crash', 24),
-        ...stopsAt('pause', 101),
+        ...stopsAt('crash', 20),
+        ...stopsAt('pause', 78),
       ],
       [
         ...adversaryAround(partition(138_000, 168_000, 'students-peer')),
-        ...stopsAt('crash', 51),
-        ...stopsAt('pause', 103),
+        ...stopsAt('crash', 28),
+        ...stopsAt('pause', 82),
       ],
     ],
   },
@@ -79,12 +80,12 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 4, 88, 135)],
-      [...adversaryAround(partition(130_000, 164_000, 'student')), ...stopsAt('crash', 80)],
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 60, 135)],
+      [...adversaryAround(partition(130_000, 164_000, 'student')), ...stopsAt('crash', 62)],
       [
         adversaryBetween(0, LAP_MS),
-        faultBetween(5_000, 38_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
-        ...stopsAt('crash', 82, 128),
+        faultBetween(50_000, 83_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
+        ...stopsAt('crash', 132),
       ],
     ].map(plan => [duplicates, ...plan]),
   },

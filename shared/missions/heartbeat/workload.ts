@@ -11,14 +11,15 @@ const JOB_NUMBER_STEP = 100
 /** Returns a client's `n`-th job. */
 export const jobOf = (client: number, n: number) => ({ kind: 'run', job: n * JOB_NUMBER_STEP + client }) as const
 
-/** A client complains if its job ran twice, or never finished. Both are costs: a correct detector causes some too. */
+/** A client complains if its job ran twice, was stuck or never finished. These are costs, and violate nothing. */
 function findAnomaly(history: readonly FinishedRequest<HeartbeatTypes>[]): Anomaly<HeartbeatTypes> | null {
   const harmed = history.at(-1)
   if (harmed === undefined) return null
   const cost = { invariant: null, harmed, evidence: [] }
   const waitedMs = harmed.endedMs - harmed.startedMs
   if (harmed.reply === null) return waitedMs < DEADLINE_MS ? null : { ...cost, code: 'gaveUp', values: { waitedMs } }
-  const { alsoRanAt: worker, hadTimedOut } = harmed.reply
+  const { alsoRanAt: worker, hadTimedOut, stuckAt } = harmed.reply
+  if (stuckAt !== undefined) return { ...cost, code: 'stuck', values: { worker: stuckAt, waitedMs } }
   if (worker === undefined) return null
   return hadTimedOut === true
     ? { ...cost, code: 'timeoutErred', values: { worker } }

@@ -25,7 +25,7 @@ const ALL_PEERS = 'all'
 const geometryOf = ({ isCompact }: BoardSize) => (isCompact ? COMPACT : WIDE)
 
 /**
- * Returns the node with the timeouts to draw. For the peer on the card, that is the limit by which the answer is judged,
+ * Returns the node with the timeouts to draw. For the peer on the card, that is the limit that `judge` applies,
  * even if the student has set a timeout that the invariants do not allow. A slider that is being moved overrides it.
  */
 function withDrawnTimeouts(self: Self, focus: NodeId | null, explored: Context['explored']): Self {

@@ -57,10 +57,9 @@ function suspicionRule(self: Self, peer: NodeId, t: PlayText['cards']): string {
 function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
   const startMs = silentSinceMs(self, peer)
   const limitMs = silenceLimitMs(self, peer)
-  // A student who waits is asked again at the timeout, and once more a heartbeat later.
-  const passed = [limitMs, limitMs + self.timings.heartbeatIntervalMs].filter(
-    thresholdMs => silenceMs(self, peer) >= thresholdMs,
-  )
+  // A student who waits is asked again at the timeout, and once more while a crash can still be detected in time.
+  const lastCallMs = Math.max(limitMs + self.timings.heartbeatIntervalMs, longestWaitMs(self))
+  const passed = [limitMs, lastCallMs].filter(thresholdMs => silenceMs(self, peer) >= thresholdMs)
   return {
     key: `silence ${peer} ${startMs}`,
     revision: String(passed.length),

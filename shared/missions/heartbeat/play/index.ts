@@ -21,6 +21,7 @@ export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<
   costOf,
   complaintCauses: {
     ranTwice: ['earlySuspicion', 'hastySuspicion', 'shortTimeout'],
+    stuck: ['missedSuspicion', 'staleTrust'],
     timeoutErred: ['earlySuspicion', 'shortTimeout'],
   } satisfies Record<string, Mistake['code'][]>,
   explainCause: cause => explainCause(cause, t),

@@ -91,6 +91,20 @@ describe('jobs', () => {
     },
   )
 
+  test.each([
+    [52_000, []],
+    [68_000, ['stuck']],
+  ])('at a peer that crashes at 30 s and is suspected at %i ms bring the complaints %j', (atMs, expected) => {
+    const { sim, facts, act } = startRound()
+    sim.submit({ kind: 'fault', atMs: 30_000, id: 'crash', type: 'crash', params: { nodes: ['B'] }, durationMs: null })
+    act(atMs, { kind: 'suspect', peer: 'B' })
+    sim.runUntil(100_000)
+    const codes = facts.flatMap(fact =>
+      fact.kind === 'complained' && fact.wasServed && fact.nodes.includes('A') ? fact.complaint.code : [],
+    )
+    expect([...new Set(codes)]).toEqual(expected)
+  })
+
   test('wait while no peer is trusted, and are sent as soon as one is', () => {
     const { sim, facts, act, jobsSent } = startRound()
     act(1, { kind: 'suspect', peer: 'B' })
