@@ -79,7 +79,7 @@ const quietestPeerOf = (self: Self): NodeId | undefined =>
 
 /**
  * Returns whether a suspect stays silent. An outage outlasts every timeout that a student may set. Suspects return one
- * at a time and after any other decision, or a student could not trust them all in time after a partition.
+ * at a time and after any other decision, or a student could not trust them all in time.
  */
 function staysAway({ from, stage }: Arrival, receiver: Self): boolean {
   const silentMs = silenceMs(receiver, from)
@@ -98,7 +98,7 @@ function isSilenced(arrival: Arrival, receiver: Self): boolean {
   if (stage === 'challenge') return isStalledInChallenge(arrival, receiver)
   if (isUnheardSinceSuspicion(receiver, from)) return !suspects(receiver, from) || staysAway(arrival, receiver)
   const overrunMs = silenceMs(receiver, from) - usualStallMs(receiver, from, stage)
-  // The silence after a crash or a partition goes on as an outage too.
+  // The silence after a crash or a pause goes on as an outage too.
   if (overrunMs > STALL_OVERRUN_MS) return true
   if (suspects(receiver, from) || from !== quietestPeerOf(receiver)) return false
   const sinceMs = silentSinceMs(receiver, from)

@@ -5,12 +5,13 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
-import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary.ts'
 import { peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
 const STOP_MS = 30_000
+const HEALING_MS = 6_000
 const TIMEOUT_MARGIN_MS = 2_000
 const FIRST_CARD_MS = 2_000
 const PAST_HEARTBEATS = 7
@@ -53,8 +54,12 @@ const openOnSilence =
     }
   }
 
-const partition = (fromMs: number, toMs: number, side: string) =>
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
+/** The adversary rests during a partition, and until the first heartbeats have crossed the healed links. */
+const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
+  adversaryBetween(0, fromMs),
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
+  adversaryBetween(toMs + HEALING_MS, LAP_MS),
+]
 
 export const stages: StagesDefinition<HeartbeatTypes> = {
   guided: {
@@ -62,16 +67,8 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     timings,
     prepareNode: openOnSilence('guided'),
     plans: [
-      [
-        ...adversaryAround(partition(135_000, 165_000, 'students-majority')),
-        ...stopsAt('crash', 20),
-        ...stopsAt('pause', 78),
-      ],
-      [
-        ...adversaryAround(partition(138_000, 168_000, 'students-peer')),
-        ...stopsAt('crash', 28),
-        ...stopsAt('pause', 82),
-      ],
+      [...aroundPartition(135_000, 165_000, 'students-majority'), ...stopsAt('crash', 20), ...stopsAt('pause', 78)],
+      [...aroundPartition(138_000, 168_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
     ],
   },
   unguided: {
@@ -80,8 +77,8 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 60, 135)],
-      [...adversaryAround(partition(130_000, 164_000, 'student')), ...stopsAt('crash', 62)],
+      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 60, 120)],
+      [...aroundPartition(130_000, 164_000, 'student'), ...stopsAt('crash', 62)],
       [
         adversaryBetween(0, LAP_MS),
         faultBetween(50_000, 83_000, 'one-way', { from: ['students-peer'], to: ['all'] }),

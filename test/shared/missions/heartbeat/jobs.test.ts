@@ -94,9 +94,9 @@ describe('jobs', () => {
   test.each([
     [52_000, []],
     [68_000, ['stuck']],
-  ])('at a peer that crashes at 30 s and is suspected at %i ms bring the complaints %j', (atMs, expected) => {
+  ])('at a peer that is partitioned at 30 s and suspected at %i ms bring the complaints %j', (atMs, expected) => {
     const { sim, facts, act } = startRound()
-    sim.submit({ kind: 'fault', atMs: 30_000, id: 'crash', type: 'crash', params: { nodes: ['B'] }, durationMs: null })
+    sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'partition', params: { side: ['B'] }, durationMs: 60_000 })
     act(atMs, { kind: 'suspect', peer: 'B' })
     sim.runUntil(100_000)
     const codes = facts.flatMap(fact =>

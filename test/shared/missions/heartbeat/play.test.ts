@@ -65,7 +65,7 @@ describe('the cards', () => {
   })
 
   test('ask again at the timeout, and once more before it is too late', () => {
-    const cards = [13, 19, 20, 26].map(seconds => play.situations(after(...silenceOfB(seconds)), 'L2')[0]!)
+    const cards = [13, 19, 20, 32].map(seconds => play.situations(after(...silenceOfB(seconds)), 'L2')[0]!)
     expect(new Set(cards.map(({ key }) => key)).size).toBe(1)
     expect(cards.map(({ revision }) => revision)).toEqual(['0', '0', '1', '2'])
   })

@@ -11,9 +11,9 @@ describe('the story', tierOf(mission), () => {
   test('shows the job that a false suspicion restarted', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'suspicion-earned')
-    expect(sentences['harm']).toBe('A false suspicion: B was alive, but E cancelled job 104 and started it again on A.')
+    expect(sentences['harm']).toBe('A false suspicion: B was alive, but E cancelled job 114 and started it again on D.')
     expect(sentences['what-if']).toBe(
-      'Had E waited for its timeout, B would have returned the result, and job 104 would have run only once.',
+      'Had E waited for its timeout, B would have returned the result, and job 114 would have run only once.',
     )
   })
 

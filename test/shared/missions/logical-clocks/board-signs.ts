@@ -1,5 +1,5 @@
 import { operationOn } from '#shared/missions/logical-clocks/play/board.ts'
-import { earlierFirst, pairToCompare } from '#shared/missions/logical-clocks/protocol.ts'
+import { pairToCompare } from '#shared/missions/logical-clocks/protocol.ts'
 import type { LogicalClocksTypes } from '#shared/missions/logical-clocks/state.ts'
 import type { Board, BoardMark } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
@@ -57,9 +57,9 @@ export const signs: Sign[] = [
       const pair = pairToCompare(self)
       const headings = headingsOf(board)
       const isGreater = compare(board)
-      if (isGreater === null || answer.kind !== 'answer' || !pair?.every(({ id }) => headings.includes(id))) return null
-      if (answer.relation === 'concurrent') return isGreater.every(Boolean)
-      const [earlier] = earlierFirst(pair, answer.relation ?? 'before')
+      if (isGreater === null || !pair?.every(({ id }) => headings.includes(id))) return null
+      if (answer['relation'] === 'concurrent') return isGreater.every(Boolean)
+      const earlier = pair[answer['relation'] === 'before' ? 0 : 1]
       return !isGreater[headings.indexOf(earlier.id)]
     }),
   ]),
