@@ -3,6 +3,7 @@
 
 import { possibleMistakesOnCard } from '#shared/analysis/decisions/possible-mistakes.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
@@ -12,6 +13,8 @@ export interface DecisionKind {
   id: string
   /** `serious`: the card offers a serious mistake. `minor`: only others. `none`: every option is right. */
   risk: 'serious' | 'minor' | 'none'
+  /** Set for a move against the protocol, such as a traitor's. It has no right answer, so it is never mastered. */
+  isAdversarial?: true
 }
 
 /** How many right answers in a row master a kind. */
@@ -25,6 +28,7 @@ export function kindOfDecision(
   situation: Situation,
   answer: PartialAction,
 ): DecisionKind {
+  if (isAdversary(mission, self)) return { id: 'adversary', risk: 'none', isAdversarial: true }
   const mistakes = possibleMistakesOnCard(mission, level, self, situation)
   const codes = mistakes
     .filter(({ severity, code }) => severity === 'unsafe' || mission.scoring.centralMistakes.includes(code))
@@ -42,7 +46,7 @@ export class Mastery {
   }
 
   record(kind: DecisionKind, isRight: boolean): void {
-    this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
+    if (!kind.isAdversarial) this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
   }
 
   /** Returns whether the kind is new, or the last answer to it was wrong. */
