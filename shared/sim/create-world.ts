@@ -156,6 +156,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
       mission.stages?.[settings.stage].prepareNode?.(
         { ...initial, id, peers, clockMs, timings, inbox: [], requests: [] },
         rng,
+        ids.filter((_, other) => settings.playedBy[other] === 'student'),
       )
     if (settings.turn !== undefined) mission.setup.giveHeadStart?.(initial, seat === settings.turn)
     const startState = position?.initialState(id, { ...initial, clockMs, timings }) ?? initial

@@ -29,6 +29,9 @@ import { workload } from './workload.ts'
 /** In this many battles, a student who plays only with bots is loyal as a lieutenant, to practise counting votes. */
 const PRACTICE_BATTLES = 4
 
+/** In this many of them the commander is the traitor, if the stage is unguided. The student commands the last. */
+const LYING_COMMANDER_BATTLES = 3
+
 const secretRoles: SecretRoles = {
   periodMs: SCHEDULE.battleMs,
   adversaries: [TRAITOR],
@@ -41,7 +44,8 @@ const secretRoles: SecretRoles = {
     const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
     const isPractice = students.length === 1 && period <= PRACTICE_BATTLES
     const candidates = nodes.filter(node => !isPractice || node === commander || !students.includes(node))
-    const traitors = drawTraitorsInPosition(draw, commander) ?? [pick(candidates, weightOf)]
+    const commanderLies = isPractice && stage === 'unguided' && period <= LYING_COMMANDER_BATTLES
+    const traitors = drawTraitorsInPosition(draw, commander) ?? [commanderLies ? commander : pick(candidates, weightOf)]
     return Object.fromEntries(traitors.map(node => [node, TRAITOR]))
   },
 }
@@ -49,7 +53,7 @@ const secretRoles: SecretRoles = {
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
-    version: 2,
+    version: 3,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,

@@ -50,13 +50,26 @@ function strongestLies(self: Self): Lie[][] {
   ]
 }
 
-/** Returns the plans from which a bot draws and a student chooses: the strongest lies, aimed at each recipient. */
-export function suggestedPlans(self: Self): Plan[] {
+/** Returns the plans from which a traitor chooses: the strongest lies, aimed at each recipient. */
+function suggestedPlans(self: Self): Plan[] {
   const patterns = strongestLies(self)
   const plans = recipientsOf(self).flatMap((_, shift) =>
     patterns.map(lies => planOf([...lies.slice(shift), ...lies.slice(0, shift)])),
   )
   return [...new Set(plans)].filter(plan => !isHonest(self, plan))
+}
+
+/** Returns the plans from which a bot draws. As commander, it gives its target an order that the votes will overrule. */
+export function botPlans(self: Self): Plan[] {
+  const plans = suggestedPlans(self)
+  const { target } = self.memory
+  if (target === undefined || !isCommander(self)) return plans
+  const misleading = plans.filter(plan => {
+    const lies = liesOf(self, plan)
+    const attackCount = Object.values(lies).filter(lie => lie === 'attack').length
+    return attackCount >= majorityOfVotes(self) ? lies[target] !== 'attack' : lies[target] === 'attack'
+  })
+  return misleading.length > 0 ? misleading : plans
 }
 
 function suggestedPlanAt(self: Self, index: number): Plan {

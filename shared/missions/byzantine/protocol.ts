@@ -22,7 +22,7 @@ import type { NodeEvent, NodeId, Rng } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
 import { field, ruleBuilder } from '../kit/protocol.ts'
 import type { ActionDefinitions } from '../kit/protocol.ts'
-import { draftOf, isHonest, liesOf, PLAN_MAX, suggestedPlans } from './lies.ts'
+import { botPlans, draftOf, isHonest, liesOf, PLAN_MAX } from './lies.ts'
 import {
   armyRequestOf,
   battleOf,
@@ -285,7 +285,7 @@ const rules = {
     on: ['timer battle', 'message order', 'timer order-deadline'],
     category: 'decision',
     when: canBetray,
-    act: (self, _event, rng) => draw(rng, self, suggestedPlans(self)).map(plan => ({ kind: 'betray', plan })),
+    act: (self, _event, rng) => draw(rng, self, botPlans(self)).map(plan => ({ kind: 'betray', plan })),
   }),
   'send-overdue': rule({
     on: ['timer order-overdue', 'timer relay-overdue'],

@@ -22,7 +22,7 @@ const partitionIn = (battle: number) =>
   cued(partitionBetween(startOf(battle), startOf(battle) + SCHEDULE.relayDeadlineMs, 'student'), { start: 'partition' })
 
 export const stages: StagesDefinition<ByzantineTypes> = {
-  // C is a lieutenant in the first four battles. E commands the third, most often as the traitor.
+  // C is a lieutenant in the first four battles. E commands the third.
   guided: {
     clients,
     seat: 2,
@@ -34,11 +34,12 @@ export const stages: StagesDefinition<ByzantineTypes> = {
   unguided: {
     clients,
     seat: 4,
-    prepareNode({ memory }, rng) {
+    prepareNode({ id, memory }, rng, [student, ...classmates]) {
+      if (student !== undefined && student !== id && classmates.length === 0) memory.target = student
       memory.suggestionShift = rng.between('suggestion', '', 1, SUGGESTION_SHIFT_MAX)
     },
     plans: [
-      [...adversaryAround(partitionIn(7)), duplicatesIn(3, 'all')],
+      [...adversaryAround(partitionIn(7)), duplicatesIn(2, 'all')],
       [...adversaryAround(partitionIn(6)), duplicatesIn(4, 'students-peer')],
     ],
   },

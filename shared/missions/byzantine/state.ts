@@ -89,6 +89,8 @@ interface Memory {
   past: PastBattle[]
   /** Shifts the lies that are suggested to a traitor, so that they hit others than in the last round. */
   suggestionShift?: number
+  /** The lieutenant whom a bot misleads when it commands as the traitor. */
+  target?: NodeId
   notes: Notes
 }
 

@@ -7,7 +7,7 @@
 
 import type { Metric } from './metric.ts'
 import type { MissionStep } from './plan.ts'
-import type { Level, MissionTypes, Rng, Self, Settings, Stage, Timings } from './types.ts'
+import type { Level, MissionTypes, NodeId, Rng, Self, Settings, Stage, Timings } from './types.ts'
 import type { ScriptedClients, Workload } from './workload.ts'
 import type { PartialAction } from './view/board.ts'
 import type { Situation } from './view/play.ts'
@@ -23,7 +23,7 @@ export interface StageModel<S extends MissionTypes = MissionTypes> {
   /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
   clients?: StageClients<S>
   /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
-  prepareNode?(self: Self<S>, rng: Rng): void
+  prepareNode?(self: Self<S>, rng: Rng, students: readonly NodeId[]): void
   /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
   timings?: Timings
 }

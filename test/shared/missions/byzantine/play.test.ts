@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
-import { situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { groundTruthOf } from '#shared/review/debrief/truth.ts'
 import { draftOf, isHonest, planOf, withNextLie } from '#shared/missions/byzantine/lies.ts'
-import { isCommander, isTraitor } from '#shared/missions/byzantine/state.ts'
+import { battleOf, isCommander, isTraitor, notesOf } from '#shared/missions/byzantine/state.ts'
 import type { Self } from '#shared/missions/byzantine/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
@@ -19,9 +19,11 @@ import { texts } from '#text/missions/byzantine'
 import { tierOf } from '../../../missions.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
-import { answerCarelessly, answerCorrectly, playDecisionCards } from '../card-students.ts'
+import { answerCarelessly, answerCorrectly, playDecisionCards, runDecisionCards } from '../card-students.ts'
+import type { Strategy } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { isCentralDecision } from './central-decision.ts'
 import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['byzantine']!
@@ -42,6 +44,38 @@ describe('the traitor', tierOf(mission), () => {
       })
     expect(new Set(turnsOfA(1))).toEqual(new Set([2, 5]))
     expect(new Set(turnsOfA(2))).toEqual(new Set([1, 2, 3, 4, 5]))
+  })
+
+  const SELF_PACED = { stage: 'unguided', isSolo: true, isSelfPaced: true } as const
+
+  test('gives a lone student two orders that the votes overrule, and is then that student', () => {
+    for (const seed of seedsUpTo(3)) {
+      const met = new Set<string>()
+      const strategy: Strategy = turn => {
+        const self = turn.self as Self
+        if (isCentralDecision(self, turn.situation as never)) met.add(`overruled ${battleOf(self)}`)
+        if (isTraitor(self)) met.add(`traitor ${battleOf(self)}`)
+        return answerCorrectly(turn)
+      }
+      runDecisionCards(mission, { ...SELF_PACED, seed, untilMs: 90_000, strategy })
+      expect([...met]).toEqual(['overruled 1', 'overruled 2', 'traitor 3'])
+    }
+  })
+
+  test('chooses its own lies in every battle of a self-paced round, and time stands still while it drafts them', () => {
+    const secretRoles = { ...mission.setup.secretRoles!, assign: () => ({ E: 'traitor' }) }
+    const strategy: Strategy = turn => {
+      const draft = actionsOf(turn.situation.options).find(({ kind }) => kind === 'draft')
+      return draft && notesOf(turn.self as Self).draft === null ? draft : answerCorrectly(turn)
+    }
+    const options = { ...SELF_PACED, seed: 1, untilMs: 80_000, strategy }
+    const { inputs } = runDecisionCards({ ...mission, setup: { ...mission.setup, secretRoles } }, options)
+    const timesOf = (kind: string): number[] =>
+      inputs.flatMap(input =>
+        input.kind === 'act' && !input.isAutomatic && input.action.kind === kind ? input.atMs : [],
+      )
+    expect(timesOf('betray')).toHaveLength(2)
+    expect(timesOf('draft')).toEqual(timesOf('betray'))
   })
 
   test('makes no graded move, whatever it presses', () => {
