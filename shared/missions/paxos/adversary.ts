@@ -1,7 +1,8 @@
 // The network and the clients that look for mistakes in `paxos`. Each client asks several nodes about the same flight,
 // and wants another gate each time, so only the adoption of reported values keeps their answers the same. Every other
 // flight also gets a duel: the first proposal stalls one acceptance short of a majority while a rival prepares, and
-// then arrives where a single broken promise would get it chosen.
+// then arrives where a single broken promise would get it chosen. Latecomers go to the students who have had no client
+// for a while.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
@@ -9,8 +10,8 @@ import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { majority } from '../kit/protocol.ts'
-import { delayBy, leastBusyOf, observeNode } from '../kit/stages.ts'
-import { acceptorState, instanceOf, pendingAttempts, roundOf } from './protocol.ts'
+import { delayBy, idleStudentNodes, leastBusyOf, observeNode } from '../kit/stages.ts'
+import { acceptorState, highestReport, instanceOf, pendingAttempts, roundOf } from './protocol.ts'
 import { GATES, parseGate } from './state.ts'
 import type { Gate, PaxosTypes, Self } from './state.ts'
 
@@ -89,6 +90,8 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
 // The clients
 
 const LOOK_INTERVAL_MS = 1_000
+/** Differs between clients. Two that decide at the same moment would choose the same idle node. */
+const lookIntervalMs = ({ client }: Client): number => LOOK_INTERVAL_MS + 10 * client
 /** How many nodes a passenger asks about one flight. */
 const ASKS_PER_FLIGHT = 4
 
@@ -107,7 +110,8 @@ function askOneOf(context: Client, candidates: readonly NodeId[], operation: Omi
         pendingAttempts(self).filter(({ attempt }) => Object.keys(attempt.rejections).length > 0).length
     )
   })
-  const node = leastBusyOf(context, free.length > 0 ? free : candidates)
+  const longestIdle = idleStudentNodes(context, 0).find(id => candidates.includes(id))
+  const node = longestIdle ?? leastBusyOf(context, free.length > 0 ? free : candidates)
   return { atMs: context.nowMs, node, operation: { kind: 'assign-gate', ...operation } as const }
 }
 
@@ -120,9 +124,9 @@ const newcomersTo = (cluster: Cluster, flight: number) =>
 
 function nextForPassenger(context: Client, passengerCount: number) {
   const { client, nowMs, previous, history, cluster, nodes } = context
-  const decideAtMs = previous === null ? 1_000 + 3_000 * client : previous.endedMs + LOOK_INTERVAL_MS
+  const decideAtMs = previous === null ? 1_000 + 3_000 * client : previous.endedMs + lookIntervalMs(context)
   if (nowMs < decideAtMs) return { decideAtMs }
-  if (cluster.nodes.every(({ isUp }) => !isUp)) return { decideAtMs: nowMs + LOOK_INTERVAL_MS }
+  if (cluster.nodes.every(({ isUp }) => !isUp)) return { decideAtMs: nowMs + lookIntervalMs(context) }
   if (previous !== null) {
     const { flight } = previous.operation
     const newcomers = newcomersTo(cluster, flight)
@@ -143,7 +147,7 @@ function nextForPassenger(context: Client, passengerCount: number) {
 /** A rival asks about a passenger's flight as soon as its first value is proposed. */
 function nextForRival(context: Client, passenger: number) {
   const { nowMs, previous, cluster } = context
-  const later = { decideAtMs: nowMs + LOOK_INTERVAL_MS }
+  const later = { decideAtMs: nowMs + lookIntervalMs(context) }
   const operation = cluster.clients[passenger]?.pending?.operation
   if (operation?.claim !== 'first' || operation.flight === previous?.operation.flight) return later
   const { flight, requestedValue } = operation
@@ -154,13 +158,53 @@ function nextForRival(context: Client, passenger: number) {
   return askOneOf(context, candidates, { flight, requestedValue: drawGate(context, requestedValue) })
 }
 
-/** The passengers, followed by a rival for each. */
+const LATECOMER_COUNT = 2
+/** How long a student's node has had no client when a latecomer asks it. */
+const IDLE_MS = 28_000
+
+/** Returns the latest flight that `node` has not proposed for, if possible one that no other client is asking about. */
+function flightForLatecomer(cluster: Cluster, node: NodeId): number | undefined {
+  const pending = cluster.clients.flatMap(client => client.pending?.operation ?? [])
+  const finished = cluster.clients.flatMap(({ history }) => history.map(({ operation }) => operation))
+  const flights = [...finished, ...pending.filter(({ claim }) => claim !== 'only')]
+    .map(({ flight }) => flight)
+    .filter(flight => newcomersTo(cluster, flight).some(({ id }) => id === node))
+    .toSorted((a, b) => b - a)
+  return flights.find(flight => pending.every(other => other.flight !== flight)) ?? flights[0]
+}
+
+/** Returns the running nodes that have learned another value than `value` to be chosen. */
+const dissentersFrom = ({ nodes }: Cluster, { flight, value }: PaxosTypes['reply']): NodeId[] =>
+  nodes
+    .filter(({ self, isUp }) => isUp && (instanceOf(self, flight).chosen?.value ?? value) !== value)
+    .map(({ self }) => self.id)
+
+/** A latecomer asks an idle student about an earlier flight. It asks once more if some node would answer otherwise. */
+function nextForLatecomer(context: Client) {
+  const { nowMs, previous, history, cluster } = context
+  const reply = previous?.reply
+  if (reply && history.at(-2)?.operation.flight !== reply.flight) {
+    const dissenters = dissentersFrom(cluster, reply)
+    if (dissenters.length > 0)
+      return askOneOf(context, dissenters, { flight: reply.flight, requestedValue: reply.value })
+  }
+  for (const node of idleStudentNodes(context, IDLE_MS)) {
+    const flight = flightForLatecomer(cluster, node)
+    if (flight === undefined) continue
+    const highest = highestReport(acceptorsOf(cluster, flight).map(({ accepted }) => accepted))
+    return askOneOf(context, [node], { flight, requestedValue: drawGate(context, highest?.value) })
+  }
+  return { decideAtMs: nowMs + lookIntervalMs(context) }
+}
+
+/** The passengers, a rival for each, and the latecomers. */
 export const probingClients: StageClients<PaxosTypes> = {
-  clientCount: (nodes, level) => 2 * (handlesMessagesManually(level) ? 2 : Math.max(2, nodes - 2)),
+  clientCount: (nodes, level) => 2 * (handlesMessagesManually(level) ? 2 : Math.max(2, nodes - 2)) + LATECOMER_COUNT,
   script(context) {
     const { client, cluster } = context
-    const count = cluster.clients.length / 2
-    return client < count ? nextForPassenger(context, count) : nextForRival(context, client - count)
+    const count = (cluster.clients.length - LATECOMER_COUNT) / 2
+    if (client < count) return nextForPassenger(context, count)
+    return client < 2 * count ? nextForRival(context, client - count) : nextForLatecomer(context)
   },
 }
 

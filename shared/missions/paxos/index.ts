@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =>
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
-    version: 5,
+    version: 6,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

@@ -11,6 +11,7 @@ import {
   acceptorState,
   instanceOf,
   isProposerRequest,
+  knownChosen,
   nextBallot,
   pendingAttempts,
   phaseOf,
@@ -122,6 +123,8 @@ function proposerCard(self: Self, request: ClientRequest, t: CardText): Card | n
   }
   const { ballot, value, acceptedBy } = attempt
   if (value === null) return proposeCard(self, request, attempt, t)
+  // If the promises already prove the value chosen, no answer could be wrong until the acceptances are in.
+  if (chosen === null && knownChosen(self, flight)?.value === value) return null
   return {
     revision: `acceptances ${ballot} ${acceptedBy.length}`,
     ...replyCard(self, request, value, t.acceptances({ value: t.gates[value], count: acceptedBy.length }), t),
