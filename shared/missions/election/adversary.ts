@@ -2,7 +2,7 @@
 // leads for ever. Here each leader soon loses its heartbeats, first those to two nodes that then compete for the next
 // term: the successor gets a bare majority, and its rival is one wrong vote short of another. The old leader hears of
 // all this last, and a client that one node has served goes straight to any other that believes that it leads.
-// Otherwise the clients visit whichever student has had nothing to decide, and avoid a leader whose lease is running out.
+// Otherwise the clients visit whichever student is idle, and avoid a leader whose lease is running out.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
@@ -233,6 +233,8 @@ export function adversary(arrival: Arrival): AdversaryVerdict {
 // The clients
 
 const POLL_MS = 1_000
+/** Most clients are needed only when requests pile up without a leader. Until then they seldom look. */
+const SPARE_POLL_MS = 10 * POLL_MS
 /** How long a node has had nothing to decide when a client comes to it. */
 const IDLE_MS = { opening: 3_500, leader: 10_000, deposed: 11_000, follower: 22_000, lastCall: 4_000 }
 /** After this long, a client comes even if it will be stranded. Bots replace a lone student sooner. */
@@ -343,11 +345,12 @@ export const probingClients: StageClients<ElectionTypes> = {
   // A request may wait at a deposed leader until it hears of the next.
   deadlineMs: 100_000,
   script(context) {
-    const { client, n, nowMs } = context
+    const { client, n, nowMs, cluster } = context
     // The clients look at different moments, so that each sees the requests of the others.
     const sinceLookMs = (nowMs + POLL_MS - 10 * client) % POLL_MS
     const node = sinceLookMs === 0 ? chooseNode(context) : undefined
-    if (node === undefined) return { decideAtMs: nowMs - sinceLookMs + POLL_MS }
+    const isSpare = n === 1 && client > cluster.nodes.length + cluster.clients.filter(({ pending }) => pending).length
+    if (node === undefined) return { decideAtMs: nowMs - sinceLookMs + (isSpare ? SPARE_POLL_MS : POLL_MS) }
     return { atMs: nowMs, node: node.id, operation: requestOf(client, n) }
   },
 }

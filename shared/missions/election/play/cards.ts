@@ -40,7 +40,7 @@ function replacementOf(self: Self): NodeId | undefined {
 function requestCard(self: Self, request: PendingRequest<ElectionTypes['operation']>, t: CardText): Card {
   const { role, leader } = self.memory
   const count = batchOf(self, request).length
-  const canAnswer = holdsLease(self) || knowsLeader(self)
+  const waitingCount = holdsLease(self) || knowsLeader(self) || count === 1 ? '' : count
   const node = replacementOf(self)
   const facts = node === undefined ? t.request({ count }) : t.requestAfterReplacement({ node, count })
   const peers = self.peers.map((to): Option => ({
@@ -50,7 +50,7 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
   }))
   return {
     key: `request ${request.n}`,
-    revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}${canAnswer || count === 1 ? '' : count}`,
+    revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}${waitingCount}`,
     event: { on: 'request', request },
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
