@@ -189,15 +189,23 @@ function probeMistake(context: Context): NextStep | null {
   )
 }
 
-/** Returns a read at the stalest replica, across a partition if there is one. Bots take the reads that test nothing. */
-function readAtStalest(context: Context, lastNode: NodeId, operation: Operation): NextStep {
+/** Returns the stalest replica, across a partition if there is one. Bots take the reads that would test nothing. */
+function chooseReader(context: Context, lastNode: NodeId, key: Key): NodeId {
   const { cluster, nodes } = context
-  const { key } = operation
   const node = stalestNode(context, key, id => id !== lastNode && !context.reachableFrom(lastNode).includes(id))
   const isStale = cluster.nodes.some(({ self }) =>
     nodesBehind(cluster, key, localValue(self, key).version).includes(node),
   )
-  return readAt(context, idleStudent(context, IDLE_MS.read) ?? (isStale ? node : quickestOf(context, nodes)), operation)
+  return idleStudent(context, IDLE_MS.read) ?? (isStale ? node : quickestOf(context, nodes))
+}
+
+/**
+ * Returns whether a node can reach a read quorum, but not every replica. It would then write back values that are
+ * already safe on the replicas that it cannot see, and skipping that would teach that write-backs do not matter.
+ */
+function hasPartialView({ nodes, reachableFrom }: Context, node: NodeId, { readQuorum }: QuorumSizes): boolean {
+  const count = reachableFrom(node).length + 1
+  return count >= readQuorum && count < nodes.length
 }
 
 /** Returns the next write of the client's own key. */
@@ -217,7 +225,11 @@ function writer(context: Context): NextStep {
   if (nowMs === previous.endedMs || isBeingRead(cluster, key)) return { decideAtMs: nextPollMs(context) }
   const idle = idleStudent(context, IDLE_MS.write)
   const isReadDue = history.slice(idle === undefined ? -2 : -1).some(request => request.operation.kind === 'write')
-  if (isReadDue) return readAtStalest(context, previous.node, operation)
+  if (isReadDue) {
+    const node = chooseReader(context, previous.node, key)
+    const writesInstead = context.stage !== 'challenge' && hasPartialView(context, node, operation)
+    return writesInstead ? { atMs: nowMs, node, operation } : readAt(context, node, operation)
+  }
   if (idle !== undefined) return { atMs: nowMs, node: idle, operation }
   const restMs = context.rng.between('rest', String(n), ...WRITER_REST_MS)
   if (nowMs < previous.endedMs + restMs) return { decideAtMs: nextPollMs(context) }

@@ -39,6 +39,8 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
   test("moves a board's slider by keyboard, by mouse and by two taps", async () => {
     const page = await joinClass('byzantine')
     await openCoach(page)
+    await decisionOption(page, 'attack').click()
+    await decisionOption(page, 'next').waitFor()
     const slider = page.getByRole('slider')
     const expectValue = (value: number) => expect.poll(() => slider.getAttribute('aria-valuenow')).toBe(String(value))
     const stepPx = 40
