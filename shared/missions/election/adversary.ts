@@ -137,7 +137,17 @@ function routeHeartbeat(
   if (isUnaffected && receiver.disk.term <= disk.term) return 'deliver'
   const students = studentNodes(arrival.cluster)
   const remainingMs = (lastHeartbeatOf(leader, students) - (tenure % TENURE.renewed)) * timings.heartbeatIntervalMs
-  if (remainingMs < 0) return 'drop'
+  // If a lone student has a long timeout, one more heartbeat keeps their voters from standing first.
+  const awaitsStudent =
+    students.length === 1 &&
+    nodes.some(
+      node =>
+        students.includes(node.id) &&
+        knowsLeader(node) &&
+        isSuccessor(arrival, node) &&
+        electionDueAtMs(node) - node.clockMs > NOTICE_MS,
+    )
+  if (remainingMs < (awaitsStudent ? -timings.heartbeatIntervalMs : 0)) return 'drop'
   // The lease needs a majority, of which neither the contenders nor the nodes of earlier terms are part.
   const spareCount = nodes.filter(node => node.disk.term >= disk.term).length - majority(leader)
   const isContender = contendersAfter(arrival, { id, term: disk.term }).some(
