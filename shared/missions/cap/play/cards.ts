@@ -2,8 +2,8 @@
 
 import type { CapText, PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { requestOnCard, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   balanceToReport,
@@ -165,6 +165,24 @@ export const listSituations = (self: Self, { cards }: PlayText): Situation<CapTy
   ...requestSituations(self, cards),
   ...loanSituations(self, cards),
 ]
+
+/** Says what the node waits for while no card is due. */
+export function describeIdle(self: Self, situation: Situation<CapTypes> | null, { idle: t }: PlayText): IdleStatus {
+  const request = requestOnCard(situation) ?? self.requests[0]
+  if (request === undefined) {
+    const peers = self.peers.filter(peer => isSilent(self, peer))
+    return {
+      facts: t.noClient.facts({ amount: localShare(self) }),
+      note: t.noClient.note({ count: peers.length, peers }),
+    }
+  }
+  const peers = request.operation.kind === 'balance' ? unconfirmedPeers(self, request) : []
+  if (peers.length > 0) return { ...t.balance, facts: t.balance.facts({ peers }) }
+  const peer = pendingLender(self, request)
+  const amount = shortfall(self, request)
+  if (peer !== null && amount > 0) return { facts: t.loan.facts({ peer }), note: t.loan.note({ amount }) }
+  return { ...t.reply, note: t.reply.note({ ms: request.deadlineAtMs - self.clockMs }) }
+}
 
 const offeredFor =
   (kind: Operation['kind']) =>

@@ -4,7 +4,7 @@ import type { Mistake } from '../protocol.ts'
 import type { CapTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawPicture } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -14,6 +14,7 @@ export const createPlay = ({ play: t, debrief }: CapText): PlayDefinition<CapTyp
   goal: t.goal,
   board: (self, context) => drawPicture(livePicture(self, context, t), context, t),
   situations: self => listSituations(self, t),
+  idleStatus: (self, situation) => describeIdle(self, situation ?? null, t),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

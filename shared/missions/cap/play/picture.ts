@@ -15,6 +15,7 @@ import {
   heardAndSilentShares,
   isSilent,
   localShare,
+  nextRequestStep,
   pendingLender,
   postsToHold,
   queryExpiresAtMs,
@@ -111,13 +112,8 @@ function knownShares(self: Self, request: Request | undefined): Share[] {
   ]
 }
 
-/** Returns what the node knows, with `request` in focus. If `isUnguided`, even a confirmed balance keeps its "?". */
-export function knownPicture(
-  self: Self,
-  request: Request | undefined,
-  { board: t }: PlayText,
-  isUnguided = false,
-): Picture {
+/** Returns what the node knows, with `request` in focus. */
+export function knownPicture(self: Self, request: Request | undefined, { board: t }: PlayText): Picture {
   const base = {
     shares: knownShares(self, request),
     balance: t.unconfirmedBalance({ amount: balanceOf(self.disk.ledgers) }),
@@ -130,8 +126,7 @@ export function knownPicture(
     }
     case 'balance': {
       const isConfirmed = base.shares.slice(1).every(({ confirmation }) => confirmation === 'confirmed')
-      const describe = isUnguided ? t.unconfirmedBalance : t.balance
-      const balance = isConfirmed ? describe({ amount: balanceToReport(self, request) }) : base.balance
+      const balance = isConfirmed ? t.balance({ amount: balanceToReport(self, request) }) : base.balance
       return { ...base, subject: 'balance', balance }
     }
     case 'read':
@@ -171,12 +166,17 @@ export function livePicture(
 ): Picture {
   // A request on which the student waits has no card, but its answers should be seen to arrive.
   const request = requestOnCard(situation) ?? self.requests.find(pending => queryFor(self, pending) !== undefined)
-  const known = knownPicture(self, request, t, isUnguided)
+  const known = knownPicture(self, request, t)
   const { lastOutcome } = self.memory
   const outcome = lastOutcome !== null && self.clockMs - lastOutcome.atMs < OUTCOME_VISIBLE_MS ? lastOutcome : null
   const isAboutChat = situation === null && (outcome?.kind === 'shown' || outcome?.kind === 'held')
-  const note = (request && describeQuery(self, request, t)) ?? (outcome && formatByKind(t.board.outcomes, outcome))
-  const assumesSpent = explored['spent'] === 1
+  const step = request && nextRequestStep(self, request)
+  // Once the node can serve the request, a countdown or a timeout would suggest waiting or giving up.
+  const isServable = step === 'pay' || step === 'reply-consistent'
+  const note =
+    (request && !isServable ? describeQuery(self, request, t) : undefined) ??
+    (outcome && formatByKind(t.board.outcomes, outcome))
+  const assumesSpent = explored['spent'] === 1 && step !== 'reply-consistent'
   return {
     ...(assumesSpent ? withSilentSharesSpent(known, t) : known),
     assumesSpent,

@@ -14,7 +14,7 @@ import { createLatencyTracker, summarizeLatency } from '../tracking.ts'
 import type { LatencySummary } from '../tracking.ts'
 import { drawHistogram } from './histogram.ts'
 import { drawQueues, knownQueues, QUEUE_SLOTS_MAX } from './queues.ts'
-import { drawTrace, traceOf } from './trace.ts'
+import { drawnAgeMs, drawTrace, traceOf } from './trace.ts'
 import type { Trace } from './trace.ts'
 
 type Context = BoardContext<LatencyBudgetTypes>
@@ -133,14 +133,16 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   if (!hasSliders(self.timings)) {
     const request = requestInFocus(self, situation)
     // Until its first client arrives, a node is only a replica.
-    if (request === undefined && self.memory.lastReply === null) {
-      const queues = knownQueues(self, incomingGet(self, situation) === undefined ? [] : ['own'])
-      return drawQueues({ ownId: self.id, queues, limit: queueLimit(self) }, context, t)
-    }
+    if (request === undefined && self.memory.lastReply === null && incomingGet(self, situation) === undefined)
+      return drawQueues({ ownId: self.id, queues: knownQueues(self, []), limit: queueLimit(self) }, context, t)
     const canHedge = request !== undefined && !needsFanOut(self, request)
     return drawTraceBoard(
       self,
-      { ...traceOf(self, request, t), ...(canHedge && { hedgeRequest: request.n }) },
+      {
+        ...traceOf(self, request, t),
+        ...(request && { nowMs: drawnAgeMs(self, request) }),
+        ...(canHedge && { hedgeRequest: request.n }),
+      },
       context,
       t,
     )

@@ -2,8 +2,8 @@
 // queued nor rejected.
 
 import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { requestOnCard, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
@@ -13,6 +13,7 @@ import {
   hasAllParts,
   isHeadReady,
   isQueueFull,
+  isStalled,
   missingParts,
   needsFanOut,
   possibleHedges,
@@ -22,6 +23,7 @@ import {
 } from '../protocol.ts'
 import { LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
 import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
+import { floorToSecond } from './trace.ts'
 
 type Card = Situation<LatencyBudgetTypes>
 type CardText = PlayText['cards']
@@ -66,7 +68,11 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     revision: `${missing.length > 0} ${dueHedges(self, request)
       .map(({ dueAtMs }) => dueAtMs)
       .join()} ${shouldDegrade(self, request)}`,
-    facts: t.progress({ page, count: PAGE_PARTS.length - missing.length, ms: requestAgeMs(self, request) }),
+    facts: t.progress({
+      page,
+      count: PAGE_PARTS.length - missing.length,
+      ms: floorToSecond(requestAgeMs(self, request)),
+    }),
     rule: t.pageRule({ hedgeDelayMs, giveUpDelayMs }),
     options: [
       option('hedge', t.hedge),
@@ -99,6 +105,16 @@ export const listSituations = (self: Self, { cards }: PlayText): Card[] => [
   ...self.requests.filter(request => needsDecision(self, request)).map(request => pageCard(self, request, cards)),
   ...getCards(self, cards),
 ]
+
+/** Says what the node waits for while no card is due. */
+export function describeIdle(self: Self, situation: Card | null, { idle: t }: PlayText): IdleStatus {
+  const request = requestOnCard(situation) ?? self.requests[0]
+  if (request === undefined) return { ...t.noClient, note: t.noClient.note({ isStalled: isStalled(self) }) }
+  return {
+    facts: t.page.facts({ page: request.operation.page, count: missingParts(self, request).length }),
+    note: t.page.note({ ms: floorToSecond(requestAgeMs(self, request)) }),
+  }
+}
 
 /** Returns the label of each action, and when it is possible. */
 export const createButtons = (t: ButtonsText): ActionButtons<LatencyBudgetTypes> => ({

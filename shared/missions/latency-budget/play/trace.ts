@@ -15,7 +15,7 @@ import type {
   Shape,
 } from '../../../sim/model/view/board.ts'
 import { centredRect, circle, mark, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
-import { fanOutOf, issuedAtMs, possibleHedges, replicasOf } from '../protocol.ts'
+import { dueHedges, fanOutOf, issuedAtMs, possibleHedges, replicasOf, requestAgeMs } from '../protocol.ts'
 import { PAGE_PARTS } from '../state.ts'
 import type { PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'
 import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
@@ -37,6 +37,8 @@ export interface Trace {
   page: number | null
   spans: { readonly [Part in PagePart]: readonly Span[] }
   reply: Reply['kind'] | null
+  /** The age of a pending page, on a live board. No bar shows it if every GET was rejected. */
+  nowMs?: number
   /** A time to point out, such as the end of the hedging delay. */
   marker: { atMs: number; label: string; color: BoardColor } | null
   /** The latencies of the node's latest parts. */
@@ -49,6 +51,16 @@ export interface Trace {
 
 /** Pending bars grow in steps of this length, because each change repaints them. */
 const GROWTH_STEP_MS = 250
+
+/** Rounds a page's age down, so that it never reads as if the budget or a delay had run out before it has. */
+export const floorToSecond = (ms: number): number => ms - (ms % 1_000)
+
+/** Returns a page's age as it is drawn: in steps, but never short of a hedge that is due. */
+export function drawnAgeMs(self: Self, request: PageRequest): number {
+  const ageMs = requestAgeMs(self, request)
+  const dueAgesMs = dueHedges(self, request).map(({ dueAtMs }) => dueAtMs - issuedAtMs(request))
+  return Math.max(ageMs - (ageMs % GROWTH_STEP_MS), ...dueAgesMs)
+}
 
 const mapParts = <T>(of: (part: PagePart) => T): { [Part in PagePart]: T } => ({
   picture: of('picture'),
@@ -103,7 +115,7 @@ export function traceOf(self: Self, request: PageRequest | undefined, t: PlayTex
   }
   const { page } = request.operation
   const startMs = issuedAtMs(request)
-  const nowMs = self.clockMs - ((self.clockMs - startMs) % GROWTH_STEP_MS)
+  const nowMs = startMs + drawnAgeMs(self, request)
   const fanOut = fanOutOf(self, request)
   const spans = mapParts(part =>
     replicasOf(self, page, part).flatMap(id => spanOf(id, fanOut?.[part], startMs, nowMs, true)),
@@ -129,7 +141,7 @@ export const delayMarker = (
   atMs: number,
   t: PlayText,
   color: BoardColor = 'accent-ink',
-): Trace['marker'] => ({ atMs, label: t.board[name]({ ms: atMs }), color })
+): Trace['marker'] => ({ atMs, label: t.board[name]({ ms: floorToSecond(atMs) }), color })
 
 const WIDE = {
   plot: { left: 330, right: 950, top: 96, bottom: 426 },
@@ -265,7 +277,29 @@ function drawEarlierParts({ earlierMs }: Trace, { plot, page, earlierY }: Layout
   return [mark('earlier parts', [0, earlierY], [label, ...dots])]
 }
 
-function describeTrace({ page, spans, reply, marker }: Trace, { board: t }: PlayText): string {
+/** Draws a pointer on the axis at the page's age. */
+function drawNow({ nowMs }: Trace, plot: Plot, { isCompact }: BoardSize): BoardMark[] {
+  if (nowMs === undefined) return []
+  const px = isCompact ? 6 : 12
+  return [
+    mark(
+      'now',
+      [xOf(plot, nowMs), plot.bottom],
+      [
+        polygon(
+          [
+            [0, 0],
+            [-px, -px],
+            [px, -px],
+          ],
+          { fill: 'ink' },
+        ),
+      ],
+    ),
+  ]
+}
+
+function describeTrace({ page, spans, reply, marker, nowMs }: Trace, { board: t }: PlayText): string {
   if (page === null) return `${t.noPage}.`
   const parts = PAGE_PARTS.map(part => {
     const awaited = spans[part].filter(({ state }) => state === 'pending').map(({ replica }) => replica)
@@ -276,8 +310,11 @@ function describeTrace({ page, spans, reply, marker }: Trace, { board: t }: Play
       awaited,
     })
   })
-  const ageMs = Math.max(0, ...Object.values(spans).flatMap(row => row.map(({ toMs }) => toMs)))
-  const times = marker === null ? [] : [t.times({ ageMs, label: marker.label, atMs: marker.atMs })]
+  const ageMs = nowMs ?? Math.max(0, ...Object.values(spans).flatMap(row => row.map(({ toMs }) => toMs)))
+  const times =
+    marker === null
+      ? []
+      : [t.times({ ageMs: floorToSecond(ageMs), label: marker.label, atMs: floorToSecond(marker.atMs) })]
   return [`${t.page({ page })}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts, ...times].join(' ')
 }
 
@@ -308,6 +345,7 @@ export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {
       mark('rows', [0, plot.top], dividers),
       ...drawPage(trace, layout, size, t),
       ...markers,
+      ...drawNow(trace, plot, size),
       ...PAGE_PARTS.flatMap(part => drawRow(trace, part, layout, size, t)),
       ...drawEarlierParts(trace, layout, size, t),
     ],

@@ -2,7 +2,7 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -120,6 +120,7 @@ function describeImbalance(self: Self, t: CardText): Pick<Card, 'facts' | 'rule'
   const { shards, overloadThreshold } = self.disk
   const queue = t.queue({ count: queueOf(self).length })
   if (hasSingleShard(self)) return { facts: queue, rule: t.onlyShardRule }
+  if (!shouldMoveShard(self)) return { facts: queue, rule: t.noCapacityRule }
   const countOf = (peer: NodeId): number => shardsOnMap(self, peer).length
   const [volunteer] = self.peers.filter(peer => hasOpenOffer(self, peer)).toSorted((a, b) => countOf(a) - countOf(b))
   return volunteer === undefined || isOverloaded(self)
@@ -159,6 +160,21 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
 
 export const listSituations = (self: Self, t: CardText): Card[] =>
   [incomingCards, outgoingCards, rebalanceCards].flatMap(cardsOf => cardsOf(self, t))
+
+/** Says what the node waits for while no card is due. */
+export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
+  const { disk, memory, clockMs, timings } = self
+  if (disk.outgoingMove !== null) {
+    const { facts, note } = unackedShardId(self) === null ? t.copy : t.ack
+    return { facts: facts({ peer: disk.outgoingMove.to, shard: disk.outgoingMove.shard.shardId }), note }
+  }
+  const count = queueOf(self).length
+  if (count > 0) return { facts: t.queue.facts({ count }), note: t.queue.note({ ms: timings.serviceTimeMs }) }
+  const offer = memory.lastOfferSent
+  return offer !== null && clockMs - offer.atMs < timings.idleAfterMs
+    ? { ...t.offer, facts: t.offer.facts({ peer: offer.to, ms: clockMs - offer.atMs }) }
+    : { ...t.quiet, facts: t.quiet.facts({ count: disk.shards.length }) }
+}
 
 /** Returns the label of each action, and when it is possible. */
 export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => ({

@@ -4,7 +4,7 @@ import type { Mistake } from '../protocol.ts'
 import type { ShardingTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { listSituations } from './cards.ts'
+import { describeIdle, listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
@@ -13,6 +13,7 @@ export const createPlay = ({ play: t, debrief }: ShardingText): PlayDefinition<S
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
+  idleStatus: self => describeIdle(self, t),
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),

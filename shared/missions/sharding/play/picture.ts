@@ -109,10 +109,11 @@ function knownSlot(self: Self, shardId: ShardId, moves: readonly MessageOf<Messa
 function knownStatus(self: Self, peer: NodeId): PeerPicture['status'] {
   const { lastHeard, lastOfferSent } = self.memory
   if (self.disk.outgoingMove?.to === peer) return unackedShardId(self) === null ? 'acked' : 'unacked'
+  if (lastHeard[peer] !== undefined && isSuspected(self, peer)) return 'silent'
+  if (hasOpenOffer(self, peer)) return 'idle'
   if (lastOfferSent?.to === peer && self.clockMs - lastOfferSent.atMs < self.timings.idleAfterMs)
     return self.clockMs - lastOfferSent.atMs < OFFER_PATIENCE_MS ? 'offered' : 'unanswered'
-  if (hasOpenOffer(self, peer)) return 'idle'
-  return lastHeard[peer] !== undefined && isSuspected(self, peer) ? 'silent' : null
+  return null
 }
 
 /**

@@ -1,0 +1,79 @@
+import { messageOnCard } from '#shared/missions/kit/play.ts'
+import type { ShardingTypes } from '#shared/missions/sharding/state.ts'
+import type { Board } from '#shared/sim/model/view/board.ts'
+import { textsOf } from '../board-errors.ts'
+import type { BoardSign, OpenCard } from '../board-signs.ts'
+
+const marksAt = ({ marks }: Board, key: string) => marks.filter(mark => new RegExp(`^${key}$`).test(mark.key))
+const textsAt = (board: Board, key: string): string[] => textsOf({ ...board, marks: marksAt(board, key) })
+
+/** Returns by how much the incoming tile's epoch exceeds the one in its slot. A slot without an epoch counts as 0. */
+function epochLead(board: Board, { situation }: OpenCard<ShardingTypes>): number {
+  const body = messageOnCard(situation)?.body
+  if (body?.kind !== 'move') return NaN
+  const [incoming = NaN, own = 0] = textsAt(board, `(shard|slot) ${body.shard.shardId}.*`)
+    .flatMap(text => /^e(?:poch )?(\d+)$/.exec(text)?.slice(1).map(Number) ?? [])
+    .toReversed()
+  return incoming - own
+}
+
+const hasStatus = (board: Board, status: string, peer = '.'): boolean =>
+  textsAt(board, `status of ${peer}`).includes(status)
+const ownShardCount = ({ summary }: Board): number => summary.match(/shard \d with/g)?.length ?? 0
+const reachesLimit = (board: Board): boolean => marksAt(board, 'client .*').length >= marksAt(board, 'place .*').length
+const loadOf = (board: Board, shardId: string): number => parseInt(textsAt(board, `load ${shardId}`).join())
+const highestLoad = ({ summary }: Board): number => Math.max(...(summary.match(/\d+(?= request)/g) ?? []).map(Number))
+
+export const signs: BoardSign<ShardingTypes>[] = [
+  {
+    name: 'a higher epoch',
+    about: ['install-shard'],
+    suggests: 'right',
+    isShown: (board, _answer, card) => epochLead(board, card) > 0,
+  },
+  {
+    name: 'no higher epoch',
+    about: ['install-shard'],
+    suggests: 'unsafe',
+    isShown: (board, _answer, card) => epochLead(board, card) <= 0,
+  },
+  { name: 'acked', about: ['delete-copy'], suggests: 'right', isShown: board => hasStatus(board, 'acked') },
+  { name: 'no ack', about: ['delete-copy'], suggests: 'unsafe', isShown: board => hasStatus(board, 'no ack') },
+  { name: 'a copy', about: ['keep-serving'], suggests: 'unsafe', isShown: board => textsOf(board).includes('copy') },
+  { name: 'a single shard', about: ['move-shard'], suggests: 'wrong', isShown: board => ownShardCount(board) === 1 },
+  {
+    name: 'a hot shard, and a peer with shards',
+    about: ['move-shard'],
+    suggests: 'wrong',
+    isShown: (board, answer) =>
+      textsAt(board, `load ${String(answer['shardId'])}`)
+        .join()
+        .includes('hot') && new RegExp(`Shards of ${String(answer['to'])}[^:]*: \\d`).test(board.summary),
+  },
+  {
+    name: 'a cooler shard, and an idle peer',
+    about: ['move-shard'],
+    suggests: 'right',
+    isShown: (board, answer) =>
+      loadOf(board, String(answer['shardId'])) < highestLoad(board) && hasStatus(board, 'idle', String(answer['to'])),
+  },
+  {
+    name: 'a silent peer, while another is idle',
+    about: ['move-shard'],
+    suggests: 'wrong',
+    isShown: (board, answer) => hasStatus(board, 'silent', String(answer['to'])) && hasStatus(board, 'idle'),
+  },
+  {
+    name: 'the queue is below the limit',
+    about: ['wait'],
+    suggests: 'right',
+    isShown: (board, _answer, { situation }) => situation.key === 'rebalance' && !reachesLimit(board),
+  },
+  {
+    name: 'the queue reaches the limit, with a shard to spare and an idle peer',
+    about: ['wait'],
+    suggests: 'wrong',
+    isShown: (board, _answer, { situation }) =>
+      situation.key === 'rebalance' && reachesLimit(board) && ownShardCount(board) > 1 && hasStatus(board, 'idle'),
+  },
+]
