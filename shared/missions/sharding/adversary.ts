@@ -1,16 +1,25 @@
 // The network and the clients that look for mistakes in `sharding`. Left alone, the shards soon settle, and a move is
 // over before anyone touches its data. Here crowds wander from node to node, so shards keep moving. A MOVE is slow
 // enough to be retransmitted, and the duplicate comes much later. Each shard has a client that writes to it after
-// every move, and reads from any copy that lacks the write.
+// every move, and reads from any copy that lacks the write. A student whom the moves pass by gets a spike of load.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
-import { delayBy, observeNode } from '../kit/stages.ts'
-import { hasNewEpoch, heldShard, hotShardId, ownerOnMap, servedShard, storesShard, unackedShardId } from './protocol.ts'
+import { delayBy, idleStudentNodes, observeNode, runningNodes } from '../kit/stages.ts'
+import {
+  hasNewEpoch,
+  heldShard,
+  hotShardId,
+  isPendingMove,
+  ownerOnMap,
+  servedShard,
+  storesShard,
+  unackedShardId,
+} from './protocol.ts'
 import { SHARD_IDS, shardIdOf } from './state.ts'
-import type { Shard, ShardId, ShardingTypes } from './state.ts'
+import type { Self, Shard, ShardId, ShardingTypes } from './state.ts'
 import { valueOfWrite, valueSeen } from './workload.ts'
 
 type Cluster = ObservedCluster<ShardingTypes>
@@ -41,6 +50,10 @@ function delayMove(arrival: Arrival, shard: Shard): AdversaryVerdict {
   }
   // One duplicate is enough, or a slow student would get ever more cards.
   if (deliveredCount > 1 && unackedShardId(sender) !== shardId) return 'drop'
+  // Until the new owner has accepted a write, installing the duplicate would lose nothing.
+  const held = heldShard(recipient, shardId)
+  if (held && Object.entries(held.values).every(([key, value]) => shard.values[key] === value))
+    return delayBy(arrival, DUPLICATE_DELAY_MS[1])
   return delayBy(arrival, rng.between('duplicate', `${shardId} ${epoch}`, ...DUPLICATE_DELAY_MS))
 }
 
@@ -100,6 +113,47 @@ function nextForChecker({ client, n, nowMs, previous, cluster, rng }: Client, sh
     : { decideAtMs: nowMs + LOOK_INTERVAL_MS }
 }
 
+/** The clients of a spike send one request each, which one node can just serve before they time out. */
+const SPIKE_SIZE = 6
+const SPIKE_COUNT = 3
+const FIRST_CROWD_CLIENT = SHARD_IDS.length + SPIKE_COUNT * SPIKE_SIZE
+/** A spike comes to a student who has had no part in a move for this long, and no other spike for nearly as long. */
+const SPIKE_AFTER_QUIET_MS = 33_000
+
+/** Returns whether a node is not overloaded, and has had no part in a move lately. */
+function isQuiet(self: Self): boolean {
+  const { disk, memory, inbox, clockMs } = self
+  const sinceMs = clockMs - SPIKE_AFTER_QUIET_MS
+  const hasSent = disk.outgoingMove !== null || (memory.moveAckedAtMs ?? -Infinity) > sinceMs
+  const hasReceived = inbox.some(
+    message => isPendingMove(self, message) || (message.body.kind === 'move' && message.atMs > sinceMs),
+  )
+  return memory.overloadedAtMs === null && !hasSent && !hasReceived
+}
+
+const readOf = (shardId: ShardId) => ({ kind: 'read', key: `${shardId}4` }) as const
+
+/** The clients of one spike look at the same moments, so that they choose the same node. The spikes take turns. */
+function nextForSpike(context: Client, index: number) {
+  const { nowMs, cluster, timings, level } = context
+  // At L0 students serve every request themselves, and so are never without work.
+  if (level === 'L0') return null
+  const spike = Math.floor(index / SPIKE_SIZE)
+  const periodMs = SPIKE_COUNT * LOOK_INTERVAL_MS
+  const phaseMs = (nowMs + spike * LOOK_INTERVAL_MS) % periodMs
+  const later = { decideAtMs: nowMs - phaseMs + periodMs }
+  const clients = cluster.clients.slice(SHARD_IDS.length, FIRST_CROWD_CLIENT)
+  const isAway = clients.slice(spike * SPIKE_SIZE, (spike + 1) * SPIKE_SIZE).some(({ pending }) => pending !== null)
+  if (phaseMs > 0 || isAway || nowMs < SPIKE_AFTER_QUIET_MS) return later
+  const rested = idleStudentNodes({ cluster: { nodes: cluster.nodes, clients }, nowMs }, timings.idleAfterMs)
+  const target = runningNodes(context)
+    .filter(isQuiet)
+    .find(({ id, disk }) => rested.includes(id) && disk.shards.length > 0)
+  // A third of the clients want another shard, so that a move would shorten the queue.
+  const shard = target?.disk.shards.at(index % 3 === 2 ? -1 : 0)
+  return target && shard ? { atMs: nowMs, node: target.id, operation: readOf(shard.shardId) } : later
+}
+
 /** A node can just serve all but the last client of a crowd, which wants another shard. Moving that one helps. */
 const CROWD_SIZE = 4
 /** How long a crowd stays with its shards. */
@@ -108,8 +162,6 @@ const VISIT_MS = 25_000
 /** Returns until when a client of a crowd rests after a reply: a little longer than a request occupies a node. */
 const restEndMs = ({ previous, timings }: Client): number =>
   previous === null ? 0 : previous.endedMs + timings.serviceTimeMs + 500
-
-const readOf = (shardId: ShardId) => ({ kind: 'read', key: `${shardId}4` }) as const
 
 /** Returns the shard of a client's latest request, unless that began before `sinceMs`. */
 function shardWanted({ pending, history }: Cluster['clients'][number], sinceMs: number): ShardId[] {
@@ -141,7 +193,7 @@ function nextForCrowd(context: Client, index: number) {
   const decideAtMs = Math.max(restEndMs(context), 10 * index)
   if (nowMs < decideAtMs) return { decideAtMs }
   const sinceMs = nowMs - (nowMs % VISIT_MS)
-  const wanted = cluster.clients.slice(SHARD_IDS.length).map(client => shardWanted(client, sinceMs))
+  const wanted = cluster.clients.slice(FIRST_CROWD_CLIENT).map(client => shardWanted(client, sinceMs))
   const first = index - (index % CROWD_SIZE)
   const last = first + CROWD_SIZE - 1
   const [hot = chooseHotShard(context, `${first} ${sinceMs}`, wanted.toSpliced(first, CROWD_SIZE).flat())] = wanted
@@ -153,13 +205,15 @@ function nextForCrowd(context: Client, index: number) {
   return { atMs: nowMs, node: contactFor(cluster, shardId), operation: readOf(shardId) }
 }
 
-/** One checker for each shard, followed by the crowds. */
+/** One checker for each shard, followed by the spikes and the crowds. */
 export const probingClients: StageClients<ShardingTypes> = {
-  clientCount: (nodes, level) => SHARD_IDS.length + CROWD_SIZE * (level === 'L0' ? 1 : Math.ceil(nodes / 2)),
-  script: context =>
-    context.client < SHARD_IDS.length
-      ? nextForChecker(context, context.client)
-      : nextForCrowd(context, context.client - SHARD_IDS.length),
+  clientCount: (nodes, level) => FIRST_CROWD_CLIENT + CROWD_SIZE * (level === 'L0' ? 1 : Math.ceil(nodes / 2)),
+  script(context) {
+    const { client } = context
+    if (client < SHARD_IDS.length) return nextForChecker(context, client)
+    if (client < FIRST_CROWD_CLIENT) return nextForSpike(context, client - SHARD_IDS.length)
+    return nextForCrowd(context, client - FIRST_CROWD_CLIENT)
+  },
 }
 
 /** A crowd of the challenge comes once in a period, and leaves this long before its end. */

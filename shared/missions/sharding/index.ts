@@ -26,7 +26,7 @@ import { workload } from './workload.ts'
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
-    version: 6,
+    version: 7,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

@@ -25,12 +25,12 @@ export const stages: StagesDefinition<ShardingTypes> = {
     clients,
     seat: 2,
     plans: [
-      [...adversaryAround(partition(135_000, 150_000, 'student')), lossAt(60_000)],
+      [...adversaryAround(partition(125_000, 150_000, 'student')), cued(lossAt(60_000), { start: 'loss' })],
       [
-        ...adversaryAround(partition(150_000, 170_000, 'students-majority')),
-        faultBetween(85_000, 89_000, 'power-cut', { nodes: ['student'] }),
+        ...adversaryAround(partition(125_000, 150_000, 'students-majority')),
+        cued(faultBetween(55_000, 59_000, 'power-cut', { nodes: ['student'] }), { end: 'restarted' }),
       ],
-      [...adversaryAround(partition(210_000, 230_000, 'students-minority')), peerCrashesAt(70_000)],
+      [...adversaryAround(partition(130_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
     ],
   },
   // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.

@@ -10,6 +10,8 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/missions/sharding'
+import { tierOf } from '../../../missions.ts'
+import { measurePace } from '../pace.ts'
 import { A, B, E, sharding, startCluster } from './students.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
@@ -144,4 +146,15 @@ test('the student in solo practice starts with the most shards, in a cluster of 
     const counts = settings.playedBy.map((_, seat) => self(seat).disk.shards.length)
     expect(counts[settings.playedBy.indexOf('student')]).toBe(Math.max(...counts))
   }
+})
+
+test('the idle status names the peer whose acknowledgement is awaited', () => {
+  const cluster = startCluster()
+  cluster.moveShard(3)
+  expect(play.idleStatus?.(cluster.self(B)).facts).toBe(texts.play.idle.ack.facts({ peer: 'E', shard: 3 }))
+})
+
+test('a student whom the moves pass by waits at most 45 s for a card', tierOf(sharding), () => {
+  const gapsMs = measurePace(sharding, 5, 'unguided', 3_000).map(({ longestGapMs }) => longestGapMs)
+  expect(Math.max(...gapsMs)).toBeLessThanOrEqual(45_000)
 })
