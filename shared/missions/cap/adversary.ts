@@ -27,10 +27,12 @@ export function adversary({ to, body, cluster, nowMs }: AdversaryContext<CapType
   const { ledgers } = observeNode(cluster, to).self.disk
   const isNews = (node: NodeId, entry: number): boolean =>
     ledgerOf(ledgers, node).version < entry && entry <= ledgerOf(body.ledgers, node).version
+  // While a node is down, no balance can be confirmed anyway.
+  const hiddenMs = cluster.nodes.every(({ isUp }) => isUp) ? HIDDEN_MS : { ...HIDDEN_MS, balance: Infinity }
   const isAwaited = cluster.clients.some(
     ({ pending, history }) =>
       pending?.contacted === to &&
-      nowMs - pending.startedMs < (HIDDEN_MS[pending.operation.kind] ?? 0) &&
+      nowMs - pending.startedMs < (hiddenMs[pending.operation.kind] ?? 0) &&
       history.slice(-2).some(({ node, reply }) => reply !== null && 'entry' in reply && isNews(node, reply.entry)),
   )
   return isAwaited ? 'hold' : 'deliver'
@@ -118,7 +120,8 @@ export const probingClients: Clients = {
     const home = nodes[client % nodes.length] ?? 'A'
     const { self, playedBy, isUp } = observeNode(cluster, home)
     if (client >= nodes.length) return joinBankRun(context, self)
-    if (previous === null) return startErrand(context, home)
+    // At time 0, a partition with which the round begins is not in place yet.
+    if (previous === null) return nowMs === 0 ? { decideAtMs: 1 } : startErrand(context, home)
     const { operation, reply, endedMs } = previous
     if (!isUp || (reply === null && nowMs === endedMs)) return { decideAtMs: nowMs + POLL_MS }
     if (trueShare(self) < 0) return auditDebt(context, self, nowMs - endedMs)

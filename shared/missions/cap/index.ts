@@ -43,7 +43,7 @@ const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
 export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
   defineMission<CapTypes, Mistake>(t, kit, {
     id: 'cap',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

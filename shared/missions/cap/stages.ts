@@ -32,10 +32,12 @@ export const stages: StagesDefinition<CapTypes> = {
         cued(partitionBetween(55_000, 125_000, 'student'), { start: 'isolated' }),
         cued(partitionBetween(210_000, 260_000, 'half'), { start: 'halves' }),
       ),
-      adversaryAround(
-        faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }),
-        cued(partitionBetween(110_000, 180_000, 'students-minority'), { start: 'partition', end: 'healed' }),
-      ),
+      [
+        ...adversaryAround(
+          cued(partitionBetween(100_000, 170_000, 'students-minority'), { start: 'partition', end: 'healed' }),
+        ),
+        cued(faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }), { start: 'crash' }),
+      ],
       adversaryAround(
         cued(partitionBetween(0, 60_000, 'students-majority'), { start: 'partition', end: 'healed' }),
         cued(partitionBetween(135_000, 185_000, 'students-minority'), { start: 'partition', end: 'healed' }),

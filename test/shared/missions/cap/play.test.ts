@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Action, CapTypes, Post } from '#shared/missions/cap/state.ts'
+import { missions } from '#shared/missions/index.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { texts } from '#text/missions/cap'
+import { tierOf } from '../../../missions.ts'
 import { textsOf } from '../board-errors.ts'
+import { measureConsequences } from '../consequences.ts'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
 
@@ -117,4 +120,19 @@ describe('the debrief', () => {
     expect(explain(nodes, { kind: 'pay', request }).consequence).toBe(texts.play.debrief.risk.othersCovered)
     expect(explain(nodes, { kind: 'refuse', request }).consequence).toBe(texts.mistakes.needlessRefusal.consequence)
   })
+})
+
+test('the idle status names the peer whose loan is awaited', () => {
+  const a = createNode('A')
+  a.perform({ kind: 'borrow', request: a.addRequest({ kind: 'withdraw', amount: 25 }).n, lender: 'B' })
+  expect(play.idleStatus?.(a.self, cardOf(a)).facts).toBe(texts.play.idle.loan.facts({ peer: 'B' }))
+})
+
+test.for([
+  ['a crash', 1],
+  ['an opening partition', 2],
+] as const)('a wrongly confirmed balance misses a deposit during %s', tierOf('cap'), ([, seed]) => {
+  const round = { seed, stage: 'unguided', isSolo: true, isSelfPaced: true, untilMs: 60_000 } as const
+  const { trials } = measureConsequences(missions['cap']!, round, 3)
+  expect(trials.map(({ isHarmful }) => isHarmful)).toEqual([true, true, true])
 })
