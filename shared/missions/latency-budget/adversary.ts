@@ -1,29 +1,41 @@
 // The network and the clients of the stages of `latency-budget`. Many pages have one straggler: a part whose first
-// replica answers too late for the budget, so that only a hedge saves the page. The others arrive without help.
+// replica answers too late for the client, so that only a hedge saves the page. Any other part that is late stays
+// away until the node hedges.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
-import { delayBy, observeNode } from '../kit/stages.ts'
-import { replicasOf } from './protocol.ts'
-import { hasSliders, LATENCY_BUDGET_MS, PAGE_PARTS } from './state.ts'
-import type { LatencyBudgetTypes } from './state.ts'
+import { delayBy, runningNodes } from '../kit/stages.ts'
+import { findRequest, possibleHedges, replicasOf } from './protocol.ts'
+import { CLIENT_DEADLINE_MS, hasSliders, PAGE_PARTS } from './state.ts'
+import type { LatencyBudgetTypes, PartRef, Self } from './state.ts'
 import { drawPage, thinkTimeMs, workload } from './workload.ts'
 
 const STRAGGLER_PERCENT = 40
 /** After the guided stage, this share of pages never gets its straggler, and must be sent as partial. */
 const LOST_PERCENT = 8
 
+/** A part is held back once its hedge is this much overdue. */
+const OVERDUE_MS = 3_000
+
+/** Returns whether a node still waits for a part that it should have hedged. */
+function isHedgeOverdue(self: Self, { request: n, part }: PartRef): boolean {
+  const request = findRequest(self, n)
+  const hedges = request === undefined ? [] : possibleHedges(self, request)
+  return hedges.some(hedge => hedge.part === part && self.clockMs >= hedge.dueAtMs + OVERDUE_MS)
+}
+
 /** Delays one part of some pages. It rests at help level L3, where it would put the p99 objective out of reach. */
 export function adversary(arrival: AdversaryContext<LatencyBudgetTypes>): AdversaryVerdict {
-  const { from, to, body, cluster, stage, rng } = arrival
-  const { self } = observeNode(cluster, to)
-  if (body.kind !== 'part' || hasSliders(self.timings)) return 'deliver'
+  const { from, to, body, stage, rng } = arrival
+  const self = runningNodes(arrival).find(({ id }) => id === to)
+  if (body.kind !== 'part' || self === undefined || hasSliders(self.timings)) return 'deliver'
+  if (isHedgeOverdue(self, body)) return 'hold'
   const request = `${to} ${body.request}`
   if (PAGE_PARTS[rng.between('straggler', request, 0, PAGE_PARTS.length - 1)] !== body.part) return 'deliver'
   const percentile = rng.between('page', request, 1, 100)
   if (stage === 'unguided' && percentile <= LOST_PERCENT) return 'drop'
   const [first] = replicasOf(self, body.page, body.part)
-  return percentile <= STRAGGLER_PERCENT && from === first ? delayBy(arrival, LATENCY_BUDGET_MS) : 'deliver'
+  return percentile <= STRAGGLER_PERCENT && from === first ? delayBy(arrival, CLIENT_DEADLINE_MS) : 'deliver'
 }
 
 const FIRST_REQUEST_MS = 500

@@ -26,7 +26,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
-    version: 3,
+    version: 4,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,

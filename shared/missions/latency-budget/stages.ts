@@ -80,13 +80,14 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
     seat: 3,
     plans: [
       [
-        ...adversaryAround(cued(partitionBetween(115_000, 170_000, 'student'), { start: 'partition' })),
+        ...adversaryAround(cued(partitionBetween(125_000, 175_000, 'student'), { start: 'partition' })),
         slowPeer(20_000),
       ],
-      adversaryAround(cued(partitionBetween(40_000, 80_000, 'students-minority'), { start: 'partition' })),
-      adversaryAround(
+      adversaryAround(cued(partitionBetween(70_000, 100_000, 'students-minority'), { start: 'partition' })),
+      [
+        ...adversaryAround(),
         cued(faultBetween(125_000, 165_000, 'one-way', { from: ['students-peer'], to: ['all'] }), { start: 'loss' }),
-      ),
+      ],
     ],
   },
   // A late hedge leaves the tail long, and an early one sends too many GETs.

@@ -15,7 +15,7 @@ export const thinkTimeMs = (level: Level): [min: number, max: number] =>
 export const drawPage = (client: number, n: number, rng: Rng, { hedgeDelayMs, giveUpDelayMs }: ClusterPolicy) =>
   ({ kind: 'page', page: rng.between('page', `${client} ${n}`, 10, 99), hedgeDelayMs, giveUpDelayMs }) as const
 
-/** A client complains about a gap that was not announced, about being given up on early, and about getting nothing. */
+/** A client complains unless it gets its whole page. Only a gap that was not announced violates an invariant. */
 function findAnomaly(history: readonly FinishedRequest<LatencyBudgetTypes>[]): Anomaly<LatencyBudgetTypes> | null {
   const harmed = history.at(-1)
   if (harmed === undefined) return null
@@ -28,7 +28,7 @@ function findAnomaly(history: readonly FinishedRequest<LatencyBudgetTypes>[]): A
   if (reply.missing === undefined) return null
   const values = { page, waitedMs, count: PAGE_PARTS.length - reply.missing.length }
   if (reply.kind === 'complete') return { ...cost, code: 'brokenPage', values, invariant: 'whole-means-whole' }
-  return waitedMs < LATENCY_BUDGET_MS ? { ...cost, code: 'givenUpEarly', values } : null
+  return { ...cost, code: waitedMs < LATENCY_BUDGET_MS ? 'givenUpEarly' : 'waitedInVain', values }
 }
 
 export const workload: MissionWorkload<LatencyBudgetTypes> = {

@@ -8,12 +8,12 @@ const mission = missions['latency-budget']!
 
 describe('the story', tierOf(mission), () => {
   test('says where the missing part of a page was', () => {
-    const recording = sampleRound(mission, 1, 'violation')
+    const recording = sampleRound(mission, 4, 'violation')
     const sentences = sentencesOf(mission, recording, 'whole-means-whole')
     expect(sentences['context']).toBe(
-      'A page needs three parts, and the GET for the text had to wait in the queue of node D.',
+      'A page needs three parts, and the GET for the picture had to wait in the queue of node E.',
     )
-    expect(sentences['what-if']).toBe('Had E kept fetching, client 5 would have got all 3 parts, 21 s after asking.')
+    expect(sentences['what-if']).toBe('Had A kept fetching, client 1 would have got all 3 parts, 26 s after asking.')
   })
 
   test('shows the failover that load shedding allows', () => {
