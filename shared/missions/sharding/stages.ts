@@ -25,12 +25,12 @@ export const stages: StagesDefinition<ShardingTypes> = {
     clients,
     seat: 2,
     plans: [
-      [...adversaryAround(partition(125_000, 150_000, 'student')), cued(lossAt(60_000), { start: 'loss' })],
+      [...adversaryAround(partition(120_000, 150_000, 'student')), cued(lossAt(60_000), { start: 'loss' })],
       [
-        ...adversaryAround(partition(125_000, 150_000, 'students-majority')),
-        cued(faultBetween(55_000, 59_000, 'power-cut', { nodes: ['student'] }), { end: 'restarted' }),
+        ...adversaryAround(partition(120_000, 150_000, 'students-majority')),
+        cued(faultBetween(22_000, 27_000, 'power-cut', { nodes: ['student'] }), { end: 'restarted' }),
       ],
-      [...adversaryAround(partition(130_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
+      [...adversaryAround(partition(120_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
     ],
   },
   // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.
