@@ -59,7 +59,7 @@ describe('the reviewed decision', () => {
 
   test('is the wait that hid a card, to which the violation is traced', () => {
     const mission = missions['latency-budget']!
-    const round = playWithPlantedMistake(mission, 33)!
+    const round = playWithPlantedMistake(mission, 4)!
     const { causes, reviews } = runToCompletion(buildDebriefInSteps(mission, round.recording, round.seat))
     expect(causes[0]!.atMs).toBe(round.mistake.atMs)
     expect(reviews).toMatchObject([
