@@ -14,11 +14,14 @@ import { isWait } from '#shared/sim/model/wait.ts'
 import { texts } from '#text/missions/heartbeat'
 import { tierOf } from '../../../missions.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
+import { checkBoardSigns } from '../board-signs.ts'
+import type { BoardSign } from '../board-signs.ts'
 import { answerCorrectly, playDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
+import { signs } from './board-signs.ts'
 
 const mission = missions['heartbeat']!
 const play = heartbeat.play
@@ -100,8 +103,27 @@ describe('the cards', () => {
   })
 })
 
+test.each([
+  ['an old', 4, 'B'],
+  ['a new', 6, undefined],
+])('a job that times out at a peer trusted for %s heartbeat, #%i, counts as stuck at %s', (_age, seq, stuckAt) => {
+  const suspicion = [...silenceOfB(20), suspect('B'), from('B', seq)]
+  const trust = { act: { kind: 'trust', message: after(...suspicion).inbox.at(-1)!.n } }
+  const { memory } = after(...suspicion, trust, ...requests(1), { afterMs: 21_000 }, suspect('B'))
+  expect(memory.assignments.map(assignment => assignment.stuckAt)).toEqual([stuckAt])
+})
+
 describe('the board', () => {
   const longestGap = (self: Self) => textsOf({ summary: '', marks: [markOf(self, 'longest gap B')] })[0]
+
+  test.each([
+    [10, 11],
+    [40, 33],
+  ])('agrees with the verdict if a timeout of %i s is out of range, after %i s of silence', (timeoutS, silenceS) => {
+    const self = after(setTimeouts(timeoutS), ...silenceOfB(silenceS))
+    const cards = situationsOf(mission, 'L2', self).map(situation => ({ self, situation }))
+    expect(checkBoardSigns(mission, signs as BoardSign[], cards).contradictions).toEqual({})
+  })
 
   test('marks a gap that exceeds the timeout while the student drags it', () => {
     const self = after(...silenceOfB(17), from('B', 6))
