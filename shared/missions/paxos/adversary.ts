@@ -173,21 +173,9 @@ function flightForLatecomer(cluster: Cluster, node: NodeId): number | undefined 
   return flights.find(flight => pending.every(other => other.flight !== flight)) ?? flights[0]
 }
 
-/** Returns the running nodes that have learned another value than `value` to be chosen. */
-const dissentersFrom = ({ nodes }: Cluster, { flight, value }: PaxosTypes['reply']): NodeId[] =>
-  nodes
-    .filter(({ self, isUp }) => isUp && (instanceOf(self, flight).chosen?.value ?? value) !== value)
-    .map(({ self }) => self.id)
-
-/** A latecomer asks an idle student about an earlier flight. It asks once more if some node would answer otherwise. */
+/** A latecomer asks an idle student about an earlier flight. */
 function nextForLatecomer(context: Client) {
-  const { nowMs, previous, history, cluster } = context
-  const reply = previous?.reply
-  if (reply && history.at(-2)?.operation.flight !== reply.flight) {
-    const dissenters = dissentersFrom(cluster, reply)
-    if (dissenters.length > 0)
-      return askOneOf(context, dissenters, { flight: reply.flight, requestedValue: reply.value })
-  }
+  const { nowMs, cluster } = context
   for (const node of idleStudentNodes(context, IDLE_MS)) {
     const flight = flightForLatecomer(cluster, node)
     if (flight === undefined) continue
@@ -197,12 +185,26 @@ function nextForLatecomer(context: Client) {
   return { decideAtMs: nowMs + lookIntervalMs(context) }
 }
 
+/** Returns a request to a node that has learned another gate than the only one that the client was told, if any has. */
+function secondOpinion(context: Client) {
+  const { previous, history, cluster } = context
+  if (!previous?.reply) return undefined
+  const { flight, value } = previous.reply
+  if (history.some(({ reply }) => reply?.flight === flight && reply.value !== value)) return undefined
+  const dissenters = cluster.nodes
+    .filter(({ self, isUp }) => isUp && (instanceOf(self, flight).chosen?.value ?? value) !== value)
+    .map(({ self }) => self.id)
+  return dissenters.length > 0 ? askOneOf(context, dissenters, { flight, requestedValue: value }) : undefined
+}
+
 /** The passengers, a rival for each, and the latecomers. */
 export const probingClients: StageClients<PaxosTypes> = {
   clientCount: (nodes, level) => 2 * (handlesMessagesManually(level) ? 2 : Math.max(2, nodes - 2)) + LATECOMER_COUNT,
   script(context) {
     const { client, cluster } = context
     const count = (cluster.clients.length - LATECOMER_COUNT) / 2
+    const request = secondOpinion(context)
+    if (request !== undefined) return request
     if (client < count) return nextForPassenger(context, count)
     return client < 2 * count ? nextForRival(context, client - count) : nextForLatecomer(context)
   },

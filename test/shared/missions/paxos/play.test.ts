@@ -53,6 +53,13 @@ describe('the cards', () => {
     expect(play.situations(self, 'L2')[0]?.revision).not.toBe(before?.revision)
   })
 
+  test('do not ask about a reply while the promises alone prove the value chosen', () => {
+    const { self, deliver, perform } = proposer()
+    for (const from of 'ABD') deliver(from, { kind: 'promise', flight, ballot: 13, accepted: SOUTH_11 })
+    perform({ kind: 'propose', request: 1, value: 'south' })
+    expect(allowedOptions(self)).toEqual([])
+  })
+
   test('leave it to the student to reply once a majority has accepted', () => {
     const { self, deliver, perform } = withMajority()
     perform({ kind: 'propose', request: 1, value: 'south' })
