@@ -18,6 +18,7 @@ export const createPlay = ({ play: t, debrief }: LatencyBudgetText): PlayDefinit
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
+  complaintCauses: { waitedInVain: ['missedHedge', 'unboundedWait', 'delay'] },
   discussedLiveness: ['bounded-wait'],
   closing: t.closing,
 })
