@@ -29,7 +29,7 @@ type ActInput = Extract<Input, { kind: 'act' }>
 /** The simulated time between two calls of `SelfPacing.poll`. */
 export const PACING_POLL_MS = 500
 /** The simulated time that a decision takes. Instant decisions would leave a fault no moment at which to strike. */
-export const DECISION_MS = 3_000
+const DECISION_MS = 3_000
 /** Time never jumps, because silence is evidence. It runs slower while the student reads the verdict on an answer. */
 const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 0.5 }
 /**
@@ -38,6 +38,8 @@ const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 0.5 }
  */
 const CARDS_PER_ROUND = 13
 const SPOT_CHECK_INTERVAL_MS = [10_000, 30_000] as const
+/** A student who has answered this many cards gets no more spot checks. */
+const SPOT_CHECKS_UNTIL_CARD = 16
 
 /** What became of the student's answer. */
 export interface AnswerVerdict {
@@ -194,7 +196,8 @@ export class SelfPacing {
   #isSpotCheckDue({ risk }: DecisionKind): boolean {
     const { nowMs, settings } = this.#sim.world
     const { count, lastAtMs } = this.#answers
+    if (risk === 'none' || count >= SPOT_CHECKS_UNTIL_CARD) return false
     const intervalMs = (settings.durationMs - lastAtMs) / Math.max(0, CARDS_PER_ROUND - count)
-    return risk !== 'none' && (this.#wasInterrupted || nowMs - lastAtMs >= clamp(intervalMs, ...SPOT_CHECK_INTERVAL_MS))
+    return this.#wasInterrupted || nowMs - lastAtMs >= clamp(intervalMs, ...SPOT_CHECK_INTERVAL_MS)
   }
 }

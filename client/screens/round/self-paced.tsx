@@ -41,7 +41,7 @@ function describeActivity({ seat: { mission, self }, situation, pacing }: Moment
     const glyph = <EventGlyph mission={mission} event={situation.event} />
     return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts, feedback }
   }
-  const status = mission.play.idleStatus?.(self, situation) ?? { facts: texts.card.idle, note: '' }
+  const status = mission.play.idleStatus(self, situation)
   return {
     cardKey: 'idle',
     glyph: <Icon name="eye" sizePx={24} />,

@@ -4,7 +4,6 @@ import type { DecisionCardView } from '../../model/student/card-controller.ts'
 import type { PacingView } from '#shared/seat/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
-import { texts } from '#text/play'
 import type { OpenBet } from './bet.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
 import { describeRunningTime } from './self-paced.tsx'
@@ -21,7 +20,7 @@ interface SituationCardProps {
   bet: OpenBet | null
 }
 
-/** Fills the decision card with the current situation or, if there is none, with what the node waits for and perhaps a bet. */
+/** Fills the decision card with the current situation, or else with what the node waits for and perhaps a bet. */
 export function SituationCard({ game, seat, card, showsRule, pacing, hasKeys, bet }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
@@ -34,16 +33,16 @@ export function SituationCard({ game, seat, card, showsRule, pacing, hasKeys, be
       />
     )
   if (situation === null && prompt === null) {
-    const status = seat.mission.play.idleStatus?.(seat.self)
-    const note = bet?.text ?? status?.note
+    const status = seat.mission.play.idleStatus(seat.self)
+    const note = bet?.text ?? status.note
     // Below a bet's question, the choice on the previous card would read as its answer.
     const ownFeedback = bet !== null && feedback?.kind === 'done' ? null : feedback
     return (
       <DecisionCard
         cardKey={bet?.key ?? 'idle'}
         glyph={<Icon name={bet === null ? 'eye' : 'help'} sizePx={24} />}
-        facts={status?.facts ?? texts.card.idle}
-        feedback={ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note })}
+        facts={status.facts}
+        feedback={ownFeedback ?? { kind: 'remark', text: note }}
         options={bet?.options ?? []}
         hasKeys={hasKeys}
         onPress={id => bet?.place(id)}

@@ -126,7 +126,7 @@ const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
 /** In a class the watcher does not rest, because every student should meet it. */
 const WATCHER_REST_MS = 10_000
-/** A student who has had no client for this long gets the next write, then the spare writer, and then any read. */
+/** A student who has had no client for this long gets the next write, then the spare writer, then any read. */
 const IDLE_MS = { write: 4_000, spare: 9_000, read: 12_000 }
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
 const PENDING_MAX = 2

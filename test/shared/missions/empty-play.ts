@@ -7,6 +7,7 @@ export const EMPTY_PLAY = {
   bets: {},
   board: () => ({ summary: '', marks: [] }),
   situations: () => [],
+  idleStatus: () => ({ facts: '', note: '' }),
   coach: () => [],
   explain: () => fail('a test mission has no debrief'),
   explainCause: () => null,

@@ -198,10 +198,10 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    */
   situations(self: Self<S>, level: Level): Situation<S>[]
   /**
-   * Says what the node waits for, or how its last task ended, while no card is due. `situation` is one in which the node
-   * has chosen to wait, if the board shows it.
+   * Says what the node waits for, or how its last task ended, while no card is due. `situation` is one in which the
+   * node has chosen to wait, if the board shows it.
    */
-  idleStatus?(self: Self<S>, situation?: Situation<S> | null): IdleStatus
+  idleStatus(self: Self<S>, situation?: Situation<S> | null): IdleStatus
   /**
    * Questions about the true state of the cluster, on which a student bets while waiting in a class. The most
    * instructive comes first. At any time, at least one must apply.

@@ -171,7 +171,7 @@ function startWith(traitor: string, nodes: number, idle: string[], position?: st
 }
 
 const boardOf = (self: Self) => mission.play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
-const statusOf = (self: Self): string => Object.values(mission.play.idleStatus!(self)).join(' ')
+const statusOf = (self: Self): string => Object.values(mission.play.idleStatus(self)).join(' ')
 
 describe('a battle', () => {
   test('never offers the traitor a plan that would be refused', () => {

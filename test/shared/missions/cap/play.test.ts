@@ -125,7 +125,7 @@ describe('the debrief', () => {
 test('the idle status names the peer whose loan is awaited', () => {
   const a = createNode('A')
   a.perform({ kind: 'borrow', request: a.addRequest({ kind: 'withdraw', amount: 25 }).n, lender: 'B' })
-  expect(play.idleStatus?.(a.self, cardOf(a)).facts).toBe(texts.play.idle.loan.facts({ peer: 'B' }))
+  expect(play.idleStatus(a.self, cardOf(a)).facts).toBe(texts.play.idle.loan.facts({ peer: 'B' }))
 })
 
 test.for([

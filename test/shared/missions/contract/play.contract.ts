@@ -86,7 +86,7 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
   })
 
   test('the idle status fits the card', () => {
-    const statuses = samples().flatMap(({ self }) => play.idleStatus?.(self) ?? [])
+    const statuses = samples().map(({ self, situations }) => play.idleStatus(self, situations[0]))
     const tooLong = statuses.filter(
       ({ facts, note }) => facts.length > LENGTH_MAX.facts || note.replaceAll('**', '').length > LENGTH_MAX.rule,
     )
@@ -98,7 +98,7 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
       const keysBySecond = [0, 1, 2, 3].map(seconds => {
         const later = { ...self, clockMs: self.clockMs + 1_000 * seconds }
         const card = first && situationsOf(mission, level, later).find(({ key }) => key === first.key)
-        if (card === undefined) return Object.values({ ...play.idleStatus?.(later) }).map(line => announcementKey(line))
+        if (card === undefined) return Object.values({ ...play.idleStatus(later) }).map(line => announcementKey(line))
         const warnings = actionsOf(card.options).map(action =>
           warningFor(mission, later, completeAction(mission, later, action), card.event),
         )

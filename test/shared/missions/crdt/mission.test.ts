@@ -162,7 +162,7 @@ test('the debrief of a wrong Keep shows the removed tag on the student’s list 
 })
 
 describe('the card between decisions', () => {
-  const factsAfter = (...steps: Step[][]) => mission.play.idleStatus?.(run(...steps).self).facts
+  const factsAfter = (...steps: Step[][]) => mission.play.idleStatus(run(...steps).self).facts
 
   test('names the peers that have missed two gossips', () => {
     expect(factsAfter([{ afterMs: 15_000 }])).toBe(texts.play.idle.gossip.facts)

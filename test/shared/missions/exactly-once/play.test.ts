@@ -126,12 +126,12 @@ describe('the idle status', () => {
     ['a bank without a charge', 'bank', [], /waiting for a shop/],
     ['a bank at work', 'bank', processes('c2-1').slice(0, 1), /processing the charge c2-1/],
   ])('says what %s waits for', (_name, role, steps, expected) => {
-    expect(Object.values({ ...play.idleStatus?.(run(role, steps), null) }).join(' ')).toMatch(expected)
+    expect(Object.values({ ...play.idleStatus(run(role, steps), null) }).join(' ')).toMatch(expected)
   })
 
   test('names the payment on which the student has chosen to wait', () => {
     const self = run('till', [coat, { request: { ...coat.request, client: 3 } }, { afterMs: 8_000 }])
-    expect(play.idleStatus?.(self, situationsOf(mission, 'L2', self)[1]!).facts).toContain('c3-1')
+    expect(play.idleStatus(self, situationsOf(mission, 'L2', self)[1]!).facts).toContain('c3-1')
   })
 })
 

@@ -75,7 +75,7 @@ test('the idle status follows a proposer through its ballot', () => {
   const { idle } = texts.play
   const values = { flight, ballot: 13 }
   const { self, deliver, perform } = withMajority()
-  const statusOf = (node: Self) => play.idleStatus?.(node).facts
+  const statusOf = (node: Self) => play.idleStatus(node).facts
   expect(statusOf(proposer().self)).toBe(idle.preparing(values))
   expect(statusOf(self)).toBe(idle.ownMove(values))
   perform({ kind: 'propose', request: 1, value: 'south' })

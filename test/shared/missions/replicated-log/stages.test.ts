@@ -109,6 +109,6 @@ describe('the cards', () => {
     ['You are waiting to commit entry 1.', election],
     ['You voted for B, and are waiting to hear who won.', [voteRequest, { act: { kind: 'grant-vote', message: 1 } }]],
   ])('give way to the status "%s"', (facts, script) => {
-    expect(mission.play.idleStatus?.(after(script)).facts).toBe(facts)
+    expect(mission.play.idleStatus(after(script)).facts).toBe(facts)
   })
 })

@@ -151,7 +151,7 @@ test('the student in solo practice starts with the most shards, in a cluster of 
 test('the idle status names the peer whose acknowledgement is awaited', () => {
   const cluster = startCluster()
   cluster.moveShard(3)
-  expect(play.idleStatus?.(cluster.self(B)).facts).toBe(texts.play.idle.ack.facts({ peer: 'E', shard: 3 }))
+  expect(play.idleStatus(cluster.self(B)).facts).toBe(texts.play.idle.ack.facts({ peer: 'E', shard: 3 }))
 })
 
 test('a student whom the moves pass by waits at most 45 s for a card', tierOf(sharding), () => {

@@ -5,7 +5,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 
 /** Returns the kind and sentence of each step in the story of an invariant's first violation, or the default story. */
-export function stepsOf(mission: Mission, recording: Recording, invariant?: string) {
+function stepsOf(mission: Mission, recording: Recording, invariant?: string) {
   const results = runToCompletion(computeResultInSteps(recording, mission))
   const cause = results.occurrences().find(({ effect }) => effect.invariant === invariant)
   const { steps } = runToCompletion(buildStoryInSteps(mission, recording, { results, cause }))!
