@@ -59,7 +59,7 @@ function suggestedPlans(self: Self): Plan[] {
   return [...new Set(plans)].filter(plan => !isHonest(self, plan))
 }
 
-/** Returns the plans from which a bot draws. As commander, it gives its target an order that the votes will overrule. */
+/** Returns the plans from which a bot draws. As commander, it gives its target an order that the votes overrule. */
 export function botPlans(self: Self): Plan[] {
   const plans = suggestedPlans(self)
   const { target } = self.memory

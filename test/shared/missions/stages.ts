@@ -18,7 +18,7 @@ import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
 export type CentralDecision<S extends MissionTypes = MissionTypes> = (self: Self<S>, situation: Situation<S>) => boolean
 
 export async function loadCentralDecision({ id }: Mission): Promise<CentralDecision> {
-  const module: { isCentralDecision: CentralDecision } = await import(`./${id}/central-decision.ts`)
+  const module: { isCentralDecision: CentralDecision } = await import(/* @vite-ignore */ `./${id}/central-decision.ts`)
   return module.isCentralDecision
 }
 
