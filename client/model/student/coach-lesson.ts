@@ -104,16 +104,13 @@ function drawUnrestricted(
   }
   if (frameIndex !== null) return drawNode(frames[Math.min(frameIndex, frames.length - 1)]?.node ?? node)
   const undoneId = undoneIds.at(-1)
-  if (undoneId === undefined) return drawNode(node)
-  if (lesson.otherOptions[undoneId]?.isDetour)
-    return drawNode(runScript(mission, node, stepsOf(mission, node, situation, undoneId)))
+  if (undoneId === undefined || lesson.otherOptions[undoneId]?.isDetour) return drawNode(node)
   return lesson.drawRisk(node.self, { ...view, situation, names: {} }, undoneId)
 }
 
 /**
- * Returns the board of a lesson: the situation, the risk of a wrong option, the effect of a detour, or the sequel. Its
- * handles can explore, but they perform only drafts and options that are still open, since the lesson explains no
- * other action.
+ * Returns the board of a lesson: the situation, the risk of a wrong option, or the sequel. Its handles can explore, but
+ * they perform only drafts and options that are still open, since the lesson explains no other action.
  */
 export function drawLesson(
   prepared: PreparedLesson,

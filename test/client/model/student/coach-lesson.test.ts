@@ -19,9 +19,10 @@ describe('a lesson of the coach', () => {
     expect(draw(after('reply-value', 'write-back'))).toEqual(draw(after('write-back')))
   })
 
-  test('draws no risk for a detour', () => {
-    const otherOptions = { wait: { title: 'Allowed', text: 'It does not help.', isDetour: true } } as const
-    expect(showsFault(after('wait'), { ...prepared, lesson: { ...prepared.lesson, otherOptions } })).toBe(false)
+  test('shows the situation unchanged after a detour', () => {
+    const otherOptions = { 'reply-value': { title: 'Allowed', text: 'It does not help.', isDetour: true } } as const
+    const board = draw(after('reply-value'), { ...prepared, lesson: { ...prepared.lesson, otherOptions } })
+    expect(board.marks.map(({ shapes }) => shapes)).toEqual(draw(NO_PROGRESS).marks.map(({ shapes }) => shapes))
   })
 
   test('ignores an option that was undone, and any pick after the right one', () => {
