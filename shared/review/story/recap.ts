@@ -72,6 +72,7 @@ function exposureMoment(run: TracedRun, { decision, effect }: RootCause): RecapM
 /** Returns the election nearest to a time that gave the student a rival, or else one that a partition hid from them. */
 function leaderMoment({ mission, trace }: TracedRun, own: NodeId, nearMs: SimMs): RecapMoment | undefined {
   const watcher = watchLeaders(mission)
+  const isSafe = trace.facts.every(({ kind }) => kind !== 'violated')
   const rivals: RecapMoment[] = []
   const hidden: RecapMoment[] = []
   let leaders: readonly NodeId[] = []
@@ -83,7 +84,8 @@ function leaderMoment({ mission, trace }: TracedRun, own: NodeId, nearMs: SimMs)
     const node = elected === own ? leaders.find(id => id !== own) : elected
     if (node === undefined) continue
     const moment = { kind: 'leader', atMs: fact.atMs, nodes: [node] } as const
-    if (leaders.includes(own)) rivals.push({ ...moment, caption: t.rival.caption({ node }), label: t.rival.label })
+    if (leaders.includes(own))
+      rivals.push({ ...moment, caption: t.rival.caption({ node, isSafe }), label: t.rival.label })
     else if (faultAt(trace, fact.atMs)?.start.links.some(([from, to]) => from === node && to === own))
       hidden.push({ ...moment, caption: t.leader.caption({ node }), label: t.leader.label })
   }

@@ -28,7 +28,7 @@ describe('a recap', { tags: 'slow' }, () => {
   test('shows the split if an adversary isolated the leader', () => {
     expect(recapOf('election', { stage: 'guided', isSolo: true }).captions.slice(-2)).toEqual([
       'Messages from A stop reaching E.',
-      'You are not the only leader: E leads too.',
+      'E also thinks it leads. That alone is not a violation.',
     ])
   })
 
