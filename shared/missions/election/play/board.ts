@@ -159,7 +159,7 @@ function hasRefused(self: Self, peer: NodeId): boolean {
 function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
   const { size } = context
   const { centre, innerRadius, outerRadius, letterPx } = layoutOf(size)
-  const { voters } = tallyOf(self, context)
+  const { candidate, voters } = tallyOf(self, context)
   const acks = isLeader(self) ? ackAgesOf(self) : []
   const ids = [...new Set([...voters, self.id, ...self.peers])]
   const turnOf = (seat: number): number => -0.25 + seat / ids.length / 2
@@ -168,7 +168,10 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
     const at: Point = [centre[0] + dx, centre[1] + dy]
     const isOwn = id === self.id
     const hasVoted = voters.includes(id)
-    const isRefusal = !hasVoted && (isOwn ? self.disk.votedFor !== null : isCandidate(self) && hasRefused(self, id))
+    const isRefusal =
+      candidate !== null &&
+      !hasVoted &&
+      (isOwn ? self.disk.votedFor !== null : isCandidate(self) && hasRefused(self, id))
     const ack = acks.find(({ node }) => node === id)
     const emptyPaint: Paint =
       isRefusal || isOwn || ack ? { fill: 'ground', stroke: 'ink-3', strokeWidth: 1.5 } : UNKNOWN

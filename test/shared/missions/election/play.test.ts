@@ -61,6 +61,11 @@ test('the board names the leaders that the node heard, and none for a term that 
   expect(terms).toEqual([['1', 'B'], ['2'], ['Term 3', 'D']])
 })
 
+test('the board shows no refusal in the seat of a leader that has stepped down', () => {
+  const self = nodeA(5, { disk: { term: 1, votedFor: 'A' }, memory: { role: 'follower' } })
+  expect(textsOf(boardOf(self))).not.toContain(texts.play.board.refused({ node: 'A' }))
+})
+
 test('the lease on the board ends with the oldest acknowledgement of the newest majority', () => {
   const leader = (acks: Self['memory']['acks']): Self =>
     nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks } })
