@@ -4,7 +4,7 @@
 //
 // Around a lone student, the bots' clients rest, which keeps the clocks small. One of them, the shopper, instead
 // creates, pays and ships one order after another, and the student receives these operations out of order. The
-// student's own client prefers questions that only the vectors can answer.
+// student's own client pays for an order at one node, cancels it at another, and asks which came first.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
@@ -14,7 +14,7 @@ import type { ScriptContext } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
-import { lamportClock } from './state.ts'
+import { areConflicting, lamportClock } from './state.ts'
 import type { Entry, LogicalClocksTypes, Self, Verb } from './state.ts'
 import { directCauses, logsReadAt, placedEntries } from './workload.ts'
 
@@ -136,7 +136,7 @@ function latestBatch(placed: readonly Entry[]): Entry[] {
 function openQuestions(
   { history }: Context,
   entries: readonly Entry[],
-  isWanted?: typeof needsVectors,
+  isWanted?: (a: Entry, b: Entry) => boolean,
 ): [string, string][] {
   const wasAsked = (pair: readonly string[]): boolean =>
     history.some(({ operation }) => operation.kind === 'compare' && operation.pair?.every(id => pair.includes(id)))
@@ -150,19 +150,6 @@ function openQuestions(
     .filter(pair => !wasAsked(pair))
 }
 
-/** Operations whose Lamport times are further apart than this are seldom concurrent. */
-const CLOSE_TICKS = 8
-
-/**
- * Returns whether only the vectors tell how two operations are related. Equal or distant Lamport times give the answer
- * away, and so do two steps of one order, and an operation without a past.
- */
-function needsVectors(a: Entry, b: Entry): boolean {
-  const ticks = Math.abs(lamportClock(a.timestamp) - lamportClock(b.timestamp))
-  const havePasts = [a, b].every(entry => directCauses(entry).length > 0)
-  return havePasts && a.order !== b.order && ticks > 0 && ticks <= CLOSE_TICKS
-}
-
 /** Places a batch, asks `home` about each pair of its operations, and starts again. */
 function placeAndCompare(context: Context, home: NodeId): NextStep {
   const { nowMs, previous, history, cluster, level, rng, n, reachableFrom } = context
@@ -173,20 +160,13 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   if (!isUp) return pollAgain(context)
   // The client asks only about receipts that it will still remember when the answer comes.
   const placed = placedEntries(history.slice(1 - CLIENT_HISTORY_MAX))
-  const isAlone = !isManual && soloRoles(context) !== null
-  const isOpening = isAlone && n <= OPENING_ORDERS
-  const unused = reachableFrom(home).filter(id => placed.every(({ origin }) => origin !== id))
-  if (isOpening && unused.length > 0) return createOrder(context, pickOne(context, 'node', unused) ?? home)
   const batch = latestBatch(placed)
   const last = batch.at(-1)
   const hasJustAsked = previous.operation.kind === 'compare'
   const idleMs = nowMs - previous.endedMs
   const isAnswerable = (pair: readonly string[]): boolean => pair.every(id => hasApplied(self, id))
   const hasAsked = history.some(({ operation }) => operation.kind === 'compare')
-  const questions =
-    isAlone && hasAsked
-      ? openQuestions(context, placed.slice(-OPENING_ORDERS), needsVectors)
-      : openQuestions(context, hasAsked ? batch : placed)
+  const questions = openQuestions(context, hasAsked ? batch : placed)
   const restMs =
     hasJustAsked && questions.length > 0
       ? rng.between('rest', String(n), ...REST_MS) + (playedBy === 'student' ? 0 : BOT_REST_MS)
@@ -208,7 +188,59 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
   return createOrder(context, pickOne(context, 'node', [home, ...reachableFrom(home)]) ?? home)
 }
 
-/** Creates, pays and ships an order at the student's peers, and opens the next once the student has caught up. */
+/**
+ * Places the payment or the cancellation of an order, whichever it lacks. One goes to `home` and one to a peer. The
+ * second either races with the first or waits for it, so only the vectors tell how the two are related.
+ */
+function continueConflict(context: Context, home: NodeId, creation: Entry, first: Entry | undefined): NextStep {
+  const { nowMs, cluster, rng, n, reachableFrom } = context
+  const draws = (name: string, percent: number): boolean => rng.between(name, String(n), 1, 100) <= percent
+  const selfOf = (id: NodeId): Self => observeNode(cluster, id).self
+  // The opening question is about concurrent operations, so the next is about ordered ones.
+  const races = creation.seq > 1 && draws('race', RACING_PERCENT)
+  const cause = first === undefined || races ? creation : first
+  const peers = reachableFrom(home).filter(id => id !== home && hasApplied(selfOf(id), cause.id))
+  // Equal Lamport times would give the answer away.
+  const isTied = (id: NodeId): boolean =>
+    lamportClock(selfOf(id).disk.timestamp) + 1 === (first && lamportClock(first.timestamp))
+  const peer =
+    pickOne(
+      context,
+      'node',
+      peers.filter(id => !isTied(id)),
+    ) ?? peers[0]
+  if (peer === undefined || !hasApplied(selfOf(home), cause.id)) return pollAgain(context)
+  const isAtHome = first === undefined ? draws('home', 50) : first.origin !== home
+  const pays = first === undefined ? draws('verb', 50) : first.verb === 'cancel'
+  return place(nowMs, isAtHome ? home : peer, pays ? 'pay' : 'cancel', creation.order, cause)
+}
+
+/** Both pays and cancels one order after another, and asks a lone student which came first. */
+function raiseConflicts(context: Context, home: NodeId): NextStep {
+  const { nowMs, previous, history, cluster, n, reachableFrom } = context
+  const { self, isUp } = observeNode(cluster, home)
+  if (!isUp) return pollAgain(context)
+  const placed = placedEntries(history.slice(1 - CLIENT_HISTORY_MAX))
+  const unused = [home, ...reachableFrom(home)].find(id => placed.every(({ origin }) => origin !== id))
+  if (n <= OPENING_ORDERS && unused !== undefined) return createOrder(context, unused)
+  const hasAsked = history.some(({ operation }) => operation.kind === 'compare')
+  const delivered = placed.filter(({ id }) => hasApplied(self, id))
+  const [pair] = openQuestions(context, delivered, hasAsked ? areConflicting : undefined)
+  if (pair !== undefined) return { atMs: nowMs, node: home, operation: { kind: 'compare', pair } }
+  const [creation, first, second] = placed.filter(({ order }) => order === placed.at(-1)?.order)
+  const idleMs = nowMs - (previous?.endedMs ?? 0)
+  const isStuck = idleMs >= (heldMessage(self) === undefined ? PATIENCE_MS : HOLD_MS_MAX)
+  if (creation === undefined || isStuck) return createOrder(context, home)
+  if (hasAsked && second === undefined) return continueConflict(context, home, creation, first)
+  return previous?.operation.kind === 'compare' && idleMs >= REST_MS[0]
+    ? createOrder(context, home)
+    : pollAgain(context)
+}
+
+/** The shopper's late operations block all others. Between its orders, the student's own client gets its turn. */
+const SHOPPER_REST_MS = 38_000
+
+/** Creates, pays and ships an order at the student's peers, and rests before the next. */
 function shop(context: Context, student: NodeId): NextStep {
   const { nowMs, previous, history, cluster, reachableFrom } = context
   const peers = reachableFrom(student).filter(id => id !== student)
@@ -225,7 +257,7 @@ function shop(context: Context, student: NodeId): NextStep {
     return node === undefined ? pollAgain(context) : place(nowMs, node, verb, last.order, last)
   }
   const node = pickOne(context, 'node', peers)
-  if (node === undefined || idleMs < (hasLast(student) ? PATIENCE_MS : HOLD_MS_MAX)) return pollAgain(context)
+  if (node === undefined || idleMs < (last === undefined ? PATIENCE_MS : SHOPPER_REST_MS)) return pollAgain(context)
   return createOrder(context, node)
 }
 
@@ -256,6 +288,7 @@ export const probingClients: Clients = {
     const home = context.nodes[context.client]
     if (home === undefined) return readGaps(context)
     const solo = soloRoles(context)
+    if (solo?.student === home && !handlesMessagesManually(context.level)) return raiseConflicts(context, home)
     if (solo === null || solo.student === home) return placeAndCompare(context, home)
     return context.client === solo.shopper ? shop(context, solo.student) : { decideAtMs: context.nowMs + PATIENCE_MS }
   },

@@ -20,6 +20,12 @@ export const placedEntries = (history: History): Entry[] =>
 export const directCauses = ({ dependencies }: Pick<Entry, 'dependencies'>): string[] =>
   dependencies.flatMap((count, seat) => (count === 0 ? [] : `${NODE_IDS[seat]}${count}`))
 
+/** Returns one direct cause of an entry that a log lacks, if there is any. */
+export const missingCause = (
+  entry: Pick<Entry, 'dependencies'>,
+  isInLog: (id: string) => boolean,
+): string | undefined => directCauses(entry).findLast(id => !isInLog(id))
+
 /** Checks an answer about two of the client's own operations against their receipts. */
 function findWrongAnswer(history: History, answer: Extract<Reply, { kind: 'relation' }>): Finding | null {
   const [first, second] = [answer.first, answer.second].map(id => placedEntries(history).find(entry => entry.id === id))
@@ -43,7 +49,7 @@ export const logsReadAt = (history: History, at: NodeId) =>
 function findGap({ log }: Extract<Reply, { kind: 'log' }>, seen: readonly Pick<Entry, 'id'>[]): Finding | null {
   const ids = log.map(({ id }) => id)
   const [values] = log.flatMap((entry, index) => {
-    const cause = directCauses(entry).findLast(id => ids.lastIndexOf(id, index) < 0)
+    const cause = missingCause(entry, id => ids.lastIndexOf(id, index) >= 0)
     return cause === undefined || seen.some(({ id }) => id === entry.id) ? [] : { id: entry.id, cause }
   })
   return values === undefined ? null : { code: 'missingCause', values, invariant: 'causal-delivery' }

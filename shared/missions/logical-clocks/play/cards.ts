@@ -21,6 +21,7 @@ import {
   seatOf,
   sessionOf,
 } from '../protocol.ts'
+import { areConflicting } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Self } from '../state.ts'
 
 type Card = Situation<LogicalClocksTypes>
@@ -86,6 +87,15 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
   }
 }
 
+/** Asks how two operations are related. A conflict in which the node took part is told from its side. */
+function questionAbout(self: Self, left: Entry, right: Entry, t: PlayText['cards']): string {
+  const [own, other] = left.origin === self.id ? [left, right] : [right, left]
+  if (own.origin !== self.id || !areConflicting(own, other))
+    return t.comparing({ first: t.named(left), second: t.named(right) })
+  const values = { order: own.order, own: own.id, node: other.origin, other: other.id }
+  return own.verb === 'pay' ? t.youCharged(values) : t.youCancelled(values)
+}
+
 function requestCards(self: Self, request: PendingRequest<Operation>, level: Level, { cards: t }: PlayText): Card[] {
   const { n, operation } = request
   const common = {
@@ -114,7 +124,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   const pair = pairToCompare(self)
   if (pair === null) return []
   const [left, right] = inSeatOrder(pair)
-  const question = t.comparing({ first: t.named(left), second: t.named(right) })
+  const question = questionAbout(self, left, right, t)
   const before = (id: string, earlier: Entry, later: Entry): DecisionOption<LogicalClocksTypes> => ({
     id,
     label: t.before({ first: earlier.id, second: later.id }),

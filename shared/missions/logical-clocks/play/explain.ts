@@ -25,6 +25,7 @@ import {
 import type { Mistake } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
+import { missingCause } from '../workload.ts'
 import {
   comparisonPicture,
   deliveryPicture,
@@ -142,7 +143,9 @@ function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
   const { self } = decision
   const { debrief } = t
   const missing = unappliedOperations(decision).filter(other => dependsOn(entry, other))
-  const cause = missing.at(-1)
+  // Of several missing causes, this is the one that a client's complaint names.
+  const causeId = missingCause(entry, id => hasApplied(self, id))
+  const cause = missing.find(({ id }) => id === causeId) ?? missing.at(-1)
   const picture = deliveryPicture(self, entry, t)
   const delivered = afterDelivering(self, [...missing, entry])
   const headline = deliveryHeadline(decision, entry, cause, t)

@@ -6,6 +6,7 @@ import type { CausalRelation, Entry, LogicalClocksTypes, Reply } from '#shared/m
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { unsafe } from '#shared/sim/model/mistake.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { compare, entry, node, operationMessage } from './fixtures.ts'
 
 const A1 = entry('A1', [1, 1, 0, 0])
@@ -46,6 +47,24 @@ describe('a client', () => {
     const requests = [{ ...compare(1), operation: { kind: 'compare', pair: ['B1', 'A1'] } } as const]
     expect(pairToCompare(node({ log: [A1, B1, C1], requests }))).toEqual([A1, B1])
   })
+})
+
+test('of two missing causes, the debrief names the one that the client complains about', () => {
+  const lateB1 = entry('B1', [5, 0, 5, 0])
+  const earlyC1 = entry('C1', [1, 0, 0, 1])
+  const B2 = entry('B2', [7, 0, 7, 1], { dependencies: [0, 1, 1] })
+  const self = node({ inbox: [operationMessage(1, 'B', B2)] })
+  const peers = [lateB1, earlyC1].map(cause => ({ ...node({ log: [cause] }), id: cause.origin }))
+  const nodes = [self, ...peers].map(one => ({ self: one, state: 'ok' }))
+  const truth = { nodes, link: () => 'open' } as unknown as GlobalState<LogicalClocksTypes>
+  const action = { kind: 'apply' as const, message: 1, timestamp: [8, 1, 7, 1] }
+  const mistake = unsafe('earlyDelivery', { id: 'B2', missing: 2 })
+  const { decision } = logicalClocks.play.explain(
+    { self, situation: null, action, mistake, violation: null, truth },
+    {},
+  )
+  expect(decision).toBe('You delivered B2 before C1.')
+  expect(complaintAfter({ kind: 'log', log: [B2] })).toBe('A showed me B2 before its cause, C1.')
 })
 
 test('an early delivery at one node can cause a gap at another', () => {

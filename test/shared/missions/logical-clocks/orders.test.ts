@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { dependsOn } from '#shared/missions/logical-clocks/protocol.ts'
+import { dependsOn, pairToCompare, relationByVectors } from '#shared/missions/logical-clocks/protocol.ts'
 import type { Entry, Self } from '#shared/missions/logical-clocks/state.ts'
 import { tierOf } from '../../../missions.ts'
-import { runDecisionCards } from '../card-students.ts'
+import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 
 test.each([true, false])(
   'in a stage, an order is created once, before its other operations (alone: %s)',
@@ -24,5 +24,25 @@ test.each([true, false])(
         entry => entry !== creationOf(entry) && (entry.verb === 'create' || !dependsOn(entry, creationOf(entry))),
       ),
     ).toEqual([])
+  },
+)
+
+test(
+  'a lone student meets a payment before, after and concurrent with a cancellation',
+  tierOf('logical-clocks'),
+  () => {
+    const firsts = new Set<string>()
+    runDecisionCards(missions['logical-clocks']!, {
+      seed: 1,
+      stage: 'unguided',
+      isSolo: true,
+      paceMs: 3_000,
+      strategy(turn) {
+        const pair = /^You (charged|cancelled)/.test(turn.situation.facts) && pairToCompare(turn.self as Self)
+        if (pair) firsts.add(relationByVectors(pair) === 'concurrent' ? 'neither' : pair[0].verb)
+        return answerCorrectly(turn)
+      },
+    })
+    expect(firsts).toEqual(new Set(['pay', 'cancel', 'neither']))
   },
 )
