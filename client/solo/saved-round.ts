@@ -6,7 +6,7 @@ import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { parseOutdatedRecording, parseOwnRecording } from '#shared/recording/header.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab-storage.ts'
-import { formatSoloChoice, parseSoloChoice } from './choice-url.ts'
+import { formatSoloChoice } from './choice-url.ts'
 import { startSolo } from './solo-game.ts'
 import type { SoloGame, SoloChoice } from './solo-game.ts'
 
@@ -20,10 +20,7 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
  * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
  * give a different round.
  */
-export function deserializeRound(
-  text: string,
-  choice: Pick<SoloChoice, 'mission' | 'role' | 'isSelfPaced'>,
-): SoloGame | null {
+export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission' | 'role'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, previousStars] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseOwnRecording(lines.join('\n'), choice.mission) : null
@@ -64,7 +61,6 @@ export function resumeRound(search: string, mission: Mission): SoloGame | null {
   if (savedSearch !== search) return null
   // Version 1.1 could omit the faults or give a bot a misconception. The same moves would now give another round.
   if (/chaos=no|hidden=yes/.test(search)) return null
-  const params = new URLSearchParams(search)
-  const isSelfPaced = params.has('stage') && parseSoloChoice(search, mission).isSelfPaced === true
-  return deserializeRound(lines.join('\n'), { mission, role: params.get('role') ?? undefined, isSelfPaced })
+  const role = new URLSearchParams(search).get('role') ?? undefined
+  return deserializeRound(lines.join('\n'), { mission, role })
 }

@@ -124,10 +124,10 @@ type NextStep = ScriptedRequest<QuorumStoreTypes> | { decideAtMs: number }
 const FIRST_REQUEST_MS = 1_000
 const POLL_MS = 1_000
 const WRITER_REST_MS = [4_000, 12_000] as const
-/** In a class the watcher does not rest, because every student should meet it. */
-const WATCHER_REST_MS = 10_000
 /** A student who has had no client for this long gets the next write, then the spare writer, then any read. */
 const IDLE_MS = { write: 4_000, spare: 9_000, read: 12_000 }
+/** A lone student who has had no client for this long gets any request. */
+const LONE_IDLE_MS = 18_000
 /** Clients avoid a node with this many pending requests. A partitioned node would otherwise attract them all. */
 const PENDING_MAX = 2
 
@@ -147,9 +147,30 @@ const readAt = ({ nowMs }: Context, node: NodeId, { key, readQuorum, writeQuorum
   operation: { kind: 'read', key, readQuorum, writeQuorum },
 })
 
+/** A lone student gets these in turn, one at a time, and so can follow each to its end. */
+type RequestKind = 'write' | 'read' | 'watched read'
+
+/** Returns the nodes that take this kind of request now: all but a lone student who is busy or due for another kind. */
+function nodesFor({ cluster, nodes, nowMs, level }: Context, kind: RequestKind): readonly NodeId[] {
+  const [student, ...classmates] = studentNodes(cluster)
+  if (student === undefined || classmates.length > 0 || level === 'L3') return nodes
+  const [last] = cluster.clients
+    .flatMap(({ history }) => history.findLast(({ node }) => node === student) ?? [])
+    .toSorted((a, b) => b.endedMs - a.endedMs)
+  const isAfterWrite = last?.operation.kind === 'write'
+  const isAfterWatcher = last !== undefined && cluster.clients.at(-1)?.history.includes(last) === true
+  const isNext = { write: isAfterWatcher, read: isAfterWrite, 'watched read': last !== undefined && !isAfterWrite }[
+    kind
+  ]
+  const isDue = isNext || nowMs - (last?.endedMs ?? 0) >= LONE_IDLE_MS
+  const isFree = cluster.clients.every(({ pending }) => pending?.contacted !== student)
+  return nodes.filter(id => id !== student || (isFree && isDue))
+}
+
 /** Returns a node with the oldest replica of `key`, a preferred one if possible, unless all such nodes are busy. */
-function stalestNode(context: Context, key: Key, isPreferred: (node: NodeId) => boolean = () => true): NodeId {
-  const { cluster, nodes } = context
+function stalestNode(context: Context, kind: RequestKind, key: Key, isPreferred: (node: NodeId) => boolean): NodeId {
+  const { cluster } = context
+  const nodes = nodesFor(context, kind)
   const stalest = nodes.filter(id => {
     const { self, isUp } = observeNode(cluster, id)
     return (
@@ -167,7 +188,7 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Cont
   if (stage === 'unguided' && previous?.operation.key === key)
     return { readQuorum: previous.operation.readQuorum, writeQuorum: previous.operation.writeQuorum }
   const sizes = quorumSizes(timings)
-  const shift = ((client + sharedRng.between('quorum shift', '', 0, 2)) % 3) - 1
+  const shift = client === 0 ? 0 : ((client + sharedRng.between('quorum shift', '', 0, 2)) % 3) - 1
   const shifted = { readQuorum: sizes.readQuorum + shift, writeQuorum: sizes.writeQuorum - shift }
   const toleratesCrash = Object.values(shifted).every(size => size >= 1 && size < nodes.length)
   return stage === 'unguided' && toleratesCrash ? shifted : sizes
@@ -192,7 +213,7 @@ function probeMistake(context: Context): NextStep | null {
 /** Returns the stalest replica, across a partition if there is one. Bots take the reads that would test nothing. */
 function chooseReader(context: Context, lastNode: NodeId, key: Key): NodeId {
   const { cluster, nodes } = context
-  const node = stalestNode(context, key, id => id !== lastNode && !context.reachableFrom(lastNode).includes(id))
+  const node = stalestNode(context, 'read', key, id => id !== lastNode && !context.reachableFrom(lastNode).includes(id))
   const isStale = cluster.nodes.some(({ self }) =>
     nodesBehind(cluster, key, localValue(self, key).version).includes(node),
   )
@@ -235,7 +256,7 @@ function writer(context: Context): NextStep {
   if (nowMs < previous.endedMs + restMs) return { decideAtMs: nextPollMs(context) }
   // A version that is chosen too early repeats the last counter. The coordinator's name breaks the tie.
   const wouldLoseTie = (node: NodeId): boolean => previous.reply?.kind === 'value' && node < previous.reply.version[1]
-  return { atMs: nowMs, node: stalestNode(context, key, wouldLoseTie), operation }
+  return { atMs: nowMs, node: stalestNode(context, 'write', key, wouldLoseTie), operation }
 }
 
 /** The spare writer serves a student for whom the others have no time, as when a partition holds them up. */
@@ -248,15 +269,15 @@ function spareWriter(context: Context): NextStep {
 
 /** The watcher reads a key whose write has just entered its store phase. It visits the students in turn. */
 function watcher(context: Context): NextStep {
-  const { nowMs, previous, history, cluster, nodes } = context
+  const { history, cluster, nodes } = context
   const students = studentNodes(cluster)
-  if (nowMs === previous?.endedMs) return { decideAtMs: nowMs + (students.length > 1 ? 0 : WATCHER_REST_MS) }
   const visitCount = (id: NodeId): number => history.filter(({ node }) => node === id).length
   const fewestVisits = Math.min(...students.map(visitCount))
   const reader = leastBusyOf(
     context,
     students.length > 0 ? students.filter(id => visitCount(id) === fewestVisits) : nodes,
   )
+  if (!nodesFor(context, 'watched read').includes(reader)) return { decideAtMs: nextPollMs(context) }
   // If possible, a read quorum should miss the value even when the reader has begun to write it back.
   const write = cluster.nodes
     .flatMap(({ self }) => activeRequests(self))

@@ -34,14 +34,14 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
   unguided: {
     clients: writersAndWatcher,
     plans: [
-      withPartition(75_000, 100_000, 'students-minority'),
+      withPartition(105_000, 130_000, 'students-minority'),
       [
-        ...withPartition(125_000, 145_000, 'student'),
-        faultBetween(50_000, 80_000, 'crash', { nodes: ['students-peer'] }),
+        ...withPartition(140_000, 160_000, 'student'),
+        faultBetween(100_000, 130_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
-        ...withPartition(125_000, 150_000, 'students-minority'),
-        cued(faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
+        ...withPartition(145_000, 170_000, 'students-minority'),
+        cued(faultBetween(102_000, 106_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
       ],
     ],
   },

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { requestOnCard } from '../../kit/play.ts'
-import { activeRequests, localValue, newestResponse, responseCount } from '../protocol.ts'
+import { activeRequests, knownHolders, localValue, responseCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Coordination, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
 import { drawQuorums, stackSizeOf } from './quorum-picture.ts'
@@ -50,13 +50,12 @@ interface Tally {
 
 /** Once a read has R responses, only the replicas with the newest value count: the next read must meet one of them. */
 function tallyOf({ request: { operation }, coordination }: ActiveRequest): Tally {
+  const members = knownHolders(coordination)
   const { readQuorum, writeQuorum } = operation
-  const { phase, acks, responses } = coordination
-  if (phase === 'store') return { kind: 'stored', members: acks, size: writeQuorum, otherSize: readQuorum }
+  const { phase, responses } = coordination
+  if (phase === 'store') return { kind: 'stored', members, size: writeQuorum, otherSize: readQuorum }
   if (operation.kind === 'write' || responseCount(coordination) < readQuorum)
     return { kind: 'replied', members: Object.keys(responses), size: readQuorum, otherSize: writeQuorum }
-  const newest = newestResponse(coordination).version
-  const members = Object.entries(responses).flatMap(([id, { version }]) => (isNewerVersion(newest, version) ? [] : id))
   return { kind: 'newest', members, size: writeQuorum, otherSize: readQuorum }
 }
 

@@ -8,6 +8,7 @@ import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
   coordinationOf,
+  knownHolders,
   findCoordination,
   isPastHalfOfTimeout,
   nextVersionCounter,
@@ -33,7 +34,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
   const { value } = resultOf(coordination)
   if (coordination.phase === 'store')
     return {
-      facts: t.storing({ count: coordination.acks.length, key, value }),
+      facts: t.storing({ count: knownHolders(coordination).length, key, value }),
       subject: t.subject[operation.kind === 'read' ? 'writingBack' : 'storing']({ key, value }),
       rule: t.replyRule({ writeQuorum }),
       options: [

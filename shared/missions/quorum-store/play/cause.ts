@@ -12,6 +12,7 @@ import type { CausePictures } from '../../kit/mistakes.ts'
 import { findStaleRead, isReply, outranks } from '../blame.ts'
 import type { Reply } from '../blame.ts'
 import {
+  knownHolders,
   findActiveRequest,
   localValue,
   nextVersionCounter,
@@ -58,15 +59,6 @@ function conflictingReplies(cause: Cause, own: Reply | undefined): Reply[] {
 }
 
 const respondersOf = (coordination: Coordination | undefined): string[] => Object.keys(coordination?.responses ?? {})
-
-/** Returns the replicas that the coordinator knows to have its result. */
-function confirmersOf(coordination: Coordination): string[] {
-  if (coordination.phase === 'store') return coordination.acks
-  const { version } = resultOf(coordination)
-  return Object.entries(coordination.responses)
-    .filter(([, response]) => !isNewerVersion(version, response.version))
-    .map(([node]) => node)
-}
 
 /** Labels a version alike in all pictures. Writes with the same counter are lettered in their order: 8a, 8b. */
 export function versionLabel(
@@ -172,7 +164,7 @@ function explainsWitness({ code }: Mistake, { request }: FactOf<'acted'>, replie
 function sourcesOf({ code }: Mistake, node: string, coordination: Coordination | undefined): string[] {
   if (coordination === undefined || code === 'notPersisted' || code === 'clockVersion') return [node]
   return coordination.phase === 'store' || code === 'noWriteBack'
-    ? confirmersOf(coordination)
+    ? knownHolders(coordination)
     : respondersOf(coordination)
 }
 

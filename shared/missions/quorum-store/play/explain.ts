@@ -9,6 +9,7 @@ import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
+  knownHolders,
   findActiveRequest,
   localValue,
   preconditions,
@@ -119,7 +120,7 @@ function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
   const { value } = resultOf(coordination)
   const caption =
     coordination.phase === 'store'
-      ? t.debrief.sawStored({ count: coordination.acks.length, value })
+      ? t.debrief.sawStored({ count: knownHolders(coordination).length, value })
       : t.debrief.saw({
           responses: responseCount(coordination),
           upToDate: upToDateCount(coordination),

@@ -8,6 +8,7 @@ import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.t
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply } from '../blame.ts'
 import {
+  knownHolders,
   findActiveRequest,
   localValue,
   newestResponse,
@@ -74,7 +75,7 @@ function requestOfDecision(self: Self, decision: StoreFact): ActiveRequest | und
 }
 
 function progressOf(self: Self, { request: { operation }, coordination }: ActiveRequest) {
-  const heard = coordination.phase === 'query' ? Object.keys(coordination.responses) : coordination.acks
+  const heard = coordination.phase === 'query' ? Object.keys(coordination.responses) : knownHolders(coordination)
   const peers = heard.filter(node => node !== self.id).toSorted()
   return {
     ...operation,
