@@ -31,6 +31,7 @@ export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission
       ...choice,
       seed,
       stage: settings.stage,
+      isSelfPaced: settings.isSelfPaced === true,
       level: settings.level,
       nodes: settings.nodes,
       minutes: settings.durationMs / minutesToSimulatedMs(choice.mission, settings.level, 1),

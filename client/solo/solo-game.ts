@@ -22,8 +22,6 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 /** A practice round, before it starts. */
 export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
-  /** Whether the clock follows the student. Homework and challenges have a running clock. */
-  isSelfPaced?: boolean
   /** The stars of the previous attempt with the same seed. */
   previousStars?: number | undefined
 }
@@ -84,7 +82,6 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     {
       ...round,
       seat,
-      isSelfPaced: choice.isSelfPaced === true,
       name: texts.you,
       cluster: texts.cluster,
       ...(played === undefined ? {} : { played }),

@@ -19,6 +19,8 @@ export interface SoloRoundOptions {
   role?: string | undefined
   /** The start position, which must allow `nodes` nodes. Defaults to the mission's initial state. */
   position?: string | undefined
+  /** Whether the clock follows the student. Homework and challenges have a running clock. */
+  isSelfPaced?: boolean
 }
 
 /** The length of a solo round without a start position, in wall-clock minutes. */
@@ -47,7 +49,7 @@ export function soloOptionsOfStage(mission: Mission, stage: Stage): Omit<SoloRou
 /** Returns the settings of a solo round with the student at `seat`, and the mission's fault plan for it. */
 export function setUpSoloRound(
   mission: Mission,
-  { stage, level, nodes, minutes, seed, role, position }: SoloRoundOptions,
+  { stage, level, nodes, minutes, seed, role, position, isSelfPaced }: SoloRoundOptions,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes)
@@ -61,6 +63,7 @@ export function setUpSoloRound(
     settings: {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, setup?.parameters),
       ...(stage && { stage }),
+      ...(isSelfPaced && { isSelfPaced }),
       ...(setup && mission.setup.giveHeadStart && { turn: setup.favoursPeer ? (seat + 1) % nodes : seat }),
       ...(specialSeat < 0 ? {} : { turn: specialSeat }),
       ...(position === undefined ? {} : { position }),

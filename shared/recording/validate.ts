@@ -57,6 +57,7 @@ const settings = z.strictObject({
   beliefs: z.record(z.string().max(2), z.string().max(80)),
   playedBy: z.array(playedBy).max(NODES_MAX),
   hasClients: z.boolean(),
+  isSelfPaced: z.literal(true).exactOptional(),
   durationMs: ms,
   position: z.string().max(80).exactOptional(),
   chosen: z.record(z.string().max(40), z.int()).exactOptional(),

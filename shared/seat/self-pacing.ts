@@ -13,7 +13,7 @@ import { fail } from '../sim/model/assert.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Mistake } from '../sim/model/mistake.ts'
-import type { ClockMs, SimMs } from '../sim/model/types.ts'
+import type { ClockMs, Self, SimMs } from '../sim/model/types.ts'
 import type { PartialAction } from '../sim/model/view/board.ts'
 import type { Situation } from '../sim/model/view/play.ts'
 import { isWait } from '../sim/model/wait.ts'
@@ -21,6 +21,7 @@ import type { NodeWorld } from '../sim/model/world.ts'
 import { toLocalAction } from '../sim/node/student-action.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { clamp } from '../util/arithmetic.ts'
+import { cloneJson } from '../util/json.ts'
 import { kindOfDecision, Mastery } from './mastery.ts'
 import type { DecisionKind } from './mastery.ts'
 
@@ -30,8 +31,10 @@ type ActInput = Extract<Input, { kind: 'act' }>
 export const PACING_POLL_MS = 500
 /** The simulated time that a decision takes. Instant decisions would leave a fault no moment at which to strike. */
 const DECISION_MS = 3_000
-/** Time never jumps, because silence is evidence. It runs slower while the student reads the verdict on an answer. */
-const SPEEDS = { quiet: 4, afterAnswer: 2, afterMistake: 0.5 }
+/** Time never jumps, because silence is evidence. It runs slower while the student has something to read. */
+const SPEEDS = { quiet: 3, afterAnswer: 2, reading: 1 }
+/** For how much simulated time the screen reports the node's answer, or explains a crash or a pause. */
+const NEWS_MS = 5_000
 /**
  * Mastered kinds still return as spot checks. Otherwise the student would sit out the faults late in the round, and the
  * appearance of a card would give its answer away. They are spaced so that a round has about this many cards.
@@ -43,6 +46,9 @@ const SPOT_CHECKS_UNTIL_CARD = 16
 
 /** What became of the student's answer. */
 export interface AnswerVerdict {
+  /** The card, and the state of the node before the answer. */
+  situation: Situation
+  self: Self
   label: string
   mistake: Mistake | null
   /** False if every option was right. */
@@ -50,6 +56,8 @@ export interface AnswerVerdict {
   /** Whether this answer has handed its kind of decision to the node. */
   isNewlyMastered: boolean
 }
+
+type Answer = Pick<AnswerVerdict, 'situation' | 'self' | 'label' | 'mistake'>
 
 /** What the screen shows of a self-paced round. */
 export interface PacingView {
@@ -59,10 +67,10 @@ export interface PacingView {
   isWaiting: boolean
   /** Set while the student is asked about it. `clockMs` is the reading at which the node's clock has stopped. */
   question: { clockMs: ClockMs; showsRule: boolean; isSpotCheck: boolean } | null
-  /** Set for a moment after the student's answer. */
+  /** Set for a moment after the student's answer. After a mistake, it stops the clock until it is dismissed. */
   verdict: AnswerVerdict | null
-  /** The number of cards that the node has answered, and the label of its answer if it gave the latest one. */
-  automatic: { count: number; label: string | null }
+  /** The number of cards that the node has answered, and its latest answer while that is news. */
+  automatic: { count: number; latest: Answer | null }
 }
 
 /** Identifies what a card asks. A step that only drafts an answer leaves it the same. */
@@ -85,7 +93,8 @@ export class SelfPacing {
   /** Whether the node has crashed or been paused since the student's last answer. The next decision is theirs. */
   #wasInterrupted = false
   #answers: { count: number; lastAtMs: SimMs; verdict: AnswerVerdict | null } = { count: 0, lastAtMs: 0, verdict: null }
-  #automatic: PacingView['automatic'] = { count: 0, label: null }
+  #automatic: { count: number; atMs: SimMs; latest: Answer | null } = { count: 0, atMs: 0, latest: null }
+  #lastRunningMs: SimMs = 0
 
   constructor(mission: Mission, sim: Simulation, seat: number) {
     this.#mission = mission
@@ -99,7 +108,9 @@ export class SelfPacing {
 
   get view(): PacingView {
     const kind = this.#asked
+    const { nowMs } = this.#sim.world
     const { lastAtMs, verdict } = this.#answers
+    const { count, atMs, latest } = this.#automatic
     return {
       key: this.#card?.key ?? null,
       isWaiting: this.#sinceMs === null,
@@ -108,26 +119,37 @@ export class SelfPacing {
         showsRule: this.#mastery.needsRule(kind),
         isSpotCheck: this.#mastery.isMastered(kind),
       },
-      verdict: this.#sim.world.nowMs - lastAtMs < DECISION_MS ? verdict : null,
-      automatic: this.#automatic,
+      verdict: nowMs - lastAtMs < DECISION_MS ? verdict : null,
+      automatic: { count, latest: nowMs - atMs < NEWS_MS ? latest : null },
     }
   }
 
-  /** The factor on the round's normal speed. It is 0 while the student is asked. */
+  /** The factor on the round's normal speed. It is 0 while the student is asked, or reads about a mistake. */
   get speed(): number {
     const { question, verdict } = this.view
-    if (question !== null) return 0
-    if (verdict === null) return SPEEDS.quiet
-    return verdict.mistake === null ? SPEEDS.afterAnswer : SPEEDS.afterMistake
+    if (question !== null || verdict?.mistake) return 0
+    const downMs = this.#sim.world.nowMs - this.#lastRunningMs
+    if (verdict?.isNewlyMastered || (downMs >= PACING_POLL_MS && downMs < NEWS_MS)) return SPEEDS.reading
+    return verdict === null ? SPEEDS.quiet : SPEEDS.afterAnswer
+  }
+
+  /** Lets the clock run again after a mistake. */
+  dismissVerdict(): void {
+    if (this.#answers.verdict?.mistake) this.#answers.verdict = null
   }
 
   /** Looks at the node's cards. Returns the node's own answer, if it has one, which the caller must `submit`. */
   poll(): ActInput | null {
     const { nowMs } = this.#sim.world
     this.#asked = null
+    this.dismissVerdict()
     this.#chooseCard()
-    if (this.#card === null || this.#sinceMs === null || nowMs - this.#sinceMs < DECISION_MS) return null
-    const card = [this.#mission, this.#node.level, this.#sim.self(this.#seat), this.#card] as const
+    if (this.#card === null || this.#sinceMs === null) return null
+    const self = this.#sim.self(this.#seat)
+    const { event } = this.#card
+    const isClientLeaving = event.on === 'request' && event.request.deadlineAtMs - self.clockMs <= 2 * PACING_POLL_MS
+    if (nowMs - this.#sinceMs < DECISION_MS && !isClientLeaving) return null
+    const card = [this.#mission, this.#node.level, self, this.#card] as const
     const answer = correctAnswerTo(...card)
     if (answer === null) return null
     const kind = kindOfDecision(...card, answer)
@@ -150,7 +172,7 @@ export class SelfPacing {
     this.#chooseCard()
     const isStillAsked = this.#asked !== null && this.#card !== null && questionIdOf(this.#card) === questionIdOf(card)
     if (isStillAsked && answer.mistake === null) return
-    if (input.isAutomatic) this.#automatic = { count: this.#automatic.count + 1, label: answer.label }
+    if (input.isAutomatic) this.#automatic = { count: this.#automatic.count + 1, atMs: input.atMs, latest: answer }
     else if (kind !== null) this.#recordAnswer(kind, answer)
     this.#asked = null
     this.#sinceMs &&= input.atMs
@@ -160,7 +182,8 @@ export class SelfPacing {
   #chooseCard(): void {
     const { isUp, pausedAtMs, level, backlog } = this.#node
     const isRunning = isUp && pausedAtMs === null
-    this.#wasInterrupted ||= !isRunning
+    if (isRunning) this.#lastRunningMs = this.#sim.world.nowMs
+    else this.#wasInterrupted = true
     const situations = isRunning ? situationsOf(this.#mission, level, this.#sim.self(this.#seat)) : []
     for (const [key, revision] of this.#waits)
       if (!situations.some(other => other.key === key && other.revision === revision)) this.#waits.delete(key)
@@ -173,24 +196,29 @@ export class SelfPacing {
   }
 
   /** Judges an action before the node performs it. Returns null if the card does not offer it, as with a slider. */
-  #judge(situation: Situation, input: ActInput): Pick<AnswerVerdict, 'label' | 'mistake'> | null {
+  #judge(situation: Situation, input: ActInput): Answer | null {
     const resolved = toLocalAction(this.#node, input.action)
     if (!resolved.ok) return null
     const answer: PartialAction = { ...resolved.local, kind: input.action.kind }
     if (!answersTo(situation).some(offered => agreesWith(offered, answer))) return null
-    const self = this.#sim.self(this.#seat)
+    const self = cloneJson(this.#sim.self(this.#seat))
     const mistake = judgeAnswer(this.#mission, self, situation, answer)
-    return { mistake, label: labelOf(this.#mission, { self, situation, event: situation.event, mistake }, answer) }
+    return {
+      situation,
+      self,
+      mistake,
+      label: labelOf(this.#mission, { self, situation, event: situation.event, mistake }, answer),
+    }
   }
 
-  #recordAnswer(kind: DecisionKind, answer: Pick<AnswerVerdict, 'label' | 'mistake'>): void {
+  #recordAnswer(kind: DecisionKind, answer: Answer): void {
     this.#wasInterrupted = false
     const wasMastered = this.#mastery.isMastered(kind)
     this.#mastery.record(kind, answer.mistake === null)
     const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
     const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyMastered }
     this.#answers = { count: this.#answers.count + 1, lastAtMs: this.#sim.world.nowMs, verdict }
-    this.#automatic = { ...this.#automatic, label: null }
+    this.#automatic = { ...this.#automatic, latest: null }
   }
 
   #isSpotCheckDue({ risk }: DecisionKind): boolean {

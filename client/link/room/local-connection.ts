@@ -41,8 +41,6 @@ export interface LocalRound {
   name: string
   /** The cluster's name. */
   cluster: string
-  /** Whether the clock follows the student. See `SelfPacing`. */
-  isSelfPaced?: boolean
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
   /** Makes the round a retry of one decision. */
@@ -70,6 +68,8 @@ export interface LocalConnection extends RoomConnection {
   readonly lobby: ReadonlySignal<LobbyView>
   /** Undefined unless the round is self-paced. */
   readonly pacing: ReadonlySignal<PacingView | undefined>
+  /** Lets a self-paced round go on after a mistake. */
+  dismissVerdict(): void
   submit(input: UntimedInput): void
   pause(on: boolean): void
   end(): void
@@ -118,7 +118,7 @@ export function createLocalConnection(
   }
   const normalSpeed = mission.setup.speed(settings.level)
   const clock = new SimClock(script?.fromMs ?? 0, normalSpeed)
-  const pacing = round.isSelfPaced ? new SelfPacing(mission, sim, seat) : null
+  const pacing = settings.isSelfPaced ? new SelfPacing(mission, sim, seat) : null
   const pacingView = signal(pacing?.view)
   let nextPollMs = pacing === null ? Infinity : PACING_POLL_MS
   const plan = new RunningPlan(round.steps, { seed: null })
@@ -377,6 +377,10 @@ export function createLocalConnection(
     inspectNode: () => undefined,
     watchCluster: () => undefined,
     requestSimilarNames: () => undefined,
+    dismissVerdict() {
+      pacing?.dismissVerdict()
+      pump()
+    },
     submit,
     pause(shouldPause) {
       if (shouldPause) {

@@ -44,7 +44,14 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
       game={game}
       lobby={lobby}
       seat={seat}
-      solo={{ pause: link.pause, skipUntil: link.skipUntil, runToEnd: link.runToEnd, end, pacing: link.pacing.value }}
+      solo={{
+        pause: link.pause,
+        skipUntil: link.skipUntil,
+        runToEnd: link.runToEnd,
+        end,
+        dismissVerdict: link.dismissVerdict,
+        pacing: link.pacing.value,
+      }}
     />
   )
 }

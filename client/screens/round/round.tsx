@@ -63,6 +63,7 @@ interface SoloControls {
   end: MenuItem
   /** Set in a self-paced round, which has no queue and nothing to skip. */
   pacing?: PacingView | undefined
+  dismissVerdict?: () => void
 }
 
 interface RoundProps {
@@ -220,10 +221,12 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
 
   const names = playerNames(game)
   const chart = level === 'L3' ? student.chart.value : undefined
+  // The board stays at the moment of a mistake while the student reads about it.
+  const mistaken = pacing?.verdict?.mistake ? pacing.verdict : null
   const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
-    mission.play.board(self, {
+    mission.play.board(mistaken?.self ?? self, {
       size,
-      situation: card.boardSituation,
+      situation: mistaken?.situation ?? card.boardSituation,
       explored,
       names,
       chart,
@@ -274,6 +277,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
         card={card}
         showsRule={showsRule}
         pacing={pacing}
+        onContinue={solo?.dismissVerdict}
         hasKeys={hasKeys}
         bet={bet}
       />
@@ -340,7 +344,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             packets={student.packets}
             nowMs={student.displayTimeMs}
             theme={game.theme.value}
-            isDisabled={isReadOnly}
+            isDisabled={isReadOnly || mistaken !== null}
             onAction={cards.act}
           />
         )

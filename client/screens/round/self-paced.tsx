@@ -8,7 +8,8 @@ import { texts } from '#text/play'
 import { EventGlyph } from './decision-card.tsx'
 import type { DecisionCardProps } from './decision-card.tsx'
 
-type Content = Pick<DecisionCardProps, 'cardKey' | 'glyph' | 'facts' | 'feedback' | 'isSilent'>
+type Content = Pick<DecisionCardProps, 'cardKey' | 'glyph' | 'facts' | 'rule' | 'feedback' | 'isSilent'> &
+  Partial<Pick<DecisionCardProps, 'options'>>
 
 interface Moment {
   seat: SeatState
@@ -24,7 +25,8 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
       cardKey: 'verdict',
       glyph: <Icon name="cross" sizePx={24} />,
       facts: texts.pacing.wrong(verdict),
-      feedback: { kind: 'alert', text: mission.view.describeMistake(self.id, mistake).sentence },
+      rule: mission.view.describeMistake(self.id, mistake).advice ?? verdict.situation.rule,
+      options: [{ id: 'continue', label: texts.pacing.continue }],
     }
   return {
     cardKey: 'verdict',
@@ -35,36 +37,44 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
 }
 
 function describeActivity({ seat: { mission, self }, situation, pacing }: Moment): Content {
-  const { label } = pacing.automatic
-  const feedback = label === null ? null : ({ kind: 'done', text: texts.pacing.nodeChose({ label }) } as const)
+  const { latest } = pacing.automatic
+  // The heading stays the same through a run of automatic answers, which come too fast to read each.
+  if (latest !== null)
+    return {
+      cardKey: 'idle',
+      glyph: <Icon name="bot" sizePx={24} />,
+      facts: texts.pacing.nodeDecides,
+      feedback: { kind: 'done', text: `${latest.situation.subject ?? latest.situation.facts} **${latest.label}**` },
+    }
   if (situation !== null && !pacing.isWaiting) {
     const glyph = <EventGlyph mission={mission} event={situation.event} />
-    return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts, feedback }
+    return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts }
   }
   const status = mission.play.idleStatus(self, situation)
   return {
     cardKey: 'idle',
     glyph: <Icon name="eye" sizePx={24} />,
     facts: status.facts,
-    feedback: feedback ?? { kind: 'remark', text: status.note },
+    feedback: { kind: 'remark', text: status.note },
   }
 }
 
-/** Fills the card while time runs: with the verdict on the last answer, and then with what the node does or awaits. */
-export function describeRunningTime(moment: Moment): Content {
+/** Fills the card between questions: with the verdict on the last answer, and then with what the node does or awaits. */
+export function describeInterval(moment: Moment): Content {
   const { verdict } = moment.pacing
   // The node's activity changes faster than a screen reader could speak.
   return verdict === null ? { ...describeActivity(moment), isSilent: true } : describeVerdict(moment.seat, verdict)
 }
 
 /** Says whether time runs, and how much the node has taken over. */
-export function PacingStatus({ pacing: { question, automatic } }: { pacing: PacingView }) {
+export function PacingStatus({ pacing: { question, verdict, automatic } }: { pacing: PacingView }) {
   const t = texts.pacing
+  const isStopped = question !== null || Boolean(verdict?.mistake)
   return (
     <p class="pacing-status">
       <b>
-        <Icon name={question === null ? 'play' : 'pause'} />
-        {question === null ? t.running : question.isSpotCheck ? t.spotCheck : t.stopped}
+        <Icon name={isStopped ? 'pause' : 'play'} />
+        {question?.isSpotCheck ? t.spotCheck : isStopped ? t.stopped : t.running}
       </b>{' '}
       {automatic.count > 0 && <span>{t.automatic(automatic)}</span>}
     </p>

@@ -6,7 +6,7 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import type { OpenBet } from './bet.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
-import { describeRunningTime } from './self-paced.tsx'
+import { describeInterval } from './self-paced.tsx'
 
 interface SituationCardProps {
   game: StudentSession
@@ -16,20 +16,22 @@ interface SituationCardProps {
   showsRule: boolean
   /** Set in a self-paced round, where a rule that is not shown can be unfolded. */
   pacing: PacingView | undefined
+  /** Dismisses the verdict on a mistake. */
+  onContinue: (() => void) | undefined
   hasKeys: boolean
   bet: OpenBet | null
 }
 
 /** Fills the decision card with the current situation, or else with what the node waits for and perhaps a bet. */
-export function SituationCard({ game, seat, card, showsRule, pacing, hasKeys, bet }: SituationCardProps) {
+export function SituationCard({ game, seat, card, showsRule, pacing, onContinue, hasKeys, bet }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (pacing?.question === null && prompt === null)
     return (
       <DecisionCard
-        {...describeRunningTime({ seat, situation: card.boardSituation, pacing })}
         options={[]}
-        onPress={cards.press}
+        {...describeInterval({ seat, situation: card.boardSituation, pacing })}
+        onPress={() => onContinue?.()}
       />
     )
   if (situation === null && prompt === null) {

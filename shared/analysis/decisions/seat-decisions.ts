@@ -2,7 +2,8 @@
 //
 // An answer is the first press on a card that has a wrong option. A card that returns with a new revision is asked
 // anew. A press is right if a correct node could have made it at any time of the grace period (`recent-states.ts`).
-//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars.
+//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars. It does in a
+//     self-paced round, where the node soon takes the right Waits over.
 //   - A press that met a warning counts, and the press after it on that card does not.
 //   - A move that no card offered counts only if it is wrong. Right answers to the cards that it provoked do not count.
 //     Nor do they after a move that is allowed but that nothing called for, such as starting yet another election.
@@ -96,6 +97,7 @@ export class SeatDecisions {
   readonly #avoidedCodes = new Set<string>()
   #node: NodeWorld
   #isChallenge = false
+  #isSelfPaced = false
   #shown: Situation | null = null
   #lastEventFact: FactNo = 0
   #nextLookMs: SimMs = 0
@@ -116,6 +118,7 @@ export class SeatDecisions {
   onFact(fact: Fact, sim: Simulation, node: NodeWorld): void {
     this.#node = node
     this.#isChallenge = sim.world.settings.stage === 'challenge'
+    this.#isSelfPaced = sim.world.settings.isSelfPaced === true
     const isOwn = fact.node === node.self.id
     const isStudent = node.playedBy === 'student'
     if (fact.atMs > this.#nextLookMs) this.#lookUntil(fact, sim)
@@ -401,6 +404,8 @@ export class SeatDecisions {
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.
     if (decision.mistake !== null) decision.isCounted = !isAnswered || answer.decision.mistake === null
+    else if (decision.kind === 'wait' && this.#isSelfPaced)
+      decision.isCounted = hasWrongOption(this.#mission, this.#node.level, self, situation)
     else if (decision.kind === 'move' && !isAnswered && !isProvoked) {
       const isOptionalRepeat = answer?.decision.label === decision.label && !this.#needsAnswer(self, situation)
       decision.isCounted =

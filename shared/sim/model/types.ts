@@ -134,6 +134,8 @@ export interface Settings {
   level: Level
   /** If absent, the round has the clients of the mission's `workload`. */
   stage?: Stage
+  /** Set for a solo round whose clock follows the student. The simulation ignores it. See `SelfPacing`. */
+  isSelfPaced?: true
   /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]
   /** The one-way latency of every link in the absence of faults. */

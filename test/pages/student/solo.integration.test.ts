@@ -36,7 +36,17 @@ describe('a self-paced round', () => {
     const tab = await start()
     expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
     await tab.find('.decision-head', playText.pacing.wrong({ label: 'Store as v1' }))
-    await tab.find('.decision-card [role="status"]', 'chose a version')
+    await tab.find('.decision-card [role="status"]', 'Only then do you know')
+  })
+
+  test('stays at the moment of a mistake until the student goes on', async () => {
+    const tab = await start()
+    await chooseOption(tab, 'store')
+    await tab.advance(3_000)
+    expect(timeOf(tab)).toBe('0:04')
+    await waitForBoard(tab, 'A holds 100')
+    await chooseOption(tab, 'continue')
+    await waitForBoard(tab, 'A holds 101')
   })
 
   test('says when the node takes over a decision', async () => {

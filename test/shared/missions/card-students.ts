@@ -227,7 +227,7 @@ class Student {
     const { sim } = this.#round
     const automatic = pacing.poll()
     if (automatic !== null) this.#round.submit(automatic)
-    for (let count = 0; pacing.speed === 0; count++) {
+    for (let count = 0; pacing.view.question !== null; count++) {
       this.#pageOnlyMs += this.#thinkMs()
       const { situation } = this.#view()
       if (situation === null || count === PRESSES_PER_CARD_MAX) fail(`the clock stays stopped at ${atMs} ms`)
@@ -346,7 +346,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   const { seed, stage, turn } = options
   if (options.isSolo) {
     const solo = soloOptionsOfStage(mission, stage ?? 'guided')
-    return setUpSoloRound(mission, { ...solo, seed }, solo.seat).settings
+    return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
   }
   const { position, parameters, minutes } = stage === undefined ? {} : mission.stages[stage]
   const start = findStartPosition(mission, position)

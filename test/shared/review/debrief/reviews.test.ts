@@ -12,12 +12,19 @@ import { texts } from '#text/student-debrief'
 import { memoize } from '../../../memoize.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../../missions/card-students.ts'
 import type { Strategy } from '../../missions/card-students.ts'
+import { withTestPlan } from '../../missions/test-rounds.ts'
 import { playWithPlantedMistake } from './planted-mistake.ts'
 
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
 const play = (strategy: Strategy, seed = 1, seats = [0], paceMs?: number): Recording =>
-  playDecisionCards(quorumStore, { seed, seats, durationMs: 180_000, strategy, ...(paceMs && { paceMs }) })
+  playDecisionCards(withTestPlan(quorumStore), {
+    seed,
+    seats,
+    durationMs: 180_000,
+    strategy,
+    ...(paceMs && { paceMs }),
+  })
 
 test('the debrief of an idle student keeps its first review while the others are computed', () => {
   const { debrief, remainingSteps } = runToCompletion(
