@@ -15,6 +15,7 @@ import {
   longestWaitMs,
   peerState,
   refutationsFrom,
+  silenceLimitMs,
   silenceMs,
   silenceWhenSuspectedMs,
   silentSinceMs,
@@ -29,18 +30,20 @@ type Arrival = AdversaryContext<HeartbeatTypes>
 
 // The network
 
+/** The kinds of link to the peers that follow a node in seat order. Any further links are usual ones. */
+const LINKS = ['near', 'far', 'usual', 'slow'] as const
 /** The length of a stall on each kind of link, as a percentage of the initial timeout of the help level. */
 const STALL_PERCENT = {
-  guided: { near: 90, usual: 90, far: 90 },
-  unguided: { near: 70, usual: 90, far: 110 },
-  challenge: { near: 62, usual: 62, far: 115 },
+  guided: { near: 90, usual: 90, slow: 90, far: 90 },
+  unguided: { near: 50, usual: 90, slow: 110, far: 130 },
+  challenge: { near: 62, usual: 62, slow: 62, far: 115 },
 }
 /** A stall may overrun by this much, because the network reconsiders a message only once a second. */
 const STALL_OVERRUN_MS = 1_500
 /** In the challenge, one stall begins at each node in each period of this length. */
 const CHALLENGE_PERIOD_MS = 15_000
 /** A silence becomes an outage if it begins this long after the node's latest suspicion. */
-const OUTAGE_GAP_MS = { guided: [0, 40_000], unguided: [0, 30_000] } as const
+const OUTAGE_GAP_MS = { guided: [0, 40_000], unguided: [40_000, 50_000] } as const
 /** An outage outlasts the suspicion by this long, which leaves time to decide on an old heartbeat. */
 const SUSPECTED_MS = 9_000
 /** An overtaken heartbeat is dropped after this long, before the engine would deliver it. */
@@ -50,11 +53,12 @@ const OVERTAKEN_HOLD_MS = 58_000
 const peerAfter = ({ id, peers }: Self, count: number): NodeId =>
   peers[(peers.filter(peer => peer < id).length + count - 1) % peers.length] ?? id
 
+const nearPeerOf = (self: Self): NodeId => peerAfter(self, 1)
 const farPeerOf = (self: Self): NodeId => peerAfter(self, 2)
 
 /** Returns how long a peer usually stalls. It is heard again within a second after that. */
 export function usualStallMs(self: Self, peer: NodeId, stage: Stage = 'guided'): number {
-  const link = peer === farPeerOf(self) ? 'far' : peer === peerAfter(self, 1) ? 'near' : 'usual'
+  const link = LINKS.find((_, index) => peer === peerAfter(self, index + 1)) ?? 'usual'
   return (self.timings.initialTimeoutMs * STALL_PERCENT[stage][link]) / 100
 }
 
@@ -85,11 +89,21 @@ function staysAway({ from, stage }: Arrival, receiver: Self): boolean {
   const silentMs = silenceMs(receiver, from)
   const stallMs = usualStallMs(receiver, from, stage)
   const suspectedAfterMs = silenceWhenSuspectedMs(receiver, from)
-  if (suspectedAfterMs < stallMs) return silentMs < stallMs
+  if (suspectedAfterMs < Math.max(stallMs, silenceLimitMs(receiver, from))) return silentMs < stallMs
   return (
     silentMs <= Math.max(longestWaitMs(receiver), suspectedAfterMs + SUSPECTED_MS) ||
     receiver.peers.some(peer => isSuspicionDue(receiver, peer) || refutationsFrom(receiver, peer).length > 0)
   )
+}
+
+/**
+ * Returns the peer that must fall silent next in the unguided stage, if any. Every node first meets a short silence
+ * that calls for a suspicion, and a long one that does not.
+ */
+function nextContrastingPeer(self: Self): NodeId | undefined {
+  if (peerState(self, nearPeerOf(self)).suspectedAtMs === null) return nearPeerOf(self)
+  const { silenceEndedAtMs, suspectedAtMs } = peerState(self, farPeerOf(self))
+  return silenceEndedAtMs === null && suspectedAtMs === null ? farPeerOf(self) : undefined
 }
 
 /** Returns whether the network holds back the sender's new heartbeats. It begins one silence at a time at each node. */
@@ -100,8 +114,21 @@ function isSilenced(arrival: Arrival, receiver: Self): boolean {
   const overrunMs = silenceMs(receiver, from) - usualStallMs(receiver, from, stage)
   // The silence after a crash or a pause goes on as an outage too.
   if (overrunMs > STALL_OVERRUN_MS) return true
-  if (suspects(receiver, from) || from !== quietestPeerOf(receiver)) return false
+  if (suspects(receiver, from)) return false
   const sinceMs = silentSinceMs(receiver, from)
+  const quietest = quietestPeerOf(receiver) ?? from
+  const next = stage === 'unguided' ? nextContrastingPeer(receiver) : undefined
+  if (next !== undefined) {
+    const { memory, timings } = receiver
+    // The stage opens in a stall. The other peers are heard first, so that the network has old heartbeats of theirs.
+    const intervalsSinceStart = (sinceMs - memory.startedAtMs) / timings.heartbeatIntervalMs
+    if (!memory.hasRestarted && intervalsSinceStart <= 1) return intervalsSinceStart < -1 && overrunMs < 0
+    const isFree = from === quietest || silenceMs(receiver, quietest) < timings.normalGapMs
+    return from === next && isFree && (from === nearPeerOf(receiver) || overrunMs < 0)
+  }
+  if (from !== quietest) return false
+  // The longest timeout would leave a student too little time to save the jobs in an outage.
+  if (stage === 'unguided' && from === farPeerOf(receiver)) return overrunMs < 0
   const [gapMsMin, gapMsMax] = OUTAGE_GAP_MS[stage]
   const suspectedAtMs = Math.max(
     ...receiver.peers.map(

@@ -7,20 +7,24 @@ import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
 import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary.ts'
-import { peerState } from './protocol.ts'
+import { overdueAfterMs, peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
 const STOP_MS = 30_000
 const HEALING_MS = 6_000
 const TIMEOUT_MARGIN_MS = 2_000
 const FIRST_CARD_MS = 2_000
+const OPENING_MS = 8_000
 const PAST_HEARTBEATS = 7
 
 /** Jobs are short, so that the client of a restarted one comes back while the student remembers the suspicion. */
 const timings = { jobMs: 8_000 }
 
-/** Gives the adversary more old heartbeats with which to tempt a node. */
-const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['all'], share: 15 })
+/** Gives the adversary old heartbeats with which to tempt a node: some for certain in the first outage, then a few. */
+const duplicates = [
+  faultBetween(0, OPENING_MS, 'duplicate', { from: ['all'], to: ['all'], share: 100 }),
+  faultBetween(OPENING_MS, LAP_MS, 'duplicate', { from: ['all'], to: ['all'], share: 15 }),
+]
 
 /** Stops a peer of a student at each of the given seconds. */
 const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =>
@@ -31,33 +35,37 @@ const stopsAt = (type: 'crash' | 'pause', ...seconds: number[]): MissionStep[] =
     jitterMs: 3_000,
   }))
 
-/** Returns a timeout in whole seconds that outlasts a peer's usual stall. */
+/** Returns a timeout in whole seconds that outlasts a peer's usual stall, and is at least a normal gap. */
 const fittingTimeoutMs = (self: Self, peer: NodeId, stage: Stage): number =>
-  1_000 * Math.floor((usualStallMs(self, peer, stage) + TIMEOUT_MARGIN_MS) / 1_000)
+  Math.max(self.timings.normalGapMs, 1_000 * Math.floor((usualStallMs(self, peer, stage) + TIMEOUT_MARGIN_MS) / 1_000))
 
 /** Gives a node fitting timeouts and a past of regular heartbeats, after which one peer has fallen silent. */
 const openOnSilence =
   (stage: Stage) =>
   (self: Self, rng: Rng): void => {
     const { peers, clockMs } = self
-    const { normalGapMs, heartbeatIntervalMs } = self.timings
+    const { heartbeatIntervalMs } = self.timings
     const stalling = peers.filter(peer => hasLongStalls(self, peer, stage))
     const silent = stalling[rng.between('silent peer', '', 0, stalling.length - 1)]
     self.memory.heartbeatSeq = PAST_HEARTBEATS
     for (const peer of peers) {
+      self.disk.manualTimeoutsMs[peer] = fittingTimeoutMs(self, peer, stage)
       const state = peerState(self, peer)
-      const silentMs = peer === silent ? normalGapMs - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
+      const silentMs =
+        peer === silent ? overdueAfterMs(self, peer) - FIRST_CARD_MS : rng.between('heard', peer, 2_000, 4_000)
       state.lastHeardAtMs = clockMs - silentMs
       state.newest = { seq: PAST_HEARTBEATS }
       state.gapsMs = Array.from({ length: PAST_HEARTBEATS - 1 }, () => heartbeatIntervalMs)
-      self.disk.manualTimeoutsMs[peer] = fittingTimeoutMs(self, peer, stage)
     }
   }
+
+const cuedPartition = (fromMs: number, toMs: number, side: string): MissionStep =>
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
 
 /** The adversary rests during a partition, and until the first heartbeats have crossed the healed links. */
 const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
   adversaryBetween(0, fromMs),
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
+  cuedPartition(fromMs, toMs, side),
   adversaryBetween(toMs + HEALING_MS, LAP_MS),
 ]
 
@@ -71,20 +79,16 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
       [...aroundPartition(138_000, 168_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
     ],
   },
+  // A slow peer returns, a fast one times out, one crashes, and in the end a student's own node is cut off.
   unguided: {
     clients,
     timings,
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 60, 120)],
-      [...aroundPartition(130_000, 164_000, 'student'), ...stopsAt('crash', 62)],
-      [
-        adversaryBetween(0, LAP_MS),
-        faultBetween(50_000, 83_000, 'one-way', { from: ['students-peer'], to: ['all'] }),
-        ...stopsAt('crash', 132),
-      ],
-    ].map(plan => [duplicates, ...plan]),
+      [...stopsAt('crash', 70), cuedPartition(138_000, 162_000, 'student')],
+      [...stopsAt('crash', 74), cuedPartition(140_000, 164_000, 'student')],
+    ].map(plan => [...duplicates, adversaryBetween(0, LAP_MS), ...plan]),
   },
   // One timeout for all peers either suspects the far peer in every stall, or is slow to detect the others' crashes.
   challenge: {

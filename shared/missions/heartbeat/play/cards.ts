@@ -2,7 +2,7 @@
 
 import type { HeartbeatText, PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import type { Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -12,6 +12,7 @@ import {
   hasManualTimeout,
   isHeartbeatFromSuspect,
   longestWaitMs,
+  overdueAfterMs,
   peerOfTimer,
   peerState,
   refutationsFrom,
@@ -29,16 +30,14 @@ type Card = Situation<HeartbeatTypes>
 
 export const wholeSeconds = (ms: number): number => Math.floor(ms / 1_000)
 
-/** Returns the silence after which a peer's heartbeat counts as overdue. It is well before any timeout. */
-const overdueAfterMs = (self: Self, peer: NodeId): number =>
-  Math.min(self.timings.normalGapMs, (timeoutMsFor(self, peer) * 3) / 4)
+const overdueAtMs = (self: Self, peer: NodeId): number => silentSinceMs(self, peer) + overdueAfterMs(self, peer)
 
 export const isOverdue = (self: Self, peer: NodeId): boolean =>
   !suspects(self, peer) && silenceMs(self, peer) >= overdueAfterMs(self, peer)
 
-/** Returns the trusted peers whose heartbeats are overdue, the longest silence first. */
-const overduePeers = (self: Self): NodeId[] =>
-  self.peers.filter(peer => isOverdue(self, peer)).toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))
+/** Returns the trusted peers whose heartbeats are overdue, the most overdue first. */
+export const overduePeers = (self: Self): NodeId[] =>
+  self.peers.filter(peer => isOverdue(self, peer)).toSorted((a, b) => overdueAtMs(self, a) - overdueAtMs(self, b))
 
 /** Returns the peer that a card is about, or null if it is about a routine step. */
 export function peerOf({ event }: Card): NodeId | null {
@@ -64,7 +63,7 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
     key: `silence ${peer} ${startMs}`,
     revision: String(passed.length),
     event: { on: 'timer', name: timeoutTimer(peer), dueMs: startMs + timeoutMsFor(self, peer) },
-    sinceMs: startMs + overdueAfterMs(self, peer),
+    sinceMs: overdueAtMs(self, peer),
     deadlineMs: startMs + self.timings.detectWithinMs,
     facts: t.silent({ peer, seconds: wholeSeconds(silenceMs(self, peer)), clientCount: runningAt(self, peer).length }),
     subject: t.silentSubject({ peer }),
@@ -135,23 +134,22 @@ function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
 }
 
 /**
- * Every peer whose timeout has expired gets a card. Before that, only the peer with the longest silence does, because
- * one fault often silences several peers, and the decision is the same for all of them.
+ * Every peer whose timeout has expired gets a card. Before that, only the most overdue peer does, because one
+ * fault often silences several. If it has queued behind another silence, it is too near its timeout to be asked fairly.
  */
 export function listSituations(self: Self, t: PlayText): Card[] {
+  const settledAtMs = Math.max(
+    ...Object.values(self.memory.peers).map(
+      ({ belief, suspectedAtMs, longGaps }) =>
+        (belief === 'alive' ? longGaps.at(-1)?.endedAtMs : suspectedAtMs) ?? -Infinity,
+    ),
+  )
   const silent = overduePeers(self).filter(
     (peer, rank) =>
-      rank === 0 || silenceMs(self, peer) >= Math.min(timeoutMsFor(self, peer), silenceLimitMs(self, peer)),
+      (rank === 0 && overdueAtMs(self, peer) > settledAtMs) ||
+      silenceMs(self, peer) >= Math.min(timeoutMsFor(self, peer), silenceLimitMs(self, peer)),
   )
   return [...silent.map(peer => silenceCard(self, peer, t)), ...self.peers.flatMap(peer => trustCards(self, peer, t))]
-}
-
-/** Says whose heartbeat the node waits for: that of the peer that is most overdue, or else those of its suspects. */
-export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
-  const [peer] = overduePeers(self)
-  if (peer !== undefined) return { ...t.overdue, facts: t.overdue.facts({ peer }) }
-  const peers = self.peers.filter(other => suspects(self, other))
-  return peers.length === 0 ? t.calm : { ...t.suspects, facts: t.suspects.facts({ peers }) }
 }
 
 // Buttons, for the routine steps and the settings

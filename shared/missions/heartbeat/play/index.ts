@@ -4,10 +4,11 @@ import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
-import { describeIdle, listSituations } from './cards.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
+import { describeIdle } from './idle.ts'
 
 /** Creates the student's screens. `debrief.actual` describes the causes of a silence. */
 export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<HeartbeatTypes, Mistake> => ({

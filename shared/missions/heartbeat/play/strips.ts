@@ -87,7 +87,7 @@ function drawHeartbeats(
     return hasRoom ? [line, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [line]
   })
   const shapes = size.isCompact
-    ? [centredRect(7, Math.min(20, stripHeight - 4), { fill: 'beat' }, 4)]
+    ? [centredRect(7, Math.min(20, stripHeight / 2 - 2), { fill: 'beat' }, 4)]
     : [centredRect(32, 24, { fill: 'beat', stroke: 'ground' }, 12), polyline(PULSE, { stroke: 'on-packet' })]
   const timesMs = arrivalTimesOf(self, peer).filter(isVisible)
   return [...gaps, ...timesMs.map(atMs => mark(`heartbeat ${peer} ${atMs}`, placeOf(atMs), shapes))]
@@ -192,6 +192,24 @@ export const timeoutLineOf = (self: Self, { xOf, yOf, pitch }: Layout): Point[] 
     [-0.5, 0.5].map((side): Point => [xOf(timeoutMsFor(self, peer)), yOf(peer) + side * pitch]),
   )
 
+/** Labels each peer's timeout above its heartbeats, unless all peers have the same. */
+function drawPeerTimeouts(self: Self, { xOf, yOf, labelPx }: Layout, { size }: StripOptions, t: PlayText): BoardMark[] {
+  const secondsOf = (peer: NodeId): number => wholeSeconds(timeoutMsFor(self, peer))
+  if (new Set(self.peers.map(secondsOf)).size === 1) return []
+  return self.peers.map(peer => {
+    const seconds = secondsOf(peer)
+    const label = size.isCompact ? t.board.duration({ seconds }) : t.board.timeout({ seconds: String(seconds) })
+    return mark(
+      `timeout label ${peer}`,
+      [xOf(timeoutMsFor(self, peer)), yOf(peer) - (size.isCompact ? 14 : 24)],
+      [
+        centredRect(estimateTextWidth(label, labelPx) + 6, labelPx + 2, { fill: 'accent' }, 4),
+        text([0, 0], label, strong(labelPx, 'on-accent')),
+      ],
+    )
+  })
+}
+
 /** Draws the strips, the nodes and the clients. `timeoutMarks` go above the heartbeats, but below the labels. */
 export function drawStrips(
   self: Self,
@@ -231,6 +249,7 @@ export function drawStrips(
       ...timeoutMarks,
       ...self.peers.flatMap(peer => drawHeartbeats(self, peer, layout, options, t)),
       ...self.peers.flatMap(peer => drawSilenceLabel(self, peer, layout, options, t)),
+      ...drawPeerTimeouts(self, layout, options, t),
       ...self.peers.flatMap(peer => drawPeer(self, peer, layout, options)),
       nodeMark(self.id, [layout.ownX, layout.ownY], options, {
         state: 'own',

@@ -25,6 +25,8 @@ const SILENCE: Record<string, Reading> = {
     widthOf(board, `silence ${peer}`) - widthOf(board, `strip ${peer}`),
   'the label of the silence has reached that of the timeout': (board, peer) =>
     numberIn(labelOf(board, `silence label ${peer}`)) - Number(/ (\d+) s/.exec(labelOf(board, 'timeout'))?.[1]),
+  'the label of the silence has reached that of the peer’s own timeout': (board, peer) =>
+    numberIn(labelOf(board, `silence label ${peer}`)) - numberIn(labelOf(board, `timeout label ${peer}`)),
   'the silence in the summary has reached the timeout'({ summary }, peer) {
     const [, silenceS, timeoutS] = new RegExp(`${peer}: silent for (\\d+) s, timeout (\\d+) s`).exec(summary) ?? []
     return Number(silenceS) - Number(timeoutS)

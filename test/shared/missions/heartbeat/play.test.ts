@@ -4,6 +4,8 @@ import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { heartbeat } from '#shared/missions/heartbeat/index.ts'
+import { peerOf } from '#shared/missions/heartbeat/play/cards.ts'
+import { silenceMs } from '#shared/missions/heartbeat/protocol.ts'
 import type { HeartbeatTypes, Self } from '#shared/missions/heartbeat/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -16,7 +18,7 @@ import { tierOf } from '../../../missions.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { checkBoardSigns } from '../board-signs.ts'
 import type { BoardSign } from '../board-signs.ts'
-import { answerCorrectly, playDecisionCards } from '../card-students.ts'
+import { answerCorrectly, playDecisionCards, runDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -61,6 +63,9 @@ describe('the cards', () => {
     [14, 13, [['wait']]],
     [14, 14, [['suspect']]],
     [10, 11, [['wait']]],
+    [12, 11, []],
+    [28, 19, []],
+    [28, 20, [['wait']]],
     [40, 31, [['wait']]],
     [40, 32, [['suspect']]],
   ])('with a timeout of %i s, a silence of %i s allows %j', (timeoutS, silenceS, allowed) => {
@@ -111,6 +116,40 @@ test.each([
   const trust = { act: { kind: 'trust', message: after(...suspicion).inbox.at(-1)!.n } }
   const { memory } = after(...suspicion, trust, ...requests(1), { afterMs: 21_000 }, suspect('B'))
   expect(memory.assignments.map(assignment => assignment.stuckAt)).toEqual([stuckAt])
+})
+
+describe('the idle status', () => {
+  /** B is silent for 20 s, while the others are heard regularly. */
+  const onlyB = [...silenceOfB(10), { afterMs: 10_000 }, ...PEERS.slice(1).map(peer => from(peer, 10))]
+
+  test.each([
+    ['B answered after 20 s: it was only slow.', [setTimeouts(24), ...onlyB, from('B', 6)]],
+    ['B is back after 20 s: it had not crashed.', [setTimeouts(12), ...onlyB, from('B', 6)]],
+    ['B is back after 20 s: it had crashed.', [...onlyB, from('B', 1, 50_000)]],
+    ['You suspect B.', [...onlyB, suspect('B'), from('B', 4)]],
+    ['Every peer is silent.', [{ afterMs: 12_000 }]],
+    ['Every peer is back.', [...silenceOfB(30), from('B', 6)]],
+  ])('says "%s"', (facts, steps) => expect(play.idleStatus(after(...steps)).facts).toBe(facts))
+})
+
+test('the first minute alone has a long silence to wait out, a shorter one to suspect, and an old heartbeat', () => {
+  const asked: string[] = []
+  const strategy: Strategy = turn => {
+    const self = turn.self as Self
+    const card = play.situations(self, 'L2').find(({ key }) => key === turn.situation.key)!
+    const subject = card.event.on === 'timer' ? `${Math.floor(silenceMs(self, peerOf(card)!) / 1_000)} s` : 'heartbeat'
+    const answer = answerCorrectly(turn)!
+    asked.push(`${subject}: ${isWait(answer) ? 'wait' : answer.kind}`)
+    return answer
+  }
+  runDecisionCards(mission, { seed: 1, stage: 'unguided', isSolo: true, isSelfPaced: true, untilMs: 65_000, strategy })
+  expect(asked.slice(0, 5)).toEqual([
+    '15 s: wait',
+    '15 s: suspect',
+    'heartbeat: wait',
+    'heartbeat: trust',
+    '23 s: wait',
+  ])
 })
 
 describe('the board', () => {
