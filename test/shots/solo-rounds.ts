@@ -1,6 +1,7 @@
 // Simulated rounds that the solo page can resume, for tours that need a particular moment.
 
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { replayWithObservers } from '#shared/review/debrief/observed-replay.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -11,11 +12,11 @@ import type { Situation } from '#shared/sim/model/view/play.ts'
 import { playWithStudents } from '../shared/review/debrief/students.ts'
 import type { StudentSetup } from '../shared/review/debrief/students.ts'
 
-/** Plays a round with the seat and the head start that the solo page gives to its player. */
+/** Plays a round with the seat, the head start and the fault plan that the solo page gives to its player. */
 export function playSoloRound(mission: Mission, setup: Omit<StudentSetup, 'seats' | 'turn'>) {
   const seat = soloOptionsOfStage(mission, 'guided').seat
   const turn = mission.setup.giveHeadStart === undefined ? undefined : seat
-  return playWithStudents(mission, { ...setup, seats: [seat], turn })
+  return playWithStudents(mission, { ...setup, seats: [seat], turn, stepsOf: missionSteps })
 }
 
 /** Returns the first situation of the queue, if any, for each second in which the player's node runs. */

@@ -7,7 +7,7 @@ import type { Situation } from '#shared/sim/model/view/play.ts'
 import { texts as soloText, textsIn as soloTextIn } from '#text/solo'
 import { PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT } from '../e2e/page-pool.ts'
 import { savedSoloRound } from '../e2e/student/resume-solo.ts'
-import { skipRecap, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
+import { skipCoachButton, skipRecap, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
 import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
 import { LARGE_FONT_PHONE, SIDEWAYS_PHONE, STUDENT_SCREENS, unscrolled, UPRIGHT_PHONE } from './layout-problems.ts'
 import { playSoloRound, situationsBySecond } from './solo-rounds.ts'
@@ -140,6 +140,9 @@ export async function tourSolo({ url, visit, capture }: TourContext): Promise<vo
   await showPractice(page)
   await activate(page, '[data-ready] [data-option="reply-value"]')
   await stop('wrong-pick', '.is-crossed', [])
+  await skipCoachButton(page).click()
+  await activate(page, '[data-ready] [data-option="store"]')
+  await stop('mistake', '[data-option="continue"]', NARROWEST)
   await showRound(
     page,
     mission,

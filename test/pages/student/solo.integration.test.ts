@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
+import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
 import { texts as recapText } from '#text/recap'
 import { texts as replayText } from '#text/replay'
@@ -12,7 +13,6 @@ import type { Tab } from '../harness/tab.ts'
 import { until } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/review/debrief/students.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
-import { playSoloRound } from '../../shots/solo-rounds.ts'
 import {
   chooseMenuItem,
   chooseOption,
@@ -118,25 +118,29 @@ describe('a solo round with a running clock', () => {
   })
 
   test('does not advance while the laptop sleeps, and performs a pending action once', async () => {
-    // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
-    const { recording } = playSoloRound(missions['heartbeat']!, { seed: 1, level: 'L0', durationMs: 600_000 })
-    const tab = await resumeSoloRound(site.newProfile(), recording, 1)
-    const runUntilPaused = async (isPaused: boolean): Promise<void> => {
-      while (tab.all('.asleep').length > 0 !== isPaused) await tab.advance(3_000, 3_000)
-    }
+    // With this seed the fault plan pauses A while it is asked to write.
+    let pausedAtMs = Infinity
+    const recording = playDecisionCards(missions['lease']!, {
+      seed: 2,
+      stage: 'guided',
+      isSolo: true,
+      onFact({ kind, node, atMs }) {
+        if (kind === 'paused' && node === 'A') pausedAtMs = Math.min(pausedAtMs, atMs)
+      },
+    })
+    const tab = await resumeSoloRound(site.newProfile(), recording, pausedAtMs + 3_000)
     tab.isClockHeld = true
     await tab.click('button', playText.resume, '.play-bar')
-    await runUntilPaused(true)
-    await showOption(tab, 'heartbeat')
-    await chooseOption(tab, 'heartbeat')
+    await showOption(tab, 'begin-batch')
+    await chooseOption(tab, 'begin-batch')
     tab.sleep(600_000)
     await tab.press('1')
     await tab.find('.asleep', 'You pressed')
     await tab.find('.asleep-time b', /^[12]?\d\ss$/)
-    await runUntilPaused(false)
+    await tab.advance(PAUSE_MS_MAX, 3_000)
     // The page saves its recording when it unloads.
     await tab.reload()
-    expect(tab.sessionStorage.getItem('netsplit-practice')?.match(/"kind":"heartbeat"/g)).toHaveLength(1)
+    expect(tab.sessionStorage.getItem('netsplit-practice')?.match(/"kind":"begin-batch"/g)).toHaveLength(1)
   })
 })
 

@@ -42,6 +42,10 @@ describe('judge', () => {
     expect(judge(operation, responses, action)).toMatchObject({ code, severity: 'unsafe', values })
   })
 
+  test('counts the replicas that reported a value towards its write-back', () => {
+    expect(judge(read, { B: newer, C: newer }, reply, writeBack)).toBeNull()
+  })
+
   test('counts acknowledgements, not responses, once a write is stored', () => {
     const mistake = judge(write, agreeing, { kind: 'reply-ok', request: 1 }, store)
     expect(mistake).toMatchObject({ code: 'earlyAck', severity: 'unsafe', values: { count: 1 } })

@@ -36,6 +36,8 @@ export interface StudentSetup {
   turn?: number | undefined
   /** Replaces the settings that the other options give. */
   settings?: Settings
+  /** Chooses the fault plan. Default: `testSteps`. */
+  stepsOf?: typeof testSteps
   /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
   reactionS?: readonly [min: number, max: number]
   onFact?(fact: Fact, sim: Simulation): void
@@ -94,6 +96,7 @@ export function playWithStudents(
     position,
     turn,
     settings: givenSettings,
+    stepsOf = testSteps,
     reactionS: [minS, maxS] = [2, 5],
     onFact,
   }: StudentSetup,
@@ -113,7 +116,7 @@ export function playWithStudents(
     ...(turn === undefined ? {} : { turn }),
   }
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(testSteps(mission, seed, durationMs, settings))
+  const plan = new RunningPlan(stepsOf(mission, seed, durationMs, settings))
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,
