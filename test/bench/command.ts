@@ -22,12 +22,20 @@ export const missionOption = () => new Option('--mission <id...>', 'only these m
 /** Returns the missions with these ids, or all. */
 export const selectMissions = (ids = Object.keys(missions)): Mission[] => ids.map(id => missions[id]!)
 
+/** Missions are tuned against these benchmarks on low seeds, so their baselines use others. */
+const TUNING_BENCHMARKS = ['consequences', 'pace', 'solo', 'stages', 'stars']
+const UNTUNED_FIRST_SEED = 9_001
+
 /** Parses the command line of a benchmark that plays seeded rounds of each mission. */
 export function parsePlayCommand(name: string, defaultRounds: number, args = process.argv.slice(2)) {
   const command = benchCommand(name)
     .addOption(missionOption())
     .addOption(integerOption('--rounds <n>', 'the number of seeds', 1, 1e6).default(defaultRounds))
-    .addOption(integerOption('--first-seed <n>', 'the first seed', 0, 1e9).default(1))
+    .addOption(
+      integerOption('--first-seed <n>', 'the first seed', 0, 1e9).default(
+        TUNING_BENCHMARKS.includes(name) ? UNTUNED_FIRST_SEED : 1,
+      ),
+    )
     .parse(args, { from: 'user' })
   const { mission, rounds, firstSeed } = command.opts()
   return { command, missions: selectMissions(mission), seeds: Array.from({ length: rounds }, (_, n) => firstSeed + n) }
