@@ -39,7 +39,8 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
   test("moves a board's slider by keyboard, by mouse and by two taps", async () => {
     const page = await joinClass('byzantine')
     await openCoach(page)
-    await decisionOption(page, 'attack').click()
+    // A lieutenant can suppose a traitor once it has decided, which it does in the second situation.
+    for (const id of ['attack', 'next', 'retreat']) await decisionOption(page, id).click()
     await decisionOption(page, 'next').waitFor()
     const slider = page.getByRole('slider')
     const expectValue = (value: number) => expect.poll(() => slider.getAttribute('aria-valuenow')).toBe(String(value))
@@ -54,7 +55,7 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
     await page.mouse.up()
     await expectValue(2)
     await slider.click()
-    await page.mouse.click(x - stepPx, y - 2 * stepPx)
+    await page.mouse.click(x - stepPx, y)
     await expectValue(1)
     await slider.press('Escape')
     await expectValue(0)
