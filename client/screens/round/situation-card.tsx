@@ -42,7 +42,7 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
     return (
       <DecisionCard
         cardKey={bet?.key ?? 'idle'}
-        glyph={<Icon name={bet === null ? 'eye' : 'help'} sizePx={24} />}
+        glyph={<Icon name="eye" sizePx={24} />}
         facts={status.facts}
         feedback={ownFeedback ?? { kind: 'remark', text: note }}
         options={bet?.options ?? []}
