@@ -62,7 +62,9 @@ describe('a benchmark', () => {
     run(['--record'], {})
     expect(run(['--rounds', '3'], { value: 99 })).toEqual({
       status: 0,
-      output: expect.stringContaining('other options (firstSeed=1 rounds=3) than the baseline (firstSeed=1 rounds=20)'),
+      output: expect.stringContaining(
+        'other options (firstSeed=9001 rounds=3) than the baseline (firstSeed=9001 rounds=20)',
+      ),
     })
   })
 

@@ -1,7 +1,7 @@
 // The network and the clients that look for mistakes in `quorum-store`. Left alone, all replicas agree within seconds,
 // and an early reply does no harm. Here a value reaches no more replicas than its coordinator waits for, stale replicas
 // answer first, and each client checks its own key at the stalest replica. Only quorum intersection then keeps a read
-// up to date. One more client reads a key twice during a write to it, which only the write-back makes safe. Once
+// up to date. One more client reads a key during a write to it, which only the write-back makes safe. Once
 // a client has seen a value that a read quorum can still miss, the network keeps it so until that client reads again.
 
 import { clockAt } from '../../sim/engine/clock.ts'
@@ -159,10 +159,8 @@ function nodesFor({ cluster, nodes, nowMs, level }: Context, kind: RequestKind):
     .toSorted((a, b) => b.endedMs - a.endedMs)
   const isAfterWrite = last?.operation.kind === 'write'
   const isAfterWatcher = last !== undefined && cluster.clients.at(-1)?.history.includes(last) === true
-  const isNext = { write: isAfterWatcher, read: isAfterWrite, 'watched read': last !== undefined && !isAfterWrite }[
-    kind
-  ]
-  const isDue = isNext || nowMs - (last?.endedMs ?? 0) >= LONE_IDLE_MS
+  const isNext = { write: isAfterWatcher, read: isAfterWrite, 'watched read': last !== undefined && !isAfterWrite }
+  const isDue = isNext[kind] || nowMs - (last?.endedMs ?? 0) >= LONE_IDLE_MS
   const isFree = cluster.clients.every(({ pending }) => pending?.contacted !== student)
   return nodes.filter(id => id !== student || (isFree && isDue))
 }
@@ -194,7 +192,7 @@ function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Cont
   return stage === 'unguided' && toleratesCrash ? shifted : sizes
 }
 
-/** Returns the student who has had no client for longest, if that is at least `idleMs`. Only a class with cards waits. */
+/** Returns the student who has had no client for longest, if that is at least `idleMs`. Only in a class. */
 const idleStudent = (context: Context, idleMs: number): NodeId | undefined =>
   context.level === 'L3' || studentNodes(context.cluster).length < 2 ? undefined : idleStudentNodes(context, idleMs)[0]
 
@@ -277,7 +275,8 @@ function watcher(context: Context): NextStep {
     context,
     students.length > 0 ? students.filter(id => visitCount(id) === fewestVisits) : nodes,
   )
-  if (!nodesFor(context, 'watched read').includes(reader)) return { decideAtMs: nextPollMs(context) }
+  if (!observeNode(cluster, reader).isUp || !nodesFor(context, 'watched read').includes(reader))
+    return { decideAtMs: nextPollMs(context) }
   // If possible, a read quorum should miss the value even when the reader has begun to write it back.
   const write = cluster.nodes
     .flatMap(({ self }) => activeRequests(self))
