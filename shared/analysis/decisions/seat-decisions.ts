@@ -386,6 +386,8 @@ export class SeatDecisions {
     const isExcused = this.#excuse(decision)
     this.#shown = situation
     card.asking = null
+    // The press shows which card was on screen, whatever the looks have assumed.
+    for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
     for (const code of this.#avoidedCodes) this.metCodes.add(code)
