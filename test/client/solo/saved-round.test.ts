@@ -8,6 +8,8 @@ import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
+import { faultBetween } from '#shared/missions/kit/stages.ts'
+import { withPlan } from '../../shared/missions/test-rounds.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { sampleMissions, tierOf } from '../../missions.ts'
 
@@ -93,22 +95,18 @@ for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine
 }
 
 test('a reload during a pause preserves its duration and the held button', { tags: 'slow' }, async () => {
-  for (let seed = 1; seed < 40; seed++) {
-    let solo = startSolo(choiceOf('heartbeat', seed))
-    while (!solo.isOver.value && (solo.game.student.pausedForMs() ?? 0) < 5_000)
-      await vi.advanceTimersByTimeAsync(1_000)
-    if (solo.isOver.value) continue
-    const soFarMs = solo.game.student.pausedForMs()
-    changeTimeouts(solo)
-    solo = await reload(solo)
-    changeTimeouts(solo)
-    expect(solo.game.student.pausedForMs()).toBe(soFarMs)
-    expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
-    // Heartbeats are queued at the node too, but the page does not learn of them.
-    expect(solo.game.actions.queuedActions()).toEqual([SET_TIMEOUTS])
-    return
-  }
-  expect.fail('no plan paused A')
+  const mission = withPlan(missions['heartbeat']!, [faultBetween(2_000, 40_000, 'pause', { nodes: ['A'] })])
+  let solo = startSolo({ ...choiceOf('heartbeat', 1), mission })
+  await vi.advanceTimersByTimeAsync(20_000)
+  const soFarMs = solo.game.student.pausedForMs()
+  expect(soFarMs).toBeGreaterThanOrEqual(5_000)
+  changeTimeouts(solo)
+  solo = await reload(solo)
+  changeTimeouts(solo)
+  expect(solo.game.student.pausedForMs()).toBe(soFarMs)
+  expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
+  // Heartbeats are queued at the node too, but the page does not learn of them.
+  expect(solo.game.actions.queuedActions()).toEqual([SET_TIMEOUTS])
 })
 
 test('does not resume for another URL, another version or damaged data', () => {

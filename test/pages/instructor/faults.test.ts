@@ -21,8 +21,8 @@ const activeIn = (cluster: string, count: number): string => viewText.faults.act
 describe('injecting faults', () => {
   const site = setUpSite()
 
-  async function openFaults(studentCount = 0, hasFaultPlan = false) {
-    const round = await openPausedRound(site, studentCount, 'election', hasFaultPlan)
+  async function openFaults(studentCount = 0) {
+    const round = await openPausedRound(site, studentCount)
     await showSection(round.view, 'faults')
     return round
   }
@@ -178,9 +178,10 @@ describe('injecting faults', () => {
     })
 
     test('has its steps moved, removed, added and restored, and stays edited after a reload', async () => {
-      const { view, instructor } = await openFaults(0, true)
-      await expectCount(view, '.band-edit', 3)
-      view.all('.band-edit')[0]!.focus()
+      const { view, instructor } = await openPausedRound(site, 0, 'heartbeat', true)
+      await showSection(view, 'faults')
+      await expectCount(view, '.band-edit', 4)
+      view.all(`.band-edit[title*="${partition.title}"]`)[0]!.focus()
       await view.press('{Enter}')
       const at = (clock: string): string => texts.plans.edit.at({ what: partition.title, clock })
       const [, minute, second] = new RegExp(at('(\\d):(\\d\\d)')).exec(view.text())!
@@ -190,16 +191,16 @@ describe('injecting faults', () => {
       await view.click('button', texts.plans.edit.later)
       await view.waitForText(at(formatClock(atMs - 10_000, 'm:ss')))
       await view.click('button', texts.plans.edit.remove)
-      await expectCount(view, '.band-edit', 2)
-      await view.click('button', texts.plans.edit.undo)
       await expectCount(view, '.band-edit', 3)
+      await view.click('button', texts.plans.edit.undo)
+      await expectCount(view, '.band-edit', 4)
       await openFault(view, 'latency')
       await view.select(viewText.faults.when, '120000')
       await view.click('button', viewText.faults.start)
       await instructor.first('plans', ({ plans }) => JSON.stringify(plans).includes('"latency"'))
       await view.reload()
       await showSection(view, 'faults')
-      await expectCount(view, '.band-edit', 4)
+      await expectCount(view, '.band-edit', 5)
     })
 
     test('opens from a link of version 1.1', async () => {

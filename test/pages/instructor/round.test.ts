@@ -192,7 +192,7 @@ describe('the instructor view during a round', () => {
 
   describe('as time passes', { tags: 'slow' }, () => {
     test('keeps the top bar as it is when a question is due, and lets the instructor skip the vote', async () => {
-      const { view, command } = await openPausedRound(site, 5, 'quorum-store')
+      const { view, command } = await openPausedRound(site, 5, 'quorum-store', true)
       const buttons = view.texts('.topbar button')
       await command({ kind: 'resume' })
       await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
@@ -202,7 +202,7 @@ describe('the instructor view during a round', () => {
     })
 
     test('asks a question that is due, closes the vote and resumes with Space alone', async () => {
-      const { view, instructor, students, command } = await openPausedRound(site, 5, 'quorum-store')
+      const { view, instructor, students, command } = await openPausedRound(site, 5, 'quorum-store', true)
       await command({ kind: 'resume' })
       await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
       await view.press(' ')

@@ -12,7 +12,7 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { until } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/review/debrief/students.ts'
-import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { answerCarelessly, answerCorrectly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import {
   chooseMenuItem,
   chooseOption,
@@ -118,12 +118,14 @@ describe('a solo round with a running clock', () => {
   })
 
   test('does not advance while the laptop sleeps, and performs a pending action once', async () => {
-    // With this seed the fault plan pauses A while it is asked to write.
+    // The student leaves every read unanswered, so A has a card when the fault plan pauses it.
     let pausedAtMs = Infinity
     const recording = playDecisionCards(missions['lease']!, {
       seed: 2,
       stage: 'guided',
       isSolo: true,
+      strategy: turn =>
+        turn.situation.options.some(({ id }) => id === 'answer-from-cache') ? null : answerCorrectly(turn),
       onFact({ kind, node, atMs }) {
         if (kind === 'paused' && node === 'A') pausedAtMs = Math.min(pausedAtMs, atMs)
       },
@@ -131,8 +133,8 @@ describe('a solo round with a running clock', () => {
     const tab = await resumeSoloRound(site.newProfile(), recording, pausedAtMs + 3_000)
     tab.isClockHeld = true
     await tab.click('button', playText.resume, '.play-bar')
-    await showOption(tab, 'begin-batch')
-    await chooseOption(tab, 'begin-batch')
+    await showOption(tab, 'answer-from-cache')
+    await chooseOption(tab, 'answer-from-cache')
     tab.sleep(600_000)
     await tab.press('1')
     await tab.find('.asleep', 'You pressed')
@@ -140,17 +142,17 @@ describe('a solo round with a running clock', () => {
     await tab.advance(PAUSE_MS_MAX, 3_000)
     // The page saves its recording when it unloads.
     await tab.reload()
-    expect(tab.sessionStorage.getItem('netsplit-practice')?.match(/"kind":"begin-batch"/g)).toHaveLength(1)
+    expect(tab.sessionStorage.getItem('netsplit-practice')?.match(/"kind":"answer-from-cache"/g)).toHaveLength(1)
   })
 })
 
 describe('the recap', () => {
-  /** Ends a round in which the student served a client without leading, and later had a rival. */
+  /** Ends a round in which the student had a rival, and later served a client as a stale leader. */
   async function openRecap(prefersReducedMotion: string): Promise<Tab> {
-    const options = { seed: 1, seats: [0], durationMs: 180_000, strategy: answerCarelessly(40) }
-    const recording = playDecisionCards(missions['election']!, { ...options, level: 'L2' })
+    const options = { seed: 15, isSolo: true, strategy: answerCarelessly(40) }
+    const recording = playDecisionCards(missions['election']!, options)
     const profile = Object.assign(site.newProfile(), { device: { prefersReducedMotion } })
-    const tab = await resumeSoloRound(profile, recording, options.durationMs)
+    const tab = await resumeSoloRound(profile, recording, recording.header.settings.durationMs)
     await tab.find('.recap-caption time')
     tab.isClockHeld = true
     return tab
@@ -163,13 +165,13 @@ describe('the recap', () => {
       labels += tab.texts('.stage-labels, .fault-label').join()
       await tab.advance(250)
     }
-    expect(labels).toMatch(/Serve.*You.*Client 1 gets.*Partition.*The other leader/)
+    expect(labels).toMatch(/The other leader.*Partition.*Serve.*You.*Client 1 gets/)
   })
 
   test('shows stills with reduced motion, and announces their captions', async () => {
     const tab = await openRecap('reduce')
     await tab.click('button', recapText.next)
-    await tab.find('.recap [role="status"]', 'Client 1 gets')
+    await tab.find('.recap [role="status"]', 'E also thinks it leads.')
   })
 
   test('is skipped by Escape but by no key of the round, and stays away after a reload', async () => {

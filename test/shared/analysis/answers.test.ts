@@ -143,7 +143,7 @@ describe('a faultless student who lengthens the timeout', { tags: 'slow' }, () =
     [40_000, { stars: 1, shortfall: 'few-answers' }],
   ])('to %i ms gets %o', (timeoutMs, expected) => {
     const settings = () => [{ kind: 'set-all-timeouts', timeoutMs }]
-    const round = scoreDecisionCards(missions['heartbeat']!, { seed: 1, stage: 'unguided', isSolo: true, settings })
+    const round = scoreDecisionCards(missions['heartbeat']!, { seed: 1, stage: 'guided', isSolo: true, settings })
     expect(round.result()).toMatchObject(expected)
   })
 })

@@ -82,7 +82,7 @@ describe('quorum-store', () => {
   })
 
   test('has no slide if the second node heard from a quorum, but broke another rule', () => {
-    const causes = hastyReadsBetween(1, 20_000, 21_000)
+    const causes = hastyReadsBetween(2, 21_000, 22_000)
     expect(causes).not.toEqual([])
     expect(explain('quorum-store', causes)).toEqual([])
   })
@@ -112,7 +112,8 @@ describe('the move that is blamed', () => {
 
 describe('the headline of a leader without a majority', () => {
   test('says whether the term had a second leader, or only could have had one', () => {
-    const causes = causesOf('election', 4, 'become-leader').filter(
+    // In this round the first term has several leaders, and each later term has one.
+    const causes = causesInRound('election', 10, 'become-leader').filter(
       ({ violation }) => violation.invariant === 'quorum-to-lead',
     )
     const hadRival = ({ facts, violation }: TracedCause): boolean =>

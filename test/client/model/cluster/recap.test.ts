@@ -5,11 +5,12 @@ import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../../../shared/missions/card-students.ts'
+import { hasTestPlan, withTestPlan } from '../../../shared/missions/test-rounds.ts'
 
 const careless = { strategy: answerCarelessly(40) }
 
 function recapOf(id: string, options: Partial<DecisionCardRoundOptions> = {}) {
-  const mission = missions[id]!
+  const mission = hasTestPlan(options) ? withTestPlan(missions[id]!) : missions[id]!
   const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, ...options })
   const { debrief, trace } = runToCompletion(openDebriefInSteps(mission, recording, 0))
   const clips = runToCompletion(buildRecapInSteps({ mission, recording, trace }, debrief, {}))

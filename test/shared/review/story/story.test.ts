@@ -212,7 +212,7 @@ test(
 )
 
 test('a corrected node loses the same messages to the adversary', { tags: 'slow' }, () => {
-  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 11, 'violation')).story
+  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 6, 'violation')).story
   const [real, fork] = steps.slice(-2).map(({ diagram }) => diagram.messages.filter(({ fate }) => fate === 'lost'))
-  expect([real?.length, fork]).toEqual([4, real])
+  expect([real?.length, fork]).toEqual([5, real])
 })
