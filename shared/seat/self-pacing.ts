@@ -15,7 +15,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { Mistake } from '../sim/model/mistake.ts'
 import type { ClockMs, Self, SimMs } from '../sim/model/types.ts'
 import type { PartialAction } from '../sim/model/view/board.ts'
-import type { Situation } from '../sim/model/view/play.ts'
+import type { IdleStatus, Situation } from '../sim/model/view/play.ts'
 import { isWait } from '../sim/model/wait.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import { toLocalAction } from '../sim/node/student-action.ts'
@@ -69,6 +69,8 @@ export interface PacingView {
   question: { clockMs: ClockMs; showsRule: boolean; isSpotCheck: boolean } | null
   /** Set for a moment after the student's answer. After a mistake, it stops the clock until it is dismissed. */
   verdict: AnswerVerdict | null
+  /** What the node has begun to wait for, while the student reads that sentence for the first time. */
+  newStatus: IdleStatus | null
   /** The number of cards that the node has answered, and its latest answer while that is news. */
   automatic: { count: number; latest: Answer | null }
 }
@@ -76,6 +78,9 @@ export interface PacingView {
 /** Identifies what a card asks. A step that only drafts an answer leaves it the same. */
 const questionIdOf = ({ key, revision, options }: Situation): string =>
   JSON.stringify([key, revision, options.map(({ id }) => id)])
+
+/** Identifies a status apart from its numbers and its one-letter names. */
+const patternOf = ({ facts }: IdleStatus): string => facts.replaceAll(/\d+|\b\w\b/g, '')
 
 /** Paces one seat of a running simulation. */
 export class SelfPacing {
@@ -94,6 +99,9 @@ export class SelfPacing {
   #wasInterrupted = false
   #answers: { count: number; lastAtMs: SimMs; verdict: AnswerVerdict | null } = { count: 0, lastAtMs: 0, verdict: null }
   #automatic: { count: number; atMs: SimMs; latest: Answer | null } = { count: 0, atMs: 0, latest: null }
+  readonly #seenStatuses = new Set<string>()
+  #newStatus: { status: IdleStatus | null; untilMs: SimMs } = { status: null, untilMs: 0 }
+  #masteredCount = 0
   #lastRunningMs: SimMs = 0
 
   constructor(mission: Mission, sim: Simulation, seat: number) {
@@ -120,16 +128,18 @@ export class SelfPacing {
         isSpotCheck: this.#mastery.isMastered(kind),
       },
       verdict: nowMs - lastAtMs < DECISION_MS ? verdict : null,
+      newStatus: nowMs < this.#newStatus.untilMs ? this.#newStatus.status : null,
       automatic: { count, latest: nowMs - atMs < NEWS_MS ? latest : null },
     }
   }
 
   /** The factor on the round's normal speed. It is 0 while the student is asked, or reads about a mistake. */
   get speed(): number {
-    const { question, verdict } = this.view
+    const { question, verdict, newStatus } = this.view
     if (question !== null || verdict?.mistake) return 0
     const downMs = this.#sim.world.nowMs - this.#lastRunningMs
-    if (verdict?.isNewlyMastered || (downMs >= PACING_POLL_MS && downMs < NEWS_MS)) return SPEEDS.reading
+    const isMasteryNew = verdict?.isNewlyMastered === true && this.#masteredCount === 1
+    if (isMasteryNew || newStatus !== null || (downMs >= PACING_POLL_MS && downMs < NEWS_MS)) return SPEEDS.reading
     return verdict === null ? SPEEDS.quiet : SPEEDS.afterAnswer
   }
 
@@ -144,6 +154,7 @@ export class SelfPacing {
     this.#asked = null
     this.dismissVerdict()
     this.#chooseCard()
+    if (this.#lastRunningMs === nowMs) this.#noticeStatus()
     if (this.#card === null || this.#sinceMs === null) return null
     const self = this.#sim.self(this.#seat)
     const { event } = this.#card
@@ -195,6 +206,17 @@ export class SelfPacing {
     this.#card = card
   }
 
+  /** Gives the student time to read a status that they have not seen yet, for as long as it is true. */
+  #noticeStatus(): void {
+    const { verdict, newStatus } = this.view
+    const status = this.#mission.play.idleStatus(this.#sim.self(this.#seat), this.#card)
+    const pattern = patternOf(status)
+    if (newStatus !== null) this.#newStatus.status = pattern === patternOf(newStatus) ? status : null
+    if (verdict !== null || this.#sinceMs !== null || this.#seenStatuses.has(pattern)) return
+    this.#seenStatuses.add(pattern)
+    this.#newStatus = { status, untilMs: this.#sim.world.nowMs + DECISION_MS }
+  }
+
   /** Judges an action before the node performs it. Returns null if the card does not offer it, as with a slider. */
   #judge(situation: Situation, input: ActInput): Answer | null {
     const resolved = toLocalAction(this.#node, input.action)
@@ -216,6 +238,7 @@ export class SelfPacing {
     const wasMastered = this.#mastery.isMastered(kind)
     this.#mastery.record(kind, answer.mistake === null)
     const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
+    if (isNewlyMastered) this.#masteredCount++
     const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyMastered }
     this.#answers = { count: this.#answers.count + 1, lastAtMs: this.#sim.world.nowMs, verdict }
     this.#automatic = { ...this.#automatic, latest: null }

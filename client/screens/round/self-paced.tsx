@@ -1,6 +1,6 @@
 // The parts of the round's screen that only a self-paced round has.
 
-import type { Situation } from '#shared/sim/model/view/play.ts'
+import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { Icon } from '../../components/icon.tsx'
 import type { AnswerVerdict, PacingView } from '#shared/seat/self-pacing.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
@@ -20,12 +20,13 @@ interface Moment {
 
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
   const { mistake, isJudged, isNewlyMastered } = verdict
-  if (mistake !== null)
+  const explanation = mistake && mission.view.describeMistake(self.id, mistake)
+  if (explanation !== null)
     return {
       cardKey: 'verdict',
       glyph: <Icon name="cross" sizePx={24} />,
       facts: texts.pacing.wrong(verdict),
-      rule: mission.view.describeMistake(self.id, mistake).advice ?? verdict.situation.rule,
+      rule: explanation.advice ?? explanation.sentence,
       options: [{ id: 'continue', label: texts.pacing.continue }],
     }
   return {
@@ -35,6 +36,13 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
     feedback: isNewlyMastered ? { kind: 'remark', text: texts.pacing.mastered } : null,
   }
 }
+
+const describeStatus = ({ facts, note }: IdleStatus): Content => ({
+  cardKey: 'idle',
+  glyph: <Icon name="eye" sizePx={24} />,
+  facts,
+  feedback: { kind: 'remark', text: note },
+})
 
 function describeActivity({ seat: { mission, self }, situation, pacing }: Moment): Content {
   const { latest } = pacing.automatic
@@ -50,20 +58,16 @@ function describeActivity({ seat: { mission, self }, situation, pacing }: Moment
     const glyph = <EventGlyph mission={mission} event={situation.event} />
     return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts }
   }
-  const status = mission.play.idleStatus(self, situation)
-  return {
-    cardKey: 'idle',
-    glyph: <Icon name="eye" sizePx={24} />,
-    facts: status.facts,
-    feedback: { kind: 'remark', text: status.note },
-  }
+  return describeStatus(mission.play.idleStatus(self, situation))
 }
 
 /** Fills the card between questions: with the verdict on the last answer, and then with what the node does or awaits. */
 export function describeInterval(moment: Moment): Content {
-  const { verdict } = moment.pacing
+  const { verdict, newStatus } = moment.pacing
+  if (verdict !== null) return describeVerdict(moment.seat, verdict)
+  if (newStatus !== null) return describeStatus(newStatus)
   // The node's activity changes faster than a screen reader could speak.
-  return verdict === null ? { ...describeActivity(moment), isSilent: true } : describeVerdict(moment.seat, verdict)
+  return { ...describeActivity(moment), isSilent: true }
 }
 
 /** Says whether time runs, and how much the node has taken over. */

@@ -81,6 +81,17 @@ describe('a self-paced round', () => {
     expect(runningMs).toBeLessThan(solo.link.sim.world.settings.durationMs * 0.6)
   })
 
+  test('slows down for a new status, but only while it is true', async () => {
+    const { link } = startSolo(parseSoloChoice('?seed=3', mission))
+    const speeds: number[] = []
+    // The node awaits its first client for one simulated second.
+    for (const ms of [300, 600]) {
+      await vi.advanceTimersByTimeAsync(ms)
+      speeds.push(link.lobby.value.speed)
+    }
+    expect(speeds).toEqual([1, 3])
+  })
+
   test('asks a kind with its rule and then without, before the node takes over', async () => {
     expect((await play()).help).toEqual(['rule', 'no rule'])
   })
