@@ -28,13 +28,13 @@ export function PausedOverlay({
   game,
   seat,
   pausedForMs,
-  hasQuestion,
+  isSelfPaced,
 }: {
   game: StudentSession
   seat: SeatState
   pausedForMs: number
-  /** False if time runs too fast to read one. */
-  hasQuestion: boolean
+  /** A self-paced round has no card to press meanwhile, and runs too fast for a question. */
+  isSelfPaced: boolean
 }) {
   const [guess, setGuess] = useState(storedGuess)
   const { student, actions } = game
@@ -61,8 +61,9 @@ export function PausedOverlay({
   }
   useShortcutKeys(event => {
     const option = GUESSES[GUESS_SHORTCUTS.indexOf(readKey(event).toUpperCase())]
-    if (hasQuestion && option !== undefined) choose(option)
+    if (!isSelfPaced && option !== undefined) choose(option)
   })
+  const reassurance = isSelfPaced ? t.selfPaced : t.fine({ node: id })
   const pendingLabels = new Set(
     actions.queuedActions().flatMap(({ kind }) => seat.mission.protocol.actions[kind]?.label(seat.self) ?? []),
   )
@@ -81,13 +82,9 @@ export function PausedOverlay({
       </div>
       <div role="alert">
         <h2 id="asleep-title">{t.title({ node: id })}</h2>
-        <p>
-          {pendingLabels.size === 0
-            ? t.fine({ node: id })
-            : t.pressed({ keys: [...pendingLabels].join(', '), node: id })}
-        </p>
+        <p>{pendingLabels.size === 0 ? reassurance : t.pressed({ keys: [...pendingLabels].join(', '), node: id })}</p>
       </div>
-      {hasQuestion && (
+      {!isSelfPaced && (
         <fieldset class="asleep-question">
           <legend>{t.question({ node: id })}</legend>
           {GUESSES.map((option, index) => (

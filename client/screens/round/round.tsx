@@ -354,7 +354,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           <p class="sr-only">{texts.youAre({ node: self.id })}</p>
           {isFrozen && question === null && (
             <ErrorBoundary>
-              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} hasQuestion={pacing === undefined} />
+              <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} isSelfPaced={pacing !== undefined} />
             </ErrorBoundary>
           )}
           <ErrorBoundary>
