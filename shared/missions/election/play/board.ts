@@ -200,9 +200,12 @@ function seatMarks(self: Self, context: Context, t: BoardText): BoardMark[] {
   })
   const turn = turnOf(majority(self))
   const [x, y] = pointAt(turn, outerRadius + (size.isCompact ? 8 : 18))
+  const title = (label: string) => text([x + 8, y - 2], label, { ...strong(size.fontPxMin), anchor: 'start' })
+  // A follower never learns the other votes, so its leader would seem to have missed the line.
+  if (knowsLeader(self)) return [...seats, mark('known votes', centre, [title(t.knownVotes)])]
   const line = mark('majority', centre, [
     polyline([pointAt(turn, innerRadius - 8), [x, y]], { stroke: 'ink', strokeWidth: size.isCompact ? 3 : 4 }),
-    text([x + 8, y - 2], t.majority, { ...strong(size.fontPxMin), anchor: 'start' }),
+    title(t.majority),
   ])
   // Without guidance, a leader's seats do not fill, so the line would always seem to be missed.
   return context.isUnguided && isLeader(self) ? seats : [...seats, line]

@@ -143,7 +143,7 @@ function reasoningOf(advice: Advice, { cards: t }: PlayText): { option: string |
     case 'old-term':
       return { option: t.deny, evidence: ['term'] }
     case 'early-vote':
-      return { option: t.deny, evidence: ['vote delay'] }
+      return { option: t.deny, evidence: ['headline'] }
     case 'lead':
       return { option: t.lead, evidence: ['caption'] }
     case 'await-votes':
@@ -216,9 +216,22 @@ function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPict
   return { ownId: self.id, members, groups, ...(far.length > 0 && { partitionAfter: near.length }) }
 }
 
+/** Returns the peers whose votes for the node were on their way, or lost. */
+function missingVotersOf({ self, truth }: Decision): NodeId[] {
+  const { term } = self.disk
+  const hasArrived = (id: NodeId): boolean =>
+    self.memory.votes.includes(id) ||
+    self.inbox.some(({ from, body }) => from === id && body.kind === 'vote' && body.term === term && body.granted)
+  return truth.nodes.flatMap(({ self: { id, disk } }) =>
+    id !== self.id && disk.term === term && disk.votedFor === self.id && !hasArrived(id) ? [id] : [],
+  )
+}
+
 function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefText): string {
   const doubleVote = doubleVoteOf(decision)
   if (doubleVote !== null) return t.truth.rivals(doubleVote)
+  const voters = decision.mistake?.code === 'noMajority' ? missingVotersOf(decision) : []
+  if (voters.length > 0) return t.truth.missingVotes({ voters, count: voters.length })
   const nameOf = ({ id }: Self): NodeId | null => (id === decision.self.id ? null : id)
   const [newest, older] = leadersIn(decision)
   return [

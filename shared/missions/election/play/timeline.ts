@@ -19,6 +19,7 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
+import { messageOnCard } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,
@@ -258,15 +259,27 @@ function unguidedHeadlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
   return isLeader(self) ? t.leaseLength({ ms: self.timings.leaseMs }) : t.timer(readTimer(self, dueMs))
 }
 
+/** Returns the time that decides a vote. Rounded down, it reaches `voteDelayMs` just as the node may vote again. */
+function voteHeadlineOf({ memory: { leader, restartedAtMs }, clockMs }: Self, t: BoardText): string {
+  const sinceMs = leader?.atMs ?? restartedAtMs
+  if (sinceMs === null) return t.noLeaderHeard
+  const ms = 1_000 * Math.floor((clockMs - sinceMs) / 1_000)
+  return leader === null ? t.restarted({ ms }) : t.heardLeader({ ms })
+}
+
 export function drawTimeline(self: Self, context: Context, t: BoardText): Board {
-  const { size, explored, isUnguided } = context
+  const { size, situation, explored, isUnguided } = context
   const layout = layoutOf(self, size)
   const { left, right, top, nowX, pitch, xOf, yOf } = layout
   const draggedMs = explored['timeoutMs']
   const previewed = draggedMs === undefined ? self : { ...self, disk: { ...self.disk, manualTimeoutMs: draggedMs } }
   const dueMs = electionDueAtMs(previewed)
   const rows = isLeader(self) ? leaderRows(self) : followerRows(self, dueMs, t)
-  const headline = (isUnguided ? unguidedHeadlineOf : headlineOf)(self, dueMs, t)
+  const isVoting = !isLeader(self) && messageOnCard(situation)?.body.kind === 'request-vote'
+  const headline =
+    isVoting && draggedMs === undefined
+      ? voteHeadlineOf(self, t)
+      : (isUnguided ? unguidedHeadlineOf : headlineOf)(self, dueMs, t)
   const details = [
     ...rows.flatMap(({ bar }) => bar?.label ?? []),
     ...(isUnguided ? ackAgesOf(self).map(t.acknowledged) : []),

@@ -54,6 +54,15 @@ function secondsLeft(board: Board): number {
   return says(/Timeout expired/)(board) ? 0 : left
 }
 
+/** Returns whether the elapsed time in the headline is below the limit for voting. */
+function seemsTooSoon(board: Board, { self }: OpenCard<ElectionTypes>): boolean {
+  const [seconds = NaN] = numbersIn(
+    writingOn({ ...board, marks: marksOf(board, /^headline$/) }),
+    /(?:Waited|heard|Restarted) (\d+) s/g,
+  )
+  return 1_000 * seconds < self.timings.voteDelayMs
+}
+
 /** Returns whether a follower's board shows its vote as free in the term that the card asks about. */
 function isVoteFree(board: Board, { situation: { event } }: OpenCard<ElectionTypes>): boolean | null {
   const [term] = numbersIn(board.summary, /follower in term (\d+)/g)
@@ -93,13 +102,13 @@ export const signs: Sign[] = [
     name: 'the vote is free',
     about: ['grant-vote'],
     suggests: 'right',
-    isShown: (board, _answer, card) => isVoteFree(board, card) === true,
+    isShown: (board, _answer, card) => isVoteFree(board, card) === true && !seemsTooSoon(board, card),
   },
   {
     name: 'the vote is not free',
     about: ['grant-vote'],
     suggests: 'unsafe',
-    isShown: (board, _answer, card) => isVoteFree(board, card) === false,
+    isShown: (board, _answer, card) => isVoteFree(board, card) === false || seemsTooSoon(board, card),
   },
   {
     name: 'a peer has the pennant',

@@ -66,6 +66,34 @@ test('the board shows no refusal in the seat of a leader that has stepped down',
   expect(textsOf(boardOf(self))).not.toContain(texts.play.board.refused({ node: 'A' }))
 })
 
+test.each([
+  [17_900, 'Leader heard 17 s ago', false],
+  [18_000, 'Leader heard 18 s ago', true],
+])('the board shows the time that decides a vote after %i ms', (afterMs, headline, mayGrant) => {
+  const self = after(heartbeat('B', 1), { afterMs }, { from: 'C', message: { kind: 'request-vote', term: 2 } })
+  const situation = play.situations(self, 'L2').find(({ event }) => event.on === 'message')!
+  const board = play.board(self, { size: WIDE_BOARD, situation, explored: {}, names: {}, isUnguided: true })
+  expect(textsOf(board)).toContain(headline)
+  expect(isOptionAllowed(mission, self, situation, situation.options[0]!)).toBe(mayGrant)
+})
+
+test('a follower’s board does not measure its leader against the majority line', () => {
+  expect(boardOf(after(heartbeat('B', 1))).marks.map(({ key }) => key)).not.toContain('majority')
+})
+
+test('the debrief of leading too early names the votes that had not arrived', () => {
+  const self = after({ act: { kind: 'start-election' } }, vote('B'))
+  const peers = self.peers.map(id => ({ ...nodeA(5, { disk: { term: 1, votedFor: id === 'D' ? 'D' : 'A' } }), id }))
+  const nodes = [self, ...peers].map(node => ({ self: node, state: 'ok' }))
+  const truth = { nodes, link: () => 'open' } as unknown as GlobalState<ElectionTypes>
+  const action = { kind: 'become-leader' } as const
+  const situation = play.situations(self, 'L2')[0]!
+  const mistake = election.protocol.judge(self, situation.event, action)
+  expect(play.explain({ self, situation, action, mistake, violation: null, truth }, {}).truth.caption).toBe(
+    'C and E had voted for you, but those votes **had not reached you**.',
+  )
+})
+
 test('the lease on the board ends with the oldest acknowledgement of the newest majority', () => {
   const leader = (acks: Self['memory']['acks']): Self =>
     nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks } })
