@@ -107,6 +107,12 @@ const unknownStackShapes = (layout: Layout): Shape[] => [
   text([0, -fullHeightOf(layout) / 2], '?', strong(layout.fontPx + 6, 'ink-3')),
 ]
 
+/** Concurrent writes can have the same counter. They are lettered in the order of their versions: 2a, 2b. */
+function versionName({ version }: VersionedValue, replicas: readonly Replica[]): string {
+  const versions = replicas.flatMap(({ copy }) => (copy === null ? [] : [copy.version]))
+  return `${version[0]}${tieLetter(version, versions)}`
+}
+
 /** `age` is the number of newer versions in the picture. */
 function stackShapes(
   layout: Layout,
@@ -151,10 +157,7 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
   // Stacks differ by one layer per distinct version, since counters that were taken from a clock are far apart.
   const ageOf = ({ version }: VersionedValue): number =>
     new Set(copies.filter(other => isNewerVersion(other.version, version)).map(other => other.version.join())).size
-  // Concurrent writes can have the same counter. They are lettered in the order of their versions: v2a, v2b.
-  const versions = copies.map(({ version }) => version)
-  const labelOf = ({ version }: VersionedValue): string =>
-    fitVersionLabel(`v${version[0]}${tieLetter(version, versions)}`, layout)
+  const labelOf = (copy: VersionedValue): string => fitVersionLabel(`v${versionName(copy, picture.replicas)}`, layout)
   const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
   return picture.replicas.flatMap((replica, column) => {
     const { id, copy, staleLabel = t.board.stale } = replica
@@ -250,7 +253,7 @@ function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
     ...replicas.map(({ id, copy }) =>
       copy === null
         ? t.board.unknownReplica({ node: id })
-        : t.board.knownReplica({ node: id, value: copy.value, version: copy.version[0] }),
+        : t.board.knownReplica({ node: id, value: copy.value, version: versionName(copy, replicas) }),
     ),
     ...quorums.map(
       quorum =>
