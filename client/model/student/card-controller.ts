@@ -28,7 +28,7 @@ import { assignKeys } from './option-keys.ts'
 import { missingFields } from './missing-fields.ts'
 import type { StudentFilledField } from './missing-fields.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
-import type { PacingView } from '#shared/seat/self-pacing.ts'
+import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { ActionOutcome, SeatState } from './student-types.ts'
 
 /** A card that a press has settled stays for this long, so that the student sees the answer to the press. */

@@ -2,7 +2,7 @@
 
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { Icon } from '../../components/icon.tsx'
-import type { AnswerVerdict, PacingView } from '#shared/seat/self-pacing.ts'
+import type { AnswerVerdict, PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import { texts } from '#text/play'
 import { EventGlyph } from './decision-card.tsx'

@@ -1,7 +1,7 @@
 import { ActionFormView } from './action-form.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { DecisionCardView } from '../../model/student/card-controller.ts'
-import type { PacingView } from '#shared/seat/self-pacing.ts'
+import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import type { OpenBet } from './bet.ts'

@@ -1,5 +1,5 @@
 import { afterEach, assert, beforeEach, describe, expect, test, vi } from 'vitest'
-import { kindOfDecision } from '#shared/seat/mastery.ts'
+import { kindOfDecision } from '#shared/analysis/decisions/mastery.ts'
 import { formatSoloChoice, parseSoloChoice } from '#client/solo/choice-url.ts'
 import { resumeRound, saveRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'

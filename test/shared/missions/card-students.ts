@@ -6,7 +6,7 @@ import { createDecisionCardController } from '#client/model/student/card-control
 import type { DecisionCardController, DecisionCardView } from '#client/model/student/card-controller.ts'
 import { includesFields } from '#client/model/student/action-queue.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
-import { SelfPacing } from '#shared/seat/self-pacing.ts'
+import { SelfPacing } from '#shared/analysis/decisions/self-pacing.ts'
 import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'

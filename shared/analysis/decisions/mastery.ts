@@ -1,12 +1,12 @@
 // What a student has mastered in a self-paced round. Help fades separately for each kind of decision: the first card
 // prints its rule, the second does not, and then the node answers that kind itself. A mistake starts the kind over.
 
-import { possibleMistakesOnCard } from '../analysis/decisions/possible-mistakes.ts'
-import type { Mission } from '../sim/model/mission.ts'
-import { isAdversary } from '../sim/model/secret-roles.ts'
-import type { Level, Self } from '../sim/model/types.ts'
-import type { PartialAction } from '../sim/model/view/board.ts'
-import type { Situation } from '../sim/model/view/play.ts'
+import { possibleMistakesOnCard } from './possible-mistakes.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { isAdversary } from '../../sim/model/secret-roles.ts'
+import type { Level, Self } from '../../sim/model/types.ts'
+import type { PartialAction } from '../../sim/model/view/board.ts'
+import type { Situation } from '../../sim/model/view/play.ts'
 
 /** A right action, together with the serious mistakes that its card offers: the unsafe and the central ones. */
 export interface DecisionKind {
