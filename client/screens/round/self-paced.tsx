@@ -61,7 +61,7 @@ function describeActivity({ seat: { mission, self }, situation, pacing }: Moment
   return describeStatus(mission.play.idleStatus(self, situation))
 }
 
-/** Fills the card between questions: with the verdict on the last answer, and then with what the node does or awaits. */
+/** Fills the card between questions: with the verdict on the last answer, then with what the node does or awaits. */
 export function describeInterval(moment: Moment): Content {
   const { verdict, newStatus } = moment.pacing
   if (verdict !== null) return describeVerdict(moment.seat, verdict)

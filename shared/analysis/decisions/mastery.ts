@@ -13,9 +13,11 @@ export interface DecisionKind {
   id: string
   /** `serious`: the card offers a serious mistake. `minor`: only others. `none`: every option is right. */
   risk: 'serious' | 'minor' | 'none'
-  /** Set for a move against the protocol, such as a traitor's. It has no right answer, so it is never mastered. */
-  isAdversarial?: true
+  /** Set for a guess, or a move against the protocol such as a traitor's. It is never mastered. */
+  isFreeChoice?: true
 }
+
+const FREE_CHOICE: DecisionKind = { id: 'free choice', risk: 'none', isFreeChoice: true }
 
 /** How many right answers in a row master a kind. */
 const STREAK_MIN = { serious: 2, minor: 1, none: 1 } as const
@@ -28,8 +30,11 @@ export function kindOfDecision(
   situation: Situation,
   answer: PartialAction,
 ): DecisionKind {
-  if (isAdversary(mission, self)) return { id: 'adversary', risk: 'none', isAdversarial: true }
+  if (isAdversary(mission, self)) return FREE_CHOICE
   const mistakes = possibleMistakesOnCard(mission, level, self, situation)
+  const { options } = situation
+  if (mistakes.length === 0 && options.length > 2 && options.every(({ choice }) => choice !== 'wait'))
+    return FREE_CHOICE
   const codes = mistakes
     .filter(({ severity, code }) => severity === 'unsafe' || mission.scoring.centralMistakes.includes(code))
     .map(({ code }) => code)
@@ -46,7 +51,7 @@ export class Mastery {
   }
 
   record(kind: DecisionKind, isRight: boolean): void {
-    if (!kind.isAdversarial) this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
+    if (!kind.isFreeChoice) this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
   }
 
   /** Returns whether the kind is new, or the last answer to it was wrong. */
