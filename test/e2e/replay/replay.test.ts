@@ -133,7 +133,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
   })
 
   test('draws faults without Heal, and greys them out for a node that is clicked', async () => {
-    const page = await open(careless, '#t=135000')
+    const page = await open(careless, '#t=155000')
     await showAllMessages(page, 'cluster')
     await page.locator('.fault-label:not(.is-quiet)', { hasText: 'Partition' }).waitFor()
     expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)

@@ -116,7 +116,7 @@ describe('the coach', () => {
     expect(a.texts('.decision-rule')).toEqual([''])
     await chooseOption(a, 'reply-value')
     await a.waitForText('Two replies are not enough.')
-    await a.find('.decision-rule', 'After 3 replies')
+    await a.find('.decision-rule', 'Get 3 replies')
     await waitForBoard(a, 'E holds 205')
     await a.find('[data-ready] .is-crossed[data-option="reply-value"]')
     await a.press('0')
