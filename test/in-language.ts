@@ -1,7 +1,7 @@
 // Shared modules import their text directly, and in Node it is English. They read a message only when they format it,
 // so a test can run them in another language by replacing the messages for a moment.
 
-import * as causeSlide from '#text/cause-slide'
+import * as incident from '#text/incident'
 import * as facts from '#text/facts'
 import * as faults from '#text/faults'
 import * as planErrors from '#text/plan-errors'
@@ -11,7 +11,7 @@ import * as results from '#text/results'
 import * as story from '#text/story'
 import * as suggestedNames from '#text/suggested-names'
 
-const CATALOGUES = [causeSlide, facts, faults, planErrors, refusals, reportMetrics, results, story, suggestedNames]
+const CATALOGUES = [incident, facts, faults, planErrors, refusals, reportMetrics, results, story, suggestedNames]
 
 /** Calls `run`, which must be synchronous, with these catalogues in `language`. A mission brings its own text. */
 export function inLanguage<Result>(language: string, run: () => Result): Result {

@@ -8,17 +8,16 @@
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
 //   4. the latest late decision of the node that the violation names, unless `couldDelayCause` rules it out.
-// Violations that one node caused with one kind of action have the same root cause. `involvement.ts` finds its fault.
+// Violations that one node caused with one kind of action have the same root cause.
 
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { Blame, RootCause } from '../sim/model/results.ts'
-import type { FactNo, NodeId, SimMs } from '../sim/model/types.ts'
+import type { FactNo, NodeId } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
 import type { NodeDecision } from './decisions/decision.ts'
-import { findExposure, incidentOf } from './involvement.ts'
 import type { RoundTrace } from './round-trace.ts'
 
 type Violation = FactOf<'violated'>
@@ -32,12 +31,6 @@ export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boo
 /** Orders causes for every list: those that cost a star first, and the earliest of them first. */
 export const compareCauses = (a: Pick<RootCause, 'atMs' | 'effect'>, b: Pick<RootCause, 'atMs' | 'effect'>): number =>
   Number(isUnsafe(b.effect)) - Number(isUnsafe(a.effect)) || a.atMs - b.atMs
-
-const SOON_MS = 30_000
-
-/** Returns whether the harm followed the decision so soon that it is unlikely to have other causes too. */
-export const harmsSoon = ({ atMs, effect }: Pick<RootCause, 'atMs' | 'effect'>): boolean =>
-  effect.atMs - atMs <= SOON_MS
 
 /** The number of violations that are listed under a cause. The replay lists all. */
 const CONSEQUENCES_LISTED_MAX = 10
@@ -56,33 +49,37 @@ export const summarizeCause = (cause: RootCause): CauseSummary => ({
   violationCount: cause.violations.length,
 })
 
+const SUSPECTS_MAX = 40
+
 const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
 
 const isSentBy = (fact: Fact, move: FactOf<'acted'>): boolean => fact.kind === 'sent' && fact.before.includes(move.n)
 
-type WrongMove = Extract<Blame, { kind: 'wrong-move' }>
+type WrongMove = Extract<Blame, { kind: 'wrong-move' }> & { blamed: NodeDecision }
 
-interface Traced {
-  violation: Violation
-  blame: Blame
-  /** Computed when first needed. */
-  exposure?: Pick<RootCause, 'fault' | 'interference'>
+/** A violation, and what it is attributed to. */
+export interface TracedViolation {
+  effect: Violation
+  decision: Blame
+  /** The student's or bot's decision behind `decision`. Null if no node is to blame. */
+  blamed: NodeDecision | null
+  /** The latest wrong moves that could have caused it. */
+  suspects: readonly FactNo[]
 }
 
 /** Finds the root causes of one cluster's violations. */
 export class RootCauseFinder {
   readonly #mission: Mission
   readonly #nodes: readonly NodeId[]
-  readonly #round: RoundTrace
   readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
   readonly #untraced: Violation[] = []
-  readonly #groups = new Map<string, Traced[]>()
+  readonly #groups = new Map<string, TracedViolation[]>()
+  readonly #traced: TracedViolation[] = []
   #causes: readonly RootCause[] = []
 
   constructor(mission: Mission, trace: RoundTrace) {
     this.#mission = mission
-    this.#round = trace
     this.#nodes = trace.nodes
     this.#facts = trace.facts
     this.#clocks = new VectorClocks([], trace.nodes)
@@ -104,26 +101,28 @@ export class RootCauseFinder {
     const { actions } = this.#mission.protocol
     const wrongMoves = decisions
       .filter(decision => isWrongMove(decision) && actions[decision.choice]?.refuses !== true)
-      .flatMap(({ fact, mistake }): WrongMove[] => {
+      .flatMap((blamed): WrongMove[] => {
+        const { fact, mistake } = blamed
         const move = this.#facts[fact]
         if (move?.kind !== 'acted' || mistake === null) return []
-        return [{ kind: 'wrong-move', node: move.node, atMs: move.atMs, move, mistake }]
+        return [{ kind: 'wrong-move', node: move.node, atMs: move.atMs, move, mistake, blamed }]
       })
     const lateDecisions = decisions.filter(isLate)
     for (const violation of this.#untraced.splice(0)) {
-      const blame = this.#trace(violation, wrongMoves, lateDecisions)
-      const key = groupKeyOf(violation, blame)
+      const traced = { effect: violation, ...this.#trace(violation, wrongMoves, lateDecisions) }
+      const key = groupKeyOf(violation, traced.decision)
       const group = this.#groups.get(key) ?? []
-      group.push({ violation, blame })
+      group.push(traced)
+      this.#traced.push(traced)
       this.#groups.set(key, group)
     }
     this.#causes = [...this.#groups.values()].flatMap(group => this.#toCause(group)).toSorted(compareCauses)
     return this.#causes
   }
 
-  /** Returns every violation that `causes` has traced so far as a cause of its own, with its decision and fault. */
-  occurrences(): RootCause[] {
-    return [...this.#groups.values()].flat().flatMap(traced => this.#toCause([traced]))
+  /** Returns every violation that `causes` has traced so far, in order. */
+  occurrences(): readonly TracedViolation[] {
+    return this.#traced
   }
 
   #witnessOf({ before, because }: Violation): Fact[] {
@@ -136,8 +135,12 @@ export class RootCauseFinder {
     return move.n <= fact && (this.#clocks.clockOf(fact)[seat] ?? 0) >= (this.#clocks.clockOf(move.n)[seat] ?? Infinity)
   }
 
-  #trace(violation: Violation, wrongMoves: readonly WrongMove[], lateDecisions: readonly NodeDecision[]): Blame {
-    if (isExcused(violation)) return { kind: 'assumption' }
+  #trace(
+    violation: Violation,
+    wrongMoves: readonly WrongMove[],
+    lateDecisions: readonly NodeDecision[],
+  ): Omit<TracedViolation, 'effect'> {
+    if (isExcused(violation)) return { decision: { kind: 'assumption' }, blamed: null, suspects: [] }
     const witness = this.#witnessOf(violation)
     const candidates = wrongMoves
       .filter(({ mistake }) => mistake.severity === 'unsafe' || !isUnsafe(violation))
@@ -148,40 +151,28 @@ export class RootCauseFinder {
       candidates.find(({ move }) => move.request !== null && witness.some(fact => requestOf(fact) === move.request)) ??
       candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
       candidates.at(-1)
-    if (wrongMove !== undefined) return wrongMove
-    for (const { node, atMs, fact, mistake } of lateDecisions.toReversed()) {
+    const suspects = candidates.slice(-SUSPECTS_MAX).map(({ move }) => move.n)
+    if (wrongMove !== undefined) {
+      const { blamed, ...decision } = wrongMove
+      return { decision, blamed, suspects }
+    }
+    for (const blamed of lateDecisions.toReversed()) {
+      const { node, atMs, fact, mistake } = blamed
       const trigger = this.#facts[fact]
       if (node !== violation.values['node'] || atMs > violation.atMs || mistake === null || trigger === undefined)
         continue
       if (this.#mission.scoring.couldDelayCause?.(trigger, violation, this.#facts, mistake) ?? true)
-        return { kind: 'late', node, atMs, trigger, mistake }
+        return { decision: { kind: 'late', node, atMs, trigger, mistake }, blamed, suspects }
     }
-    return { kind: 'unknown' }
+    return { decision: { kind: 'unknown' }, blamed: null, suspects }
   }
 
-  #toCause(group: readonly Traced[]): RootCause[] {
-    const timeOf = ({ blame, violation }: Traced): SimMs => ('atMs' in blame ? blame.atMs : violation.atMs)
-    // The chain explains the first decision that cost a star, if there is one.
-    const unsafe = group.filter(({ violation }) => isUnsafe(violation))
-    const ranked = (unsafe.length > 0 ? unsafe : group).toSorted((a, b) => timeOf(a) - timeOf(b))
-    const [first] = ranked
+  #toCause(group: readonly TracedViolation[]): RootCause[] {
+    const first = group.find(({ effect }) => isUnsafe(effect)) ?? group[0]
     if (first === undefined) return []
-    const atMs = timeOf(first)
-    const chosen =
-      ranked.find(
-        traced => timeOf(traced) === atMs && this.#witnessOf(traced.violation).some(({ kind }) => kind === 'replied'),
-      ) ?? first
-    const violations = group.map(({ violation }) => violation)
-    chosen.exposure ??= this.#findFault(chosen)
-    return [{ atMs, decision: chosen.blame, ...chosen.exposure, effect: chosen.violation, violations }]
-  }
-
-  #findFault({ blame, violation }: Traced): Pick<RootCause, 'fault' | 'interference'> {
-    const exposure = findExposure(this.#mission, this.#round, incidentOf(this.#facts, blame, violation))
-    const fault = exposure?.fault?.start ?? null
-    const fact = fault === null || fault.type === 'adversary' ? exposure?.disturbances[0]?.fact : undefined
-    const isInterference = fact?.kind === 'lost' || fact?.kind === 'held' || fact?.kind === 'caught'
-    return isInterference ? { fault, interference: fact } : { fault }
+    const { decision, effect } = first
+    const atMs = 'atMs' in decision ? decision.atMs : effect.atMs
+    return [{ atMs, decision, fault: null, effect, violations: group.map(traced => traced.effect) }]
   }
 }
 

@@ -27,6 +27,10 @@ export interface Disturbance {
 
 export interface TracedMessage {
   sent: FactOf<'sent'>
+  /** The action that sent it. */
+  action: Fact
+  /** When it would have arrived without any fault. */
+  dueMs: SimMs
   /** The id of the request, or the number of the action, with which its exchange began. */
   exchange: RequestId | FactNo
   /** The delivery or loss of each copy. */
@@ -140,7 +144,8 @@ export class RoundTrace {
     const own = this.#exchangeIdOf(action)
     const exchange = own === action.n && earlier?.end === null ? earlier.start.request : own
     if (typeof exchange === 'string') this.#requestsByMessage.set(key, exchange)
-    const message: TracedMessage = { sent, exchange, endings: [], disturbances: [] }
+    const dueMs = sent.atMs + faultFreeLatencyMs(this.#getWorld(), sent.message)
+    const message: TracedMessage = { sent, action, dueMs, exchange, endings: [], disturbances: [] }
     this.messages.push(message)
     this.#messagesById.set(sent.message, message)
     const siblings = this.#exchanges.get(exchange)
@@ -156,7 +161,7 @@ export class RoundTrace {
     const cited = this.faultBehind(fact.because[0])
     if (fact.kind === 'sent') {
       disturb('duplicated', cited)
-      disturb('delayed', this.#findSlowLink(fact))
+      disturb('delayed', this.#findSlowLink(message))
     }
     if (fact.kind === 'held') disturb('delayed', cited)
     if (fact.kind === 'caught' && fact.how === 'hold') disturb('delayed', null)
@@ -168,9 +173,9 @@ export class RoundTrace {
   }
 
   /** Returns the fault that added latency to a message. No fact says so, so the latency is compared with its draw. */
-  #findSlowLink({ node, to, message, arrivals: [latencyMs = 0] }: FactOf<'sent'>): TracedFault | undefined {
+  #findSlowLink({ sent: { node, to, atMs, arrivals }, dueMs }: TracedMessage): TracedFault | undefined {
     const world = this.#getWorld()
-    if (world.faults.length === 0 || latencyMs <= faultFreeLatencyMs(world, message)) return undefined
+    if (atMs + (arrivals[0] ?? 0) <= dueMs) return undefined
     const slow = world.faults.findLast(
       fault => linkEffectOf(fault, node, to, { ids: this.nodes, phase: fault.phase })?.latency !== undefined,
     )

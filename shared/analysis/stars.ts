@@ -14,11 +14,13 @@ import { countMoves, watchDecisionQuality } from './decisions/decision-quality.t
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
 import type { Attendance } from './decisions/attendance.ts'
 import type { NodeDecision } from './decisions/decision.ts'
+import { IncidentBuilder } from './incidents/builder.ts'
 import { watchCoverage } from './invariant-coverage.ts'
 import { createMetricFold, meetsObjective } from './mission-metrics.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { ChallengeOutcome, RoundResult, RootCause, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
+import type { TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
 import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
@@ -188,8 +190,10 @@ export interface ResultWatcher {
   studentScore(seat: number): StudentScore | null
   /** Returns the root causes of all violations so far. The array is replaced only after a new violation. */
   causes(): readonly RootCause[]
-  /** Returns each violation so far as a cause of its own. */
-  occurrences(): readonly RootCause[]
+  /** Returns each violation so far with its blame, in order. */
+  occurrences(): readonly TracedViolation[]
+  /** The mistakes so far, with their harms and faults. */
+  readonly incidents: IncidentBuilder
   /** All facts so far, with their messages, requests and faults. */
   readonly trace: RoundTrace
   /** The decisions of each seat. */
@@ -204,6 +208,17 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const finder = new RootCauseFinder(mission, trace)
   const service = watchService(mission, round)
   const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.excusedMistakes()])
+  function occurrences(): readonly TracedViolation[] {
+    causes()
+    return finder.occurrences()
+  }
+  const incidents = new IncidentBuilder({
+    mission,
+    trace,
+    quality,
+    getViolations: occurrences,
+    getWorld: () => getSim().world,
+  })
   let endedEarlyAtMs: SimMs | undefined
   const inputs = (): ResultInputs => ({
     ...service.result(),
@@ -217,16 +232,15 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
     trace,
     quality,
     causes,
-    occurrences() {
-      causes()
-      return finder.occurrences()
-    },
+    occurrences,
+    incidents,
     onFact(fact) {
       if (fact.kind === 'ended' && fact.atMs < getSim().world.settings.durationMs) endedEarlyAtMs = fact.atMs
       quality.onFact(fact)
       coverage.onFact(fact)
       trace.onFact(fact)
       finder.onFact(fact)
+      incidents.onFact(fact)
       service.onFact(fact)
     },
     result: () => resultOf(inputs()),

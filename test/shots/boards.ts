@@ -1,4 +1,4 @@
-// Draws a mission's boards, coach, debrief and cause pictures on sheets, without building the pages:
+// Draws a mission's boards, coach and debrief on sheets, without building the pages:
 // `npm run shots -- boards MISSION FOLDER [--es] [--light] [--nodes N] [--seed N] [--only SHEET]`.
 
 import type * as PictureModule from '#client/components/stage/board-picture.tsx'
@@ -9,21 +9,15 @@ import { renderToString } from 'preact-render-to-string'
 import { createServer } from 'vite'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
-import { CAUSE_BOARD } from '#shared/review/debrief/cause/picture.ts'
-import { buildCauseSlide } from '#shared/review/debrief/cause/slide.ts'
-import { formatClock } from '#shared/i18n/format.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { inLanguage } from '../in-language.ts'
-import { sampleCauses } from '../shared/missions/cause-samples.ts'
 import { samplePlay } from '../shared/missions/play-samples.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
 
 const ROWS_MAX = 5
-const CAUSE_SEEDS = 4
 const NAMES = { B: 'Maya', C: 'Chen', D: 'Olumide', E: 'Eva' }
 
 const { values, positionals } = parseArgs({
@@ -104,28 +98,6 @@ const debriefs = onePerKind(mistakes, ({ option }) => option).map(
     ),
 )
 
-const language = values.es ? 'es' : 'en'
-const causeSeeds = Array.from({ length: CAUSE_SEEDS }, (_, n) => Number(values.seed) + n)
-const slides = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
-  cause => inLanguage(language, () => buildCauseSlide(mission, cause)) ?? [],
-)
-const causes = onePerKind(slides, ({ symptom, mistake }) => `${symptom} ${mistake.replaceAll(/\b[A-G]\b/g, '')}`).map(
-  slide =>
-    h(
-      'div',
-      null,
-      h('h3', null, `${slide.symptom} | ${slide.legend} | ${slide.ballot.options.join(', ')}`),
-      `${slide.invariant} | ${slide.mistake}`,
-      h(
-        'section',
-        null,
-        slide.moments.map(({ atMs, title, answer }) =>
-          figure(answer, CAUSE_BOARD, `${formatClock(atMs, 'm:ss')} ${title}`),
-        ),
-      ),
-    ),
-)
-
 const font = readFileSync(
   'node_modules/@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2',
   'base64',
@@ -134,7 +106,7 @@ const style = `${readFileSync('client/style/tokens.css', 'utf8')}
 @font-face { font-family: Sheet; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }
 body { background: var(--ground); color: var(--ink); font: 15px Sheet } section { display: flex; gap: 12px; margin-bottom: 8px }
 figure, h3 { margin: 0 } svg { display: block; background: var(--stage) }`
-const sheets = Object.entries({ boards, coach, debriefs, causes }).filter(([name]) => name === (values.only ?? name))
+const sheets = Object.entries({ boards, coach, debriefs }).filter(([name]) => name === (values.only ?? name))
 await drawPictures(folder, { width: 1320, height: 400 }, async (page, shoot) => {
   for (const [name, rows] of sheets)
     for (let first = 0; first < rows.length; first += ROWS_MAX) {

@@ -1,23 +1,26 @@
-// Draws the stories of a violation and of a safe round, and prints their sentences, without building the pages:
-// `npm run shots -- stories MISSION[,MISSION] FOLDER [--seed N] [--count N] [--steps] [--es] [--light] [--size WxH]`.
+// Draws the story that a messy class would project, and prints its sentences, without building the pages:
+// `npm run shots -- stories MISSION[,MISSION] FOLDER [--seed N] [--clusters N] [--kind class|example|safe] [--steps]
+// [--es] [--light] [--size WxH]`. A class without a projectable story gets the example.
 
 import { parseArgs } from 'node:util'
+import { exampleOf } from '#shared/missions/examples.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { projectableStoriesInSteps } from '#shared/review/story/class-stories.ts'
 import { fail } from '#shared/sim/model/assert.ts'
-import type { StoryStep } from '#shared/sim/model/view/story.ts'
 import { inLanguage } from '../in-language.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
-import { sampleStory } from '../shared/review/story/samples.ts'
+import { playMessyRound } from '../shared/review/story/messy-round.ts'
+import { printStory } from '../shared/review/story/print-story.ts'
+import { analyse, sampleRound } from '../shared/review/story/samples.ts'
 import { openStoryPage } from './open-story-page.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
-
-/** How many seeds are tried for each story. Not every seed has one. */
-const SEEDS_PER_STORY = 10
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     ...PICTURE_OPTIONS,
-    count: { type: 'string', default: '1' },
+    clusters: { type: 'string', default: '8' },
+    kind: { type: 'string', default: 'class' },
     steps: { type: 'boolean', default: false },
     size: { type: 'string', default: '1366x768' },
   },
@@ -25,27 +28,26 @@ const { values, positionals } = parseArgs({
 const [ids = '', folder = fail('expected missions and a folder')] = positionals
 const [width = 0, height = fail('expected a size such as 1366x768')] = values.size.split('x').map(Number)
 const language = values.es ? 'es' : 'en'
-const count = Number(values.count)
+const seed = Number(values.seed)
 
-function findStories(id: string, outcome: 'violation' | 'safe') {
+function findStory(id: string) {
   const mission = missionsIn[language][id] ?? fail(`there is no mission ${id}`)
-  const found: { name: string; steps: readonly StoryStep[] }[] = []
-  for (let tried = 0; found.length < count && tried < count * SEEDS_PER_STORY; tried++) {
-    const seed = Number(values.seed) + tried
-    const story = inLanguage(language, () => sampleStory(mission, seed, outcome))
-    if (story !== null) found.push({ name: `${id}-${outcome}-${seed}`, steps: story.steps })
-  }
-  if (found.length < count) process.stdout.write(`${id}-${outcome}: found ${found.length} of ${count} stories\n`)
-  return found
+  if (values.kind === 'safe')
+    return { name: `${id}-safe`, story: analyse(mission, sampleRound(mission, seed, 'safe')).story }
+  const length = values.kind === 'class' ? Number(values.clusters) : 0
+  const rounds = Array.from({ length }, (_, index) => playMessyRound(mission, seed + index))
+  const [story] = runToCompletion(projectableStoriesInSteps(mission, rounds, 1))
+  if (story !== undefined) return { name: `${id}-${story.cluster}`, story }
+  return { name: `${id}-example`, story: analyse(mission, exampleOf(mission) ?? fail(`${id} has no example`)).story }
 }
 
-const stories = ids.split(',').flatMap(id => [...findStories(id, 'violation'), ...findStories(id, 'safe')])
+const stories = ids.split(',').map(id => inLanguage(language, () => findStory(id)))
 await drawPictures(folder, { width, height }, async (page, shoot) => {
   await openStoryPage(page, language, values.light ? 'light' : 'dark')
-  for (const { name, steps } of stories) {
-    process.stdout.write(`\n${name}: ${steps[0]?.diagram.messages.length} messages\n`)
-    for (const [index, { kind, heading, sentence, note }] of steps.entries()) {
-      process.stdout.write(`${index + 1}. ${heading}: ${sentence}${note === null ? '' : ` (${note})`}\n`)
+  for (const { name, story } of stories) {
+    const { steps } = story
+    process.stdout.write(`\n${[name, ...printStory(story)].join('\n')}\n`)
+    for (const [index, { kind }] of steps.entries()) {
       if (!values.steps && kind !== 'harm' && index < steps.length - 1) continue
       await page.evaluate(props => storyPage.show(props), { steps, index })
       await shoot(`${name}-${index + 1}-${kind}`)

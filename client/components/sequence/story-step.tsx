@@ -1,5 +1,6 @@
 import type { StoryStep } from '#shared/sim/model/view/story.ts'
 import { texts } from '#text/sequence'
+import { Emphasis } from '../emphasis.tsx'
 import { SequenceFigure } from './figure.tsx'
 import type { SequenceFigureProps } from './figure.tsx'
 import './story-step.css'
@@ -30,8 +31,14 @@ export function StoryStepView({ steps, index, ...figure }: StoryStepViewProps) {
           ))}
         </div>
         <div class="story-step-words">
-          <p class="story-step-sentence">{step.sentence}</p>
-          {step.note !== null && <p class="story-step-note">{step.note}</p>}
+          <p class="story-step-sentence">
+            <Emphasis text={step.sentence} />
+          </p>
+          {step.note !== null && (
+            <p class="story-step-note">
+              <Emphasis text={step.note} />
+            </p>
+          )}
         </div>
         {steps.map(({ sentence, note }) => (
           <div class="story-step-spacer" data-sentence={sentence} data-note={note} />

@@ -1,6 +1,6 @@
 // Divides a whole round into pages, each with few enough messages and requests for one sequence diagram.
 
-import { incidentOf, subjectsOf } from '#shared/analysis/involvement.ts'
+import { ARRIVAL_MS, contextAt, itemsOf } from '#shared/analysis/incidents/involvement.ts'
 import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { createWorld } from '#shared/sim/create-world.ts'
@@ -8,7 +8,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { Lane, LaneMark, LaneState, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import type { SequenceLabels } from '#shared/sim/model/view/story.ts'
-import { ARRIVAL_MS, drawScene, intervalOf } from '#shared/review/story/diagram.ts'
+import { drawScene, intervalOf } from '#shared/review/story/diagram.ts'
 import type { Scene } from '#shared/review/story/diagram.ts'
 import { texts } from '#text/story'
 import { factIndexAt } from './replay.ts'
@@ -76,15 +76,11 @@ export function paginate(trace: RoundTrace, node: NodeId | null): DiagramPage[] 
   return pages
 }
 
-function labelsOf({ mission, replayed }: ReplayRound, { facts }: RoundTrace, onPage: readonly Fact[]): SequenceLabels {
+function labelsOf({ mission, replayed }: ReplayRound, trace: RoundTrace, onPage: readonly Fact[]): SequenceLabels {
   const violation = onPage.find(fact => fact.kind === 'violated')
   const decision = onPage.find(({ kind }) => kind === 'requested' || kind === 'replied') ?? onPage[0]
   if (replayed.fromCache || decision === undefined) return PLAIN_LABELS
-  return mission.story.labels(
-    violation === undefined
-      ? { facts, decision, node: null, mistake: null, violation: null, witness: [] }
-      : incidentOf(facts, { kind: 'unknown' }, violation),
-  )
+  return mission.story.labels(contextAt(mission, trace, violation ?? decision))
 }
 
 /** Returns the first mistake and the first violation at each node. */
@@ -129,7 +125,7 @@ function lanesOf({ mission, replayed, endMs }: ReplayRound, scene: Scene): Lane[
 export function drawPage(round: ReplayRound, trace: RoundTrace, page: DiagramPage): SequenceDiagram {
   const onPage = trace.facts.slice(page.from, page.to)
   const scene: Scene = {
-    ...subjectsOf(trace, page.subjects),
+    ...itemsOf(trace, page.subjects),
     labels: labelsOf(round, trace, onPage),
     marks: marksOf(round, page),
     instantsMs: [onPage[0]?.atMs ?? 0, onPage.at(-1)?.atMs ?? 0],

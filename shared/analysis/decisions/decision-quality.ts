@@ -55,7 +55,16 @@ function findBotMistake(mission: Mission, { self, misconception }: NodeWorld, fa
   const { event, mistake } = judgeUnprompted(mission, stateBefore(self, action), action)
   if (mistake === null || (event === undefined && rules[action.kind] !== undefined)) return []
   const about = event === undefined ? 'start' : triggerOf(event)
-  const move = { kind: 'move', atMs, fact: n, node, about, choice: action.kind, mistake } as const
+  const move = {
+    kind: 'move',
+    atMs,
+    fact: n,
+    node,
+    about,
+    choice: action.kind,
+    mistake,
+    request: fact.request ?? undefined,
+  } as const
   return [{ ...move, applicableRules: [], isCounted: false, card: null, label: '' }]
 }
 

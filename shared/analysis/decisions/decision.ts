@@ -1,7 +1,7 @@
 // A student's decisions, as the stars, the root causes and the debrief read them.
 
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { FactNo, NodeId, SimMs, Trigger } from '../../sim/model/types.ts'
+import type { FactNo, NodeId, RequestId, SimMs, Trigger } from '../../sim/model/types.ts'
 
 /** A student's decision, evaluated with the mission's `judge` against what the node knew at the time. */
 export interface Decision {
@@ -27,6 +27,8 @@ export interface NodeDecision extends Decision {
   isCounted: boolean
   /** The card's key, and its text in the mission's language. Null if no card offered the move. */
   card: { key: string; facts: string } | null
+  /** The client's request that it was about, if any. */
+  request?: RequestId | undefined
   /** The label of the button, in the mission's language. Empty if none was pressed. */
   label: string
 }

@@ -228,6 +228,10 @@ export class SeatDecisions {
   ): NodeDecision {
     const { self, situation, event, mistake } = verdict
     const rules = event === undefined ? [] : pendingRules(this.#mission, this.#node.level, self, event)
+    const offered = situation === null || (answer !== null && !isWait(answer)) ? [answer] : answersTo(situation)
+    const request =
+      offered.find(action => action?.request !== undefined)?.request ??
+      (event?.on === 'request' ? event.request.n : undefined)
     return {
       kind,
       atMs,
@@ -239,6 +243,7 @@ export class SeatDecisions {
       applicableRules: rules.map(([id]) => id),
       isCounted: false,
       card: situation && { key: situation.key, facts: situation.facts },
+      request: this.#node.requestIds[request ?? -1],
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
     }
   }

@@ -2,12 +2,12 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { historyOf, sentIn } from '../kit/incident-messages.ts'
 import type { ByzantineFactTypes } from './state.ts'
 
 export type BattleFact = Fact<ByzantineFactTypes>
-export type BattleIncident = Incident<ByzantineFactTypes>
+export type BattleIncident = IncidentContext<ByzantineFactTypes>
 
 type Move = FactOf<'acted', ByzantineFactTypes>
 

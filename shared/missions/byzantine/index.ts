@@ -77,7 +77,6 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       metrics,
       couldCause,
       involvedFacts,
-      couldExpose: ({ type }) => type !== 'duplicate',
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

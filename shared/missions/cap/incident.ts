@@ -1,13 +1,13 @@
 // Finds the updates that a node had missed in an incident, and the messages that should have brought them.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
 import { isOrphan, ledgerOf } from './protocol.ts'
 import type { CapTypes, Post, ReplicaState } from './state.ts'
 
 export type CapFact = Fact<CapTypes>
-export type CapIncident = Incident<CapTypes>
+export type CapIncident = IncidentContext<CapTypes>
 type Reply = FactOf<'replied', CapTypes>
 type Update = Reply & { reply: { entry: number } }
 

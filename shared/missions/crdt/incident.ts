@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { transmissionsOf } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
@@ -10,7 +10,7 @@ import { GROCERIES } from './state.ts'
 import type { CrdtFactTypes, CrdtTypes, OwnAdd, Question } from './state.ts'
 
 export type CrdtFact = Fact<CrdtTypes>
-export type CrdtIncident = Incident<CrdtTypes>
+export type CrdtIncident = IncidentContext<CrdtTypes>
 type Reply = FactOf<'replied', CrdtTypes>
 
 const isMove = (fact: CrdtFact): fact is FactOf<'acted', CrdtFactTypes> => fact.kind === 'acted'

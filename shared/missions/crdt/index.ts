@@ -49,8 +49,6 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       metrics,
       involvedFacts,
       couldCause,
-      // The plan loses a few messages throughout, which the next gossip repairs.
-      couldExpose: ({ type }) => type !== 'loss',
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

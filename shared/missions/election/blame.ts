@@ -2,13 +2,13 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { findTrigger, historyOf, sentIn } from '../kit/incident-messages.ts'
 import { listElections, votingOf } from '../kit/raft-story.ts'
 import type { ElectionTypes } from './state.ts'
 
 type ElectionFact = Fact<ElectionTypes>
-type ElectionIncident = Incident<ElectionTypes>
+type ElectionIncident = IncidentContext<ElectionTypes>
 type Sent = FactOf<'sent', ElectionTypes>
 
 /** The acks of a heartbeat that is younger than this may be missing without any fault. */

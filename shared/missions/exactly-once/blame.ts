@@ -2,14 +2,14 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import type { invariants } from './invariants.ts'
 import { purchaseId } from './protocol.ts'
 import type { ExactlyOnceFactTypes } from './state.ts'
 
 export type PaymentFact = Fact<ExactlyOnceFactTypes>
-export type PaymentIncident = Incident<ExactlyOnceFactTypes>
+export type PaymentIncident = IncidentContext<ExactlyOnceFactTypes>
 
 /** How long a purchase is followed after a decision in a safe round: long enough for the response to a retry. */
 const SEQUEL_MS = 15_000

@@ -4,12 +4,12 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sentBefore } from '../kit/incident-messages.ts'
 import type { HeartbeatTypes } from './state.ts'
 
 export type HeartbeatFact = Fact<HeartbeatTypes>
-export type HeartbeatIncident = Incident<HeartbeatTypes>
+export type HeartbeatIncident = IncidentContext<HeartbeatTypes>
 
 /** What an incident is about. `peer` is null if it is only about a reply. */
 export interface Subject {

@@ -63,8 +63,6 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       couldCause,
       couldDelayCause,
       involvedFacts,
-      // Telling a client that an unfinished job is done violates the invariant without any fault.
-      couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

@@ -53,6 +53,10 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   mistakes: MistakeTable<M>
   /** What harmed clients say, by the code of the anomaly. */
   complaints: ById<TextMessage<never>>
+  /** The sentences for what `MissionStory.findHarm` finds, by code. */
+  harms?: ById<TextMessage<never>>
+  /** `MissionView` documents it. */
+  symptoms?: ById<string>
   challenge: ChallengeText
   /** The summaries of a node's badge, by code. */
   badges: ById<TextMessage<never>>
@@ -78,7 +82,7 @@ export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mista
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Omit<
   MissionView<S>,
-  'describeFact' | 'describeMistake' | 'describeComplaint' | 'describeBadge'
+  'describeFact' | 'describeMistake' | 'describeComplaint' | 'describeHarm' | 'symptoms' | 'describeBadge'
 > {
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
   invariants: ById<InvariantEntry>
@@ -126,6 +130,8 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       ...view,
       describeMistake,
       describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),
+      describeHarm: ({ code, values }) => toFormatter(textOf(text.harms ?? {}, code))(values),
+      symptoms: text.symptoms ?? {},
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
     play: withMistakeText<S>(play, describeMistake, kit),

@@ -2,12 +2,12 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 
 type Sent = FactOf<'sent'>
 
 /** Returns the facts up to the instant of the violation or, in a safe round, of the decision. */
-export const historyOf = <S extends MissionTypes>({ facts, decision, violation }: Incident<S>): Fact<S>[] =>
+export const historyOf = <S extends MissionTypes>({ facts, decision, violation }: IncidentContext<S>): Fact<S>[] =>
   facts.filter(({ atMs }) => atMs <= (violation ?? decision).atMs)
 
 /** Returns the facts that are the sending of a message. */
@@ -23,8 +23,10 @@ export const lastPerLink = <T extends Sent>(messages: readonly T[]): T[] => [
 export const firstPerLink = <T extends Sent>(messages: readonly T[]): T[] => lastPerLink(messages.toReversed())
 
 /** Returns the sending of the message to which the decision responds, if there is one. */
-export const findTrigger = <S extends MissionTypes>({ facts, decision }: Incident<S>): FactOf<'sent', S> | undefined =>
-  sendingOf(facts, decision)
+export const findTrigger = <S extends MissionTypes>({
+  facts,
+  decision,
+}: IncidentContext<S>): FactOf<'sent', S> | undefined => sendingOf(facts, decision)
 
 /** Returns the reply to the request that a fact is about. `facts` may be those of a fork. */
 export function replyTo<F extends Fact>(facts: readonly F[], about: Fact | undefined) {

@@ -8,7 +8,6 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Mission, MissionView } from '../../sim/model/mission.ts'
 import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
-import type { CauseExplanation, CauseScene, TracedCause } from '../../sim/model/view/cause.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
 
 type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
@@ -31,29 +30,9 @@ export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation,
   picturedMistake?: Mistake | null | undefined
 }
 
-/** The picture of the wrong move. Its title and the text of its evidence default to the mistake's. */
-interface DecisionScene<S extends MissionTypes> extends WithOptional<Omit<CauseScene<S>, 'evidence'>, 'title'> {
-  /** Leave it out if only a later picture shows what was wrong. */
-  evidence?: WithOptional<Omit<NonNullable<CauseScene['evidence']>, 'isCorrect'>, 'text'>
-}
-
-/** A mission's part of a cause's explanation. The legend defaults to the mistake's. */
-export interface CausePictures<S extends MissionTypes> extends WithOptional<
-  Omit<CauseExplanation<S>, 'mistake' | 'decision'>,
-  'legend'
-> {
-  decision: DecisionScene<S>
-  /** Replaces the blamed mistake, if the pictures show another one that the node made. */
-  picturedMistake?: Mistake
-}
-
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
-export interface PlayDefinition<S extends MissionTypes, M extends Mistake> extends Omit<
-  Mission<S>['play'],
-  'explain' | 'explainCause'
-> {
+export interface PlayDefinition<S extends MissionTypes, M extends Mistake> extends Omit<Mission<S>['play'], 'explain'> {
   explain(decision: ReviewedDecision<S, M>, names: BoardContext['names']): DecisionPictures
-  explainCause(cause: TracedCause<S, M>): CausePictures<S> | null
 }
 
 type DescribeMistake = MissionView['describeMistake']
@@ -95,26 +74,6 @@ export function withMistakeText<S extends MissionTypes>(
         ...pictures,
         consequence: describeConsequence(),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
-      }
-    },
-    explainCause(cause) {
-      const explained = play.explainCause(cause)
-      if (explained === null) return null
-      const { picturedMistake = cause.mistake, ...pictures } = explained
-      const { headline, ...text } = describeMistake(cause.node, picturedMistake)
-      if (headline === undefined) return null
-      const { title, evidence, ...scene } = pictures.decision
-      return {
-        ...pictures,
-        legend: pictures.legend ?? text.legend ?? anyMistake.legend,
-        mistake: headline,
-        decision: {
-          ...scene,
-          title: title ?? text.title ?? anyMistake.title(cause),
-          ...(evidence && {
-            evidence: { ...evidence, text: evidence.text ?? text.evidence ?? anyMistake.evidence, isCorrect: false },
-          }),
-        },
       }
     },
   }

@@ -2,14 +2,28 @@
 
 import type { RaftText } from '#text/missions/kit'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { NodeId, Self } from '../../sim/model/types.ts'
+import type { MissionTypes, NodeId, Self } from '../../sim/model/types.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
-import type { Incident, Statement } from '../../sim/model/view/story.ts'
+import type { Statement } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { firstPerLink, sentIn } from './incident-messages.ts'
-import { votedFor } from './raft-cause.ts'
-import type { Voting } from './raft-cause.ts'
+import type { RaftRole } from './raft.ts'
 
 type Text = RaftText['story']
+
+/** The mission types that terms and votes need. */
+interface Voting extends MissionTypes {
+  disk: { term: number; votedFor: NodeId | null }
+  memory: { role: RaftRole }
+  message: { kind: string; term: number; granted?: boolean }
+}
+
+/** Returns whom a fact gives a vote in `term`, if anyone. A RequestVote is the candidate's vote for itself. */
+function votedFor(fact: Fact<Voting>, term: number): NodeId | undefined {
+  if (fact.kind !== 'sent' || fact.body.term !== term) return undefined
+  if (fact.body.kind === 'request-vote') return fact.node
+  return fact.body.granted === true ? fact.to : undefined
+}
 
 /** A candidate's becoming the leader, with or without a majority. */
 interface Election<S extends Voting> {
@@ -93,7 +107,7 @@ export function describeVoter({ id: node, disk }: Self<Voting>, candidate: NodeI
 
 /** Says how a term went in a fork, if the violation is about its votes or its leader. Otherwise returns null. */
 export function describeTermInFork<S extends Voting>(
-  { violation }: Incident<S>,
+  { violation }: IncidentContext<S>,
   fork: readonly Fact<S>[],
   t: Text,
 ): Statement<S> | null {

@@ -2,13 +2,13 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import { PAGE_PARTS } from './state.ts'
 import type { LatencyBudgetTypes, PagePart } from './state.ts'
 
 export type PageFact = Fact<LatencyBudgetTypes>
-export type PageIncident = Incident<LatencyBudgetTypes>
+export type PageIncident = IncidentContext<LatencyBudgetTypes>
 export type Page = FactOf<'requested', LatencyBudgetTypes>
 
 /** Returns whether a wrong move can lead to a violation. A needless GET or a poor setting only makes pages slower. */

@@ -45,8 +45,6 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       couldCause,
       couldDelayCause,
       involvedFacts,
-      // Only a fault at a node, not one in the network, can explain a queue that is too long.
-      couldExpose: ({ nodes }, { invariant }) => invariant !== 'short-line' || nodes.length > 0,
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

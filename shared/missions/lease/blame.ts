@@ -3,12 +3,12 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import type { LeaseFactTypes, Message } from './state.ts'
 
 export type LeaseFact = Fact<LeaseFactTypes>
-export type LeaseIncident = Incident<LeaseFactTypes>
+export type LeaseIncident = IncidentContext<LeaseFactTypes>
 type Move = FactOf<'acted', LeaseFactTypes>
 type Sent<Kind extends Message['kind'] = Message['kind']> = FactOf<'sent', LeaseFactTypes> & {
   body: Extract<Message, { kind: Kind }>

@@ -10,7 +10,7 @@ import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary, HOLD_MS_MAX } from './adversary.ts'
-import { couldCause, couldExpose, involvedFacts } from './blame.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -110,7 +110,6 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       invariants,
       metrics,
       couldCause,
-      couldExpose,
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

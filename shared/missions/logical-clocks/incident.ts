@@ -2,14 +2,14 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { replyTo, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
 import { dependsOn } from './protocol.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
 
 export type ClockFact = Fact<LogicalClocksTypes>
-export type ClockIncident = Incident<LogicalClocksTypes>
+export type ClockIncident = IncidentContext<LogicalClocksTypes>
 type Move = FactOf<'acted', LogicalClocksTypes>
 
 interface Subject {

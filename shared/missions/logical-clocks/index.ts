@@ -47,9 +47,6 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       metrics,
       involvedFacts,
       couldCause,
-      // A wrong timestamp or answer violates these invariants without any fault.
-      couldExpose: (_fault, { invariant }) =>
-        !['clock-condition', 'vector-exactness', 'right-answer'].includes(invariant),
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),

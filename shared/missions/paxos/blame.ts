@@ -3,13 +3,13 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { historyOf, sentIn } from '../kit/incident-messages.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
 
 export type PaxosFact = Fact<PaxosFactTypes>
-export type PaxosIncident = Incident<PaxosFactTypes>
+export type PaxosIncident = IncidentContext<PaxosFactTypes>
 type Sent = FactOf<'sent', PaxosFactTypes>
 
 /** Returns what a node knew when it acted, if the fact is an action that is not routine. */

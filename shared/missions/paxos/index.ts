@@ -49,10 +49,6 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       metrics,
       couldCause,
       involvedFacts,
-      // Proposing a value that no client requested violates validity without any fault. A later fault can only
-      // hinder a wrong proposal.
-      couldExpose: (fault, { invariant }, move) =>
-        invariant !== 'validity' && (move?.action.kind !== 'propose' || fault.n < move.n),
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

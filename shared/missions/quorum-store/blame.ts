@@ -2,7 +2,7 @@
 // operations in one witness may have broken a rule.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { isNewerVersion } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
@@ -57,7 +57,7 @@ export function findConflict(witness: readonly StoreFact[]): { newer: Reply; old
  * stores of a value that was missed, and the queries that missed it.
  */
 export function involvedFacts(
-  { decision, witness }: Incident<QuorumStoreTypes>,
+  { decision, witness }: IncidentContext<QuorumStoreTypes>,
   defaults: readonly StoreFact[],
 ): readonly StoreFact[] {
   const conflict = findConflict(witness)

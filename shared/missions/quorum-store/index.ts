@@ -55,9 +55,15 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       metrics,
       couldCause,
       involvedFacts,
-      // If the wrong move used the clock as a version, name only clock faults. Otherwise, name only other faults.
-      couldExpose: (fault, _violation, move) =>
-        fault.type.startsWith('clock-') === (move?.action.kind === 'store-with-timestamp'),
+      subjectOf: ({ operation, message }) => operation?.key ?? (message && 'key' in message ? message.key : undefined),
+      exposedBy: {
+        earlyRead: ['unheard'],
+        earlyVersion: ['unheard'],
+        earlyAck: [{ undelivered: 'store' }],
+        noWriteBack: [{ undelivered: 'store' }],
+        clockVersion: ['clock'],
+        notPersisted: ['forgotten'],
+      },
       replicationProgress: {
         unit: t.progressUnit,
         of: disk => Object.values(disk.registers).reduce((sum, { version: [counter] }) => sum + counter, 0),

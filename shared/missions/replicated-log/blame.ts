@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { findTrigger, firstPerLink, historyOf, lastPerLink, sendingOf, sentIn } from '../kit/incident-messages.ts'
 import { listElections, votingOf } from '../kit/raft-story.ts'
 import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId, lastNewIndex } from './log.ts'
@@ -10,7 +10,7 @@ import type { Mistake } from './protocol.ts'
 import type { Entry, Log, ReplicatedLogFactTypes, Reply } from './state.ts'
 
 export type LogFact = Fact<ReplicatedLogFactTypes>
-export type LogIncident = Incident<ReplicatedLogFactTypes>
+export type LogIncident = IncidentContext<ReplicatedLogFactTypes>
 type Move = FactOf<'acted', ReplicatedLogFactTypes>
 type Sent = FactOf<'sent', ReplicatedLogFactTypes>
 

@@ -58,7 +58,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),
     view: createView(t, kit),
-    play: createPlay(t, kit),
+    play: createPlay(t),
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
   })
 

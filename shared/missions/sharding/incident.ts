@@ -1,12 +1,12 @@
 // Finds the move of a shard that an incident is about, and the messages of that move.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import { violatedShardId } from './invariants.ts'
 import type { Message, Shard, ShardingTypes } from './state.ts'
 
 export type ShardFact = Fact<ShardingTypes>
-export type ShardIncident = Incident<ShardingTypes>
+export type ShardIncident = IncidentContext<ShardingTypes>
 type Sent = FactOf<'sent', ShardingTypes>
 type Move = Sent & { body: Extract<Message, { kind: 'move' }> }
 

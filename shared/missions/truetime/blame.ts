@@ -2,7 +2,7 @@
 // the causal past of a violation may hold many wrong moves.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Incident } from '../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
 
@@ -53,7 +53,7 @@ export const returnsWrongVersion = (move: Fact<TrueTimeTypes>): boolean =>
   isMove(move) && 'visible' in move.action && move.action.value !== move.action.visible
 
 /** Returns the replies of an incident: those of its witness or, in a safe round, the one that the decision led to. */
-export function repliesOf({ facts, decision, violation, witness }: Incident<TrueTimeTypes>): ReplyFact[] {
+export function repliesOf({ facts, decision, violation, witness }: IncidentContext<TrueTimeTypes>): ReplyFact[] {
   if (violation !== null || !isMove(decision)) return witness.filter(fact => fact.kind === 'replied')
   const { action, request } = decision
   const isOutcome = (fact: ReplyFact): boolean =>
@@ -70,7 +70,7 @@ export function repliesOf({ facts, decision, violation, witness }: Incident<True
  * arrived, which shows why the interval was as wide as it was.
  */
 export function involvedFacts(
-  incident: Incident<TrueTimeTypes>,
+  incident: IncidentContext<TrueTimeTypes>,
   defaults: readonly Fact<TrueTimeTypes>[],
 ): readonly Fact<TrueTimeTypes>[] {
   const { facts, node, decision, violation } = incident

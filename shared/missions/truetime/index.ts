@@ -10,7 +10,7 @@ import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts, returnsWrongVersion } from './blame.ts'
+import { couldCause, involvedFacts } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
@@ -69,9 +69,6 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       metrics,
       involvedFacts,
       couldCause,
-      // No fault is needed for a wrong snapshot, or for returning the wrong version.
-      couldExpose: (_fault, { invariant }, move) =>
-        invariant !== 'snapshot-read' && !(move && returnsWrongVersion(move)),
     },
     buttons: createButtons(t),
     lesson: createLesson(t.lesson),

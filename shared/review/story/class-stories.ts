@@ -1,79 +1,71 @@
-// Chooses the stories that the projector view tells after a round. Like the choice of the cause, it depends only on the
-// recordings, so the server stores no more than a subject and the number of a step.
+// Chooses the stories that a projector may show after a round. The choice depends only on the recordings.
 
+import { rankByCriteria, rankIncidents } from '../../analysis/incidents/ranking.ts'
+import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { Recording } from '../../recording/format.ts'
+import type { Incident } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { RootCause, RoundResult } from '../../sim/model/results.ts'
-import type { StoryStep } from '../../sim/model/view/story.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
+import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Steps } from './diagram.ts'
-import { buildStoryInSteps, rankByCriteria } from './story.ts'
-import type { AnalysedRound, ChosenCause } from '../debrief/cause/choose.ts'
+import { buildStoryInSteps } from './story.ts'
+import type { Story } from './story.ts'
 
-/** What one press of Space shows: the step `index` of a story. */
-export interface StoryFrame {
-  title: string
-  steps: readonly StoryStep[]
-  index: number
-  /** Null unless this is the story of the chosen cause. */
-  chosen: ChosenCause | null
-  /** The name of the cluster, or null for bots. Not for the projector view. */
-  cluster: string | null
+/** Each attempt costs several replays. */
+const ATTEMPTS_MAX = 12
+/** With more labels of states, messages and requests than this, the back row cannot read them. */
+const LABELS_MAX = 40
+
+/** A story that the instructor can project. */
+export interface ClassStory extends Story {
+  /** The index of its cluster. Null for the mission's example. */
+  cluster: number | null
 }
 
-export interface ClassStories {
-  /** The story of the chosen cause. If that is only an example, the story of one of the clusters follows it. */
-  cause: readonly StoryFrame[]
-  /** The most instructive story that really happened in the class. */
-  class: readonly StoryFrame[]
+/** A cluster's recording, with the results of its replay. */
+export interface AnalysedRound {
+  cluster: number | null
+  recording: Recording
+  results: ResultWatcher
 }
 
-/** Returns the frames of a round's story, by default that of its most instructive cause. None if nothing happened. */
-export function* storyFramesInSteps(
+const countLabels = ({ lanes, messages, requests }: SequenceDiagram): number =>
+  lanes.flatMap(({ states }) => states).length + messages.length + requests.length
+
+/** Returns whether a story has a vote, a what-if in which the harm is gone, and diagrams that the back row can read. */
+export const isProjectable = ({ vote, steps }: Story): boolean =>
+  vote !== null && steps.at(-1)?.kind === 'what-if' && steps.every(({ diagram }) => countLabels(diagram) <= LABELS_MAX)
+
+/** Returns the best few clean incidents of a cluster. */
+export function cleanIncidentsOf({ incidents }: ResultWatcher, countMax = 3): Incident[] {
+  const clean: Incident[] = []
+  for (const incident of incidents.ranked()) if (!incident.isClean || clean.push(incident) === countMax) break
+  return clean
+}
+
+/** Returns up to `countMax` projectable stories of a class, the best first. Only the winners are forked. */
+export function* projectableStoriesInSteps(
   mission: Mission,
-  { recording, results }: AnalysedRound,
-  cause?: RootCause,
-): Steps<StoryFrame[]> {
-  const story = yield* buildStoryInSteps(mission, recording, { results, cause })
-  if (story === null) return []
-  const { title, steps } = story
-  return steps.map((_, index) => ({ title, steps, index, chosen: null, cluster: recording.header.cluster }))
+  rounds: readonly AnalysedRound[],
+  countMax: number,
+): Steps<ClassStory[]> {
+  const candidates = rounds.flatMap(round => cleanIncidentsOf(round.results).map(incident => ({ ...incident, round })))
+  const stories: ClassStory[] = []
+  for (const { round, ...incident } of rankIncidents(mission, candidates).slice(0, ATTEMPTS_MAX)) {
+    const story = yield* buildStoryInSteps(mission, round.recording, { results: round.results, incident })
+    if (story !== null && isProjectable(story)) stories.push({ ...story, cluster: round.cluster })
+    if (stories.length === countMax) break
+  }
+  return stories
 }
 
-/** Prefers a violation, then a broken assumption, then safety that students earned without luck and under test. */
+/** Ranks rounds without a clean incident: a broken assumption first, then safety earned without luck and under test. */
 export function storyRankOf({ safety, moves }: RoundResult): number {
   return rankByCriteria([
-    safety.causes > 0,
+    safety.causes === 0,
     safety.brokenAssumption !== undefined,
     moves.right > 0,
     safety.isLucky !== true,
     safety.isExercised,
   ])
-}
-
-/** One move can violate several invariants at once. Returns the violation that the instructor view has named. */
-const namedCauseOf = ({ round, cause }: ChosenCause): RootCause =>
-  round.results
-    .causes()
-    .find(
-      ({ atMs, effect, violations }) =>
-        violations.includes(cause.effect) &&
-        atMs === cause.atMs &&
-        effect.atMs === cause.effect.atMs &&
-        effect.severity === cause.effect.severity,
-    ) ?? cause
-
-/** Computes the stories of a class from its shortlisted rounds, and yields often. */
-export function* classStoriesInSteps(
-  mission: Mission,
-  rounds: readonly AnalysedRound[],
-  chosen: ChosenCause | null,
-): Steps<ClassStories> {
-  const cluster = chosen?.origin?.recording.header.cluster ?? null
-  const frames = chosen === null ? [] : yield* storyFramesInSteps(mission, chosen.round, namedCauseOf(chosen))
-  const ofCause = frames.map(frame => ({ ...frame, chosen, cluster }))
-  const [best] = rounds.toSorted((a, b) => storyRankOf(b.results.result()) - storyRankOf(a.results.result()))
-  if (best === undefined || (chosen !== null && rounds.includes(chosen.round)))
-    return { cause: ofCause, class: ofCause }
-
-  const ofClass = yield* storyFramesInSteps(mission, best)
-  return { cause: [...ofCause, ...ofClass], class: ofClass }
 }

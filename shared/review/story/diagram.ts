@@ -2,11 +2,9 @@
 // another replay, because facts do not hold them.
 
 import { texts as t } from '#text/story'
-import { actsOnNodes, blocksAnyLink } from '../../analysis/involvement.ts'
-import type { Involvement } from '../../analysis/involvement.ts'
-import { withoutAttempt } from '../../analysis/round-trace.ts'
+import { actsOnNodes, blocksAnyLink, intervalAround } from '../../analysis/incidents/involvement.ts'
+import type { Interval, Involvement } from '../../analysis/incidents/involvement.ts'
 import type { RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
-import { groupBy } from '../../util/group-by.ts'
 import { replayWithObservers } from '../debrief/observed-replay.ts'
 import { faultTitle } from '../../describe/faults.ts'
 import { nodeEffectOf } from '../../faults/effects.ts'
@@ -38,15 +36,8 @@ export interface TracedRun<M extends MissionModel = Mission> {
   trace: RoundTrace
 }
 
-/** About as many as stay readable at 1366 by 768 pixels. */
-const MESSAGES_MAX = 21
-const REQUESTS_MAX = 4
 /** With more nodes, those that take no part are left out. So is one whose lane would be blank. */
 const LANES_MAX = 5
-/** The time that is shown before the first event and after the last. */
-const MARGIN_MS = 500
-/** How long after the last event the diagram waits for messages to arrive. */
-export const ARRIVAL_MS = 3_000
 
 /** What a diagram shows. */
 export interface Scene extends Involvement {
@@ -54,6 +45,8 @@ export interface Scene extends Involvement {
   marks: readonly LaneMark[]
   /** Further instants that the diagram must include. */
   instantsMs: readonly SimMs[]
+  /** Default: what its messages, requests, marks and instants need. */
+  interval?: Interval
   /** A fault to draw even if it disturbed none of the messages. */
   fault: TracedFault | null
   /** Set to draw every fault, even those that disturbed no message. */
@@ -78,54 +71,11 @@ export function arrowIdsOf(trace: RoundTrace, fact: Fact): string[] {
 export const requestIdOf = ({ start }: TracedRequest): string => start.request
 export const faultIdOf = ({ start }: TracedFault): string => `fault ${start.fault} ${start.atMs}`
 
-/**
- * Returns all that is `essential`, and as much of `wanted` as fits. The messages of one kind in one exchange are taken
- * or left together, so that no broadcast seems to have skipped a node. Of several attempts with the same content, it
- * takes the first that was lost, and the one that arrived first.
- */
-export function fitToDiagram(essential: Involvement, wanted: Involvement): Involvement {
-  const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
-    JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
-  const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
-  const orderOf = ({ sent, endings: [ending] }: TracedMessage): number =>
-    (ending?.kind === 'delivered' ? ending : sent).n
-  const distinct = [...attempts.values()].flatMap(group =>
-    group.toSorted((a, b) => orderOf(a) - orderOf(b)).slice(0, 1),
-  )
-  const messages = new Set(essential.messages)
-  for (const group of groupBy(distinct, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values())
-    if (new Set([...messages, ...group]).size <= MESSAGES_MAX) for (const message of group) messages.add(message)
-  const requests = [...new Set([...essential.requests, ...wanted.requests])]
-  return {
-    messages: [...messages].toSorted((a, b) => a.sent.n - b.sent.n),
-    requests: requests
-      .slice(0, Math.max(REQUESTS_MAX, essential.requests.length))
-      .toSorted((a, b) => a.start.n - b.start.n),
-  }
-}
-
-/** Returns when the messages of some facts arrived, so that a last picture shows what its sentence says. */
-export const arrivalTimesOf = (trace: RoundTrace, facts: readonly Fact[]): SimMs[] =>
-  facts.flatMap(fact => trace.messageOf(fact)?.endings.find(({ kind }) => kind === 'delivered')?.atMs ?? [])
-
-type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
-
 /** Returns the time that a scene's diagram covers, in a round that ends at `endMs`. */
-export function intervalOf({ messages, requests, marks, instantsMs }: Scene, endMs: SimMs): Interval {
-  const timesMs = [
-    ...instantsMs,
-    ...marks.map(({ atMs }) => atMs),
-    ...messages.map(({ sent }) => sent.atMs),
-    ...requests.map(({ start }) => start.atMs),
-  ]
-  const lastMs = Math.max(...timesMs)
-  const arrivalsMs = [...messages.flatMap(({ endings }) => endings), ...requests.flatMap(({ end }) => end ?? [])]
-    .map(({ atMs }) => atMs)
-    .filter(atMs => atMs <= lastMs + ARRIVAL_MS)
-  return {
-    fromMs: Math.max(0, Math.min(...timesMs) - MARGIN_MS),
-    toMs: Math.min(endMs, Math.max(lastMs, ...arrivalsMs) + MARGIN_MS),
-  }
+export function intervalOf(scene: Scene, endMs: SimMs): Interval {
+  const { fromMs, toMs } =
+    scene.interval ?? intervalAround(scene, [...scene.instantsMs, ...scene.marks.map(({ atMs }) => atMs)])
+  return { fromMs, toMs: Math.min(endMs, toMs) }
 }
 
 /** The adversary is active everywhere and throughout, so only the messages that it singles out are marked. */

@@ -5,7 +5,13 @@
 import { texts as t } from '#text/recap'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { actionsOf } from '../../analysis/decisions/situations.ts'
-import { actsOnNodes, blocksAnyLink, findExposure, incidentOf, isSevereFault } from '../../analysis/involvement.ts'
+import {
+  actsOnNodes,
+  blocksAnyLink,
+  findExposure,
+  incidentOf,
+  isSevereFault,
+} from '../../analysis/incidents/involvement.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import type { RoundTrace, TracedFault } from '../../analysis/round-trace.ts'
 import { isServed } from '../../analysis/served.ts'

@@ -1,14 +1,21 @@
 // Finds what a safe round's story is about: its worst fault, and a rule that a node followed because of it.
 
-import { actsOnNodes, exposuresOf, FAULT_WEIGHTS, involvementOf, isSevereFault } from '../../analysis/involvement.ts'
-import type { Exposure } from '../../analysis/involvement.ts'
+import { exposureAtNode, exposureOfMessage } from '../../analysis/incidents/exposure.ts'
+import {
+  actsOnNodes,
+  contextAt,
+  intervalAround,
+  involvementOf,
+  isSevereFault,
+} from '../../analysis/incidents/involvement.ts'
 import type { RoundTrace, TracedFault } from '../../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
 import type { FactNo, NodeId, Self } from '../../sim/model/types.ts'
-import type { Incident, Safeguard } from '../../sim/model/view/story.ts'
+import type { Safeguard } from '../../sim/model/view/story.ts'
+import type { Exposure, IncidentContext } from '../../sim/model/incident.ts'
 import { isCardNote } from '../../sim/model/wait.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { Steps, TracedRun } from './diagram.ts'
@@ -17,9 +24,11 @@ import type { Steps, TracedRun } from './diagram.ts'
 const CANDIDATES_MAX = 40
 /** How long after its end a fault can still provoke a rule, as a partition does the merges that follow it. */
 const AFTERMATH_MS = 30_000
+/** How much a disturbed message, and a node that was hit, count towards the rank of a fault. */
+const FAULT_WEIGHTS = { lost: 3, delayed: 1, duplicated: 1, node: 4 }
 
 interface Candidate {
-  incident: Incident & { node: NodeId }
+  incident: IncidentContext & { node: NodeId }
   safeguard: Safeguard
 }
 
@@ -64,11 +73,30 @@ function* listCandidates({ mission, recording, trace }: TracedRun, mistakes: Rea
       if (safeguard === null) return
       candidates.push({
         safeguard,
-        incident: { facts, node: self.id, decision, mistake: null, violation: null, witness: [] },
+        incident: { ...contextAt(mission, trace, decision), node: self.id },
       })
     },
   }))
   return candidates
+}
+
+/** Returns what a fault had done to a decision's messages, or else to its node or to the sender of its message. */
+function findEffect(
+  { mission, trace }: TracedRun,
+  { incident }: Candidate,
+  fault: TracedFault | null,
+): Exposure | null {
+  const { node, decision } = incident
+  const { messages, requests } = involvementOf(mission, trace, incident)
+  const [disturbance] = messages
+    .flatMap(({ disturbances }) => disturbances)
+    .filter(other => other.fault === fault && other.fact.n < decision.n)
+    .toSorted((a, b) => FAULT_WEIGHTS[b.kind] - FAULT_WEIGHTS[a.kind])
+  if (disturbance !== undefined) return exposureOfMessage(trace, disturbance, decision)
+  if (fault === null || !actsOnNodes(fault)) return null
+  const hit = fault.start.nodes.find(id => id === node || id === trace.messageOf(decision)?.sent.node)
+  const { fromMs } = intervalAround({ messages, requests }, [decision.atMs])
+  return hit !== undefined && fault.endMs >= fromMs ? exposureAtNode(trace, fault, hit, decision) : null
 }
 
 /**
@@ -79,23 +107,20 @@ export function* findSafeguardInSteps(
   run: TracedRun,
   mistakes: ReadonlySet<FactNo>,
   ownNode: NodeId | undefined,
-): Steps<(Candidate & { exposure: Exposure | undefined }) | null> {
-  const { mission, trace } = run
+): Steps<(Candidate & { exposure: Exposure | null }) | null> {
   const isOwn = ({ incident }: Candidate): number => Number(incident.node === ownNode)
   const candidates = (yield* listCandidates(run, mistakes)).toSorted(
     (a, b) => isOwn(b) - isOwn(a) || (b.safeguard.priority ?? 0) - (a.safeguard.priority ?? 0),
   )
-  const exposuresAt = ({ incident }: Candidate): Exposure[] =>
-    exposuresOf(trace, incident, involvementOf(mission, trace, incident).messages)
-  for (const fault of rankFaults(trace)) {
+  for (const fault of rankFaults(run.trace)) {
     const isInTime = ({ incident: { decision } }: Candidate): boolean =>
       fault === null || (decision.n > fault.start.n && decision.atMs <= fault.endMs + AFTERMATH_MS)
     for (const candidate of candidates.filter(isInTime).slice(0, CANDIDATES_MAX)) {
       yield
-      const exposure = exposuresAt(candidate).find(other => other.fault === fault)
-      if (exposure !== undefined) return { ...candidate, exposure }
+      const exposure = findEffect(run, candidate, fault)
+      if (exposure !== null) return { ...candidate, exposure }
     }
   }
   const [first] = candidates
-  return first === undefined ? null : { ...first, exposure: exposuresAt(first)[0] }
+  return first === undefined ? null : { ...first, exposure: null }
 }

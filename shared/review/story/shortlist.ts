@@ -3,10 +3,10 @@
 // choice. All pages therefore search the same recordings, and find the same cause.
 
 import type { ResultWatcher } from '../../analysis/stars.ts'
-import { casesOf, compareCases, rankCases } from '../debrief/cause/cases.ts'
+import { rankIncidents } from '../../analysis/incidents/ranking.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
-import { storyRankOf } from './class-stories.ts'
+import { cleanIncidentsOf, storyRankOf } from './class-stories.ts'
 
 export const SHORTLIST_LENGTH = 8
 /** A challenge without cards runs at high speed, and each of its recordings takes several times as long to replay. */
@@ -17,20 +17,16 @@ interface FinishedCluster {
   result: RoundResult
 }
 
-/** Returns the best case of each root cause. Unlike tracing every violation, this needs no search of the round. */
-const bestCasesOf = (mission: Mission, cluster: FinishedCluster) =>
-  cluster.results.causes().flatMap(cause => {
-    const effects = cause.violations.map(effect => ({ ...cause, effect }))
-    return casesOf(mission, cluster, effects).toSorted(compareCases).slice(0, 1)
-  })
-
 /**
  * Returns the indices of at most `SHORTLIST_LENGTH` clusters, in ascending order: the one with the best story, then
  * those with the best cases, then those with the next best stories.
  */
 export function shortlistClusters(mission: Mission, clusters: readonly FinishedCluster[]): number[] {
   const byStory = clusters.toSorted((a, b) => storyRankOf(b.result) - storyRankOf(a.result))
-  const byCase = rankCases(clusters.flatMap(cluster => bestCasesOf(mission, cluster))).flat()
+  const byCase = rankIncidents(
+    mission,
+    clusters.flatMap(round => cleanIncidentsOf(round.results, 1).map(incident => ({ ...incident, round }))),
+  )
   const isLong = mission.stages.challenge.level === 'L3' && clusters.some(({ result }) => result.challenge)
   return [...new Set([...byStory.slice(0, 1), ...byCase.map(({ round }) => round), ...byStory])]
     .slice(0, isLong ? CHALLENGE_SHORTLIST_LENGTH : SHORTLIST_LENGTH)

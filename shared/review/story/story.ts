@@ -1,78 +1,58 @@
-// Computes the story of a round from its recording: three to seven sentences that uncover one sequence diagram.
+// Computes a story from a recording: a few sentences that uncover one sequence diagram.
 //
-// The story of a violation has the fault, what the node could see, its decision and the harm, in time order. It ends
-// with a fork in which the decision is made correctly. The story of a safe round has its worst fault, and a rule that
-// kept the cluster safe. A story depends only on the recording, so every screen shows the same one.
+// The story of an incident has the fault, what the node could see, its decision and the harm, in time order. It ends
+// with a fork in which everybody follows the rules or, if that proves nothing, with the rule. The story of a safe round
+// has its worst fault, and a rule that kept the cluster safe.
 
 import { texts as t } from '#text/story'
-import { findExposure, incidentOf } from '../../analysis/involvement.ts'
-import { harmsSoon, isUnsafe } from '../../analysis/root-cause.ts'
+import { contextAt, contextOf, evidenceOf } from '../../analysis/incidents/involvement.ts'
+import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
-import { isDiscussed } from '../debrief/cause/trace.ts'
-import { replayWithObservers } from '../debrief/observed-replay.ts'
-import { describeChain, describeFact } from '../../describe/facts.ts'
-import { invariantName } from '../../describe/invariant-name.ts'
+import { describeFact } from '../../describe/facts.ts'
+import { describeIncident, describeIncidentViolation } from '../../describe/incident.ts'
+import type { IncidentAccount } from '../../describe/incident.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import { cloneJson } from '../../util/json.ts'
+import { harmOf } from '../../sim/model/incident.ts'
+import type { Incident, IncidentContext, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { RootCause } from '../../sim/model/results.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
 import type { NodeId, Self } from '../../sim/model/types.ts'
-import type { Incident, StoryStep } from '../../sim/model/view/story.ts'
+import type { StoryStep } from '../../sim/model/view/story.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { cloneJson } from '../../util/json.ts'
+import { replayWithObservers } from '../debrief/observed-replay.ts'
 import type { Steps, TracedRun } from './diagram.ts'
 import { findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
-import { draftContext, draftFault, draftHarm, draftKnowledge, illustrateInSteps, sceneOf } from './steps.ts'
+import { draftContext, draftFault, draftKnowledge, draftRelated, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
-import { answerWhatIfInSteps, correctionQuestions, noFaultQuestion, tryWhatIfInSteps } from './what-if.ts'
-import type { Reality } from './what-if.ts'
+import { createVote } from './vote.ts'
+import type { Vote } from './vote.ts'
+import { whatIfInSteps } from './what-if.ts'
 
-export interface RoundStory {
+/** A story, as plain JSON. All steps except a what-if share one diagram. */
+export interface Story {
   /** It gives the answer away, as in "Node A read from too few replicas". */
   title: string
-  /** Null for a safe round. */
-  cause: RootCause | null
+  /** The event that the story is about. */
+  decision: Fact
+  /** Both are null in the story of a correct decision. */
+  incident: Incident | null
+  account: IncidentAccount | null
   steps: readonly StoryStep[]
-  reality: Reality<Incident>
+  /** Null unless the incident is clean and has a fair ballot. */
+  vote: Vote | null
 }
 
 export interface StoryOptions {
   /** The result of `computeResultInSteps` for the recording, if the caller has it. That saves a replay. */
   results?: ResultWatcher | undefined
-  /** One of the round's causes or occurrences. Default: the most instructive, if it has any. */
-  cause?: RootCause | undefined
-  /** The reader's node, whose decisions are preferred. */
+  /** Null asks for the story of a correct decision. Default: the round's best incident, if any is notable. */
+  incident?: Incident | null | undefined
+  /** The node whose correct decisions are preferred. */
   ownNode?: NodeId | undefined
-}
-
-/** Returns a rank in which each criterion that holds outweighs all later ones together. */
-export const rankByCriteria = (criteria: readonly boolean[]): number =>
-  criteria.reduce((rank, holds) => 2 * rank + Number(holds), 0)
-
-/**
- * Prefers a cause by the reader's node, then one that cost a star, one for which a node is to blame, a severe one, one
- * that began in a cluster that was still intact, one that a client saw, one whose harm came soon, and the earliest.
- */
-function chooseCause(mission: Mission, results: ResultWatcher, ownNode: NodeId | undefined): RootCause | undefined {
-  const damage = results.trace.facts.find(fact => fact.kind === 'violated' && fact.severity === 'severe')
-  const rankOf = ({ atMs, decision, effect }: RootCause): number =>
-    rankByCriteria([
-      'node' in decision && decision.node === ownNode,
-      isUnsafe(effect),
-      'node' in decision,
-      effect.severity === 'severe',
-      atMs <= (damage?.atMs ?? Infinity),
-      effect.because.some(n => results.trace.facts[n]?.kind === 'replied'),
-      harmsSoon({ atMs, effect }),
-    ])
-  return results
-    .occurrences()
-    .filter(
-      ({ decision, effect }) => effect.severity !== 'liveness' || ('node' in decision && isDiscussed(mission, effect)),
-    )
-    .toSorted((a, b) => rankOf(b) - rankOf(a) || a.atMs - b.atMs || a.effect.n - b.effect.n)[0]
 }
 
 /** Replays a round up to a fact, and returns a node's state then. */
@@ -86,129 +66,161 @@ function* stateAt({ mission, recording, trace }: TracedRun, node: NodeId, { n }:
   return states[0] ?? fail(`the round has no fact ${n}`)
 }
 
-function* illustrate<I extends Incident>(run: TracedRun, incident: I, drafts: readonly Draft[]) {
-  const scene = sceneOf(run, incident, drafts)
-  const steps = yield* illustrateInSteps(run, incident, drafts, scene)
-  const reality: Reality<I> = { ...run, incident, scene, diagram: steps[0]?.diagram ?? fail('expected a step') }
-  return { steps, reality }
+/** Returns the steps that tell the harm. A violation that a client noticed only later gets a step of its own. */
+function draftHarm({ mission }: TracedRun, incident: Incident, account: IncidentAccount, evidence: Evidence): Draft[] {
+  const { decision, mistake, violation, complaint } = incident
+  const { violationFacts, complaintFacts, harmed, harmedNode } = evidence
+  if (account.harm === null) {
+    const sentence = t.harmless[mistake?.severity ?? 'unsafe']
+    return [{ kind: 'result', heading: t.headings.result, sentence, atMs: decision.atMs, facts: [decision] }]
+  }
+  const invariant = mission.scoring.invariants[violation?.invariant ?? '']
+  const note = invariant === undefined ? null : t.violated({ name: invariant.name, statement: invariant.statement })
+  const facts = complaint === null ? violationFacts : complaintFacts
+  const label = complaint === null ? t.labels.violation : t.labels.complaint
+  const harm: Draft = {
+    kind: 'harm',
+    heading: t.headings.harm,
+    sentence: account.harm.sentence,
+    note,
+    atMs: Math.max(harmed?.end?.atMs ?? account.harm.atMs, decision.atMs, ...facts.map(({ atMs }) => atMs)),
+    facts,
+    ...(harmedNode !== null && { mark: { kind: 'violation', node: harmedNode, label } }),
+  }
+  const earlier = describeIncidentViolation(incident, mission)
+  if (earlier === null || earlier.atMs >= account.harm.atMs) return [harm]
+  const heading = t.headings.violation
+  return [
+    { ...earlier, kind: 'context', heading, note, facts: violationFacts },
+    { ...harm, note: null },
+  ]
 }
 
-function* violationStory(run: TracedRun, cause: RootCause): Steps<RoundStory> {
+/** Returns the steps that tell what the node could see and what it did, or else the broken assumption. */
+function* draftDecision(run: TracedRun, context: IncidentContext, account: IncidentAccount): Steps<Draft[]> {
+  const { node, decision } = context
+  if (account.decision === null) return []
+  const moment = { ...account.decision, facts: [decision] }
+  if (node === null) return [{ ...moment, kind: 'assumption', heading: t.headings.assumption }]
+  const mark = { kind: 'mistake', node, label: t.labels.mistake } as const
+  return [
+    draftKnowledge(run, context, yield* stateAt(run, node, decision)),
+    { ...moment, kind: 'decision', heading: t.headings.decision, mark },
+  ]
+}
+
+function* incidentStory(run: TracedRun, { incidents }: ResultWatcher, incident: Incident): Steps<Story> {
   const { mission, trace } = run
-  const incident = { ...incidentOf(trace.facts, cause.decision, cause.effect), violation: cause.effect }
-  const { node, decision, mistake } = incident
-  const exposure = findExposure(mission, trace, incident)
-  const faults = exposure === null ? [] : [draftFault(run, incident, exposure, mission.story.labels(incident))]
-  const context = draftContext(run, incident)
-  const harm = draftHarm(run, incident, cause.effect)
-  const [{ sentence }] = describeChain(cause, mission)
-  const title = t.titles.violated({ name: invariantName(mission, cause.effect.invariant) })
-  const prevention = mission.scoring.invariants[cause.effect.invariant]?.prevention ?? ''
-  const moment = { sentence, atMs: decision.atMs, facts: [decision] }
-
-  if (node === null || mistake === null) {
-    const assumption: Draft = { ...moment, kind: 'assumption', heading: t.headings.assumption }
-    const opening = faults[0] ?? { ...moment, kind: 'fault', heading: t.headings.network, sentence: t.fault.none }
-    const story = yield* illustrate(run, incident, [...context, opening, assumption, harm])
-    const question = noFaultQuestion(story.reality)
-    const ending = question === null ? [] : [(yield* answerWhatIfInSteps(story.reality, question)).step]
-    return { ...story, title, cause, steps: [...story.steps, ...ending] }
-  }
-
-  const { headline = title, advice, correction = t.whatIf.followedRules } = mission.view.describeMistake(node, mistake)
-  const isFaultEarlier = (exposure?.disturbances[0]?.fact.n ?? 0) < decision.n
-  const { steps, reality } = yield* illustrate(run, incident, [
-    ...context,
+  const { node, decision, mistake, violation, fault, related } = incident
+  const context = contextOf(trace.facts, incident)
+  const evidence = incidents.evidenceOf(incident)
+  const account = describeIncident(incident, mission)
+  const faults = fault === null ? [] : [draftFault(run, context, fault)]
+  const isFaultEarlier = (fault?.atMs ?? 0) < decision.atMs
+  const drafts = [
+    ...draftRelated(run, related),
+    ...draftContext(context, evidence),
     ...(isFaultEarlier ? faults : []),
-    draftKnowledge(run, incident, yield* stateAt(run, node, decision)),
-    {
-      ...moment,
-      kind: 'decision',
-      heading: t.headings.decision,
-      // A traitor is a fault too.
-      note: exposure === null && mission.setup.secretRoles === undefined ? t.fault.notNeeded : null,
-      mark: { kind: 'mistake', node, label: t.labels.mistake },
-    },
+    ...(yield* draftDecision(run, context, account)),
     ...(isFaultEarlier ? [] : faults),
-    harm,
-  ])
-  const withoutFault = noFaultQuestion(reality)
-  const isIncidental = withoutFault && (yield* tryWhatIfInSteps(reality, withoutFault)).violation !== undefined
-  const faultStep = steps.find(({ kind }) => kind === 'fault')
-  if (isIncidental && faultStep) Object.assign(faultStep, { heading: t.headings.incidental, note: t.fault.incidental })
-  // Another student's later mistake can violate the same invariant. The note then says that it is corrected too.
-  const [alone, together] = correctionQuestions(reality, node, correction)
-  const first = yield* answerWhatIfInSteps(reality, alone)
-  const { step, isSafe } = first.isSafe ? first : yield* answerWhatIfInSteps(reality, together)
-  const lesson = advice?.replaceAll('**', '') ?? prevention
-  const secondNote = isSafe ? t.whatIf.othersCorrected({ advice: lesson }) : t.whatIf.tooLate
-  const note = first.isSafe ? lesson : secondNote
-  return {
-    title: headline,
-    cause,
-    reality,
-    steps: [...steps, { ...step, note }],
-  }
+    ...draftHarm(run, incident, account, evidence),
+  ]
+  const scene = sceneOf(run, context, evidence, drafts, related)
+  const steps = yield* illustrateInSteps(run, context, drafts, scene)
+  const last = steps.at(-1) ?? fail('expected a step')
+  const { diagram } = last
+  // A fork cannot undo an earlier mistake, which its diagram would then show as if it were right.
+  const isDrawnBefore = ({ fact, atMs }: RelatedMistake): boolean => fact < decision.n && atMs >= diagram.fromMs
+  const canFork = harmOf(incident) !== null && !related.some(isDrawnBefore)
+  const whatIf = canFork ? yield* whatIfInSteps({ ...run, incident: context, scene, diagram }) : null
+  const prevention = mission.scoring.invariants[violation?.invariant ?? '']?.prevention
+  const rule =
+    node === null || mistake === null
+      ? null
+      : (mission.view.describeMistake(node, mistake).advice ?? prevention ?? null)
+  if (whatIf !== null) steps.push({ ...whatIf, note: [whatIf.note, rule].filter(Boolean).join(' ') || null })
+  else if (rule !== null)
+    steps.push({ ...last, kind: 'rule', heading: t.headings.rule, sentence: rule, note: null, focus: ['mistake'] })
+  const vote = createVote(run, incident, diagram, incidents.wrongPresses())
+  return { title: account.title, decision, incident, account, steps, vote }
 }
 
-/** Returns the story of a round that exercised no rule. It shows the worst fault and the first request. */
-function* uneventfulStory(run: TracedRun, last: Fact, verdict: string): Steps<RoundStory> {
-  const { mission, trace } = run
-  const fault = rankFaults(trace).find(other => other !== null) ?? null
+/** Returns what may be said of the whole round's safety, which is nothing after a violation. */
+function verdictOf({ safety }: RoundResult): string | null {
+  if (safety.causes > 0 || safety.brokenAssumption !== undefined) return null
+  return safety.isTooShort ? t.tooShort : safety.isLucky ? t.lucky : t.safe
+}
+
+/** Drafts the story of a round that exercised no rule. It shows the worst fault and the first request. */
+function draftUneventful({ mission, trace }: TracedRun, last: Fact, verdict: string | null) {
+  const fault = rankFaults(trace).find(other => other !== null)
   const decision = trace.facts.slice(fault?.start.n).find(({ kind }) => kind === 'requested') ?? last
-  const incident = { facts: trace.facts, node: null, decision, mistake: null, violation: null, witness: [] }
-  const moment = { atMs: (trace.requestOf(decision)?.end ?? decision).atMs, facts: [decision] }
-  const sentence = fault === null ? t.fault.none : describeFact(fault.start, mission)
-  const story = yield* illustrate(run, incident, [
-    { kind: 'fault', heading: t.headings.network, sentence, atMs: decision.atMs, facts: [], fault },
-    { ...moment, kind: 'rule', heading: t.headings.rule, sentence: t.noSafeguard },
-    { ...moment, kind: 'result', heading: t.headings.result, sentence: verdict },
-  ])
-  return { ...story, title: t.titles.noViolation, cause: null }
+  const context = { ...contextAt(mission, trace, decision), node: null }
+  const moment = { atMs: decision.atMs, facts: [decision] }
+  const drafts: Draft[] = [
+    { ...moment, kind: 'result', heading: t.headings.result, sentence: t.noSafeguard, note: verdict },
+  ]
+  if (fault !== undefined)
+    drafts.unshift({
+      ...moment,
+      kind: 'fault',
+      heading: t.headings.fault,
+      sentence: describeFact(fault.start, mission),
+      fault,
+    })
+  return { context, evidence: evidenceOf(mission, trace, context, null), drafts }
 }
 
-function* safeStory(
+function* draftSafeguard(
   run: TracedRun,
-  results: ResultWatcher,
-  last: Fact,
+  { quality }: ResultWatcher,
+  verdict: string | null,
   ownNode: NodeId | undefined,
-): Steps<RoundStory> {
-  const { mission, trace } = run
-  const { quality } = results
+) {
   const mistakes = [...quality.decisions(), ...quality.excusedMistakes()].filter(({ mistake }) => mistake !== null)
-  const { isLucky, isTooShort } = results.result().safety
-  const verdict = isTooShort ? t.tooShort : isLucky ? t.lucky : t.safe
   const found = yield* findSafeguardInSteps(run, new Set(mistakes.map(({ fact }) => fact)), ownNode)
-  if (found === null) return yield* uneventfulStory(run, last, verdict)
-  const { incident, exposure, safeguard } = found
-  const { node, decision } = incident
+  if (found === null) return null
+  const { incident: context, exposure, safeguard } = found
+  const { node, decision } = context
+  const evidence = evidenceOf(run.mission, run.trace, context, exposure)
   const moment = { atMs: decision.atMs, facts: [decision] }
   const mark = { kind: 'correct', node, label: safeguard.label } as const
-  const endMs = Math.max(decision.atMs, trace.requestOf(decision)?.end?.atMs ?? 0)
-  const { steps, reality } = yield* illustrate(run, incident, [
-    ...draftContext(run, incident),
-    ...(exposure === undefined ? [] : [draftFault(run, incident, exposure, mission.story.labels(incident))]),
-    draftKnowledge(run, incident, yield* stateAt(run, node, decision)),
+  const drafts: Draft[] = [
+    ...draftContext(context, evidence),
+    ...(exposure === null ? [] : [draftFault(run, context, exposure)]),
+    draftKnowledge(run, context, yield* stateAt(run, node, decision)),
     { ...moment, kind: 'rule', heading: t.headings.rule, sentence: safeguard.sentence, mark },
-    { ...moment, kind: 'result', heading: t.headings.result, sentence: safeguard.result, note: verdict, atMs: endMs },
-  ])
-  const title = isTooShort ? t.titles.noViolation : t.titles.safe
-  return { title, cause: null, steps, reality }
+    { ...moment, kind: 'result', heading: t.headings.result, sentence: safeguard.result, note: verdict },
+  ]
+  return { context, evidence, drafts }
+}
+
+function* safeStory(run: TracedRun, results: ResultWatcher, last: Fact, ownNode: NodeId | undefined): Steps<Story> {
+  const verdict = verdictOf(results.result())
+  const found = yield* draftSafeguard(run, results, verdict, ownNode)
+  const { context, evidence, drafts } = found ?? draftUneventful(run, last, verdict)
+  const scene = sceneOf(run, context, evidence, drafts, results.incidents.findRelated(context, evidence))
+  const steps = yield* illustrateInSteps(run, context, drafts, scene)
+  const isTested = found !== null && verdict !== t.tooShort
+  const title = verdict === null ? t.titles.correct : isTested ? t.titles.safe : t.titles.noViolation
+  return { title, decision: context.decision, incident: null, account: null, steps, vote: null }
 }
 
 /**
- * Computes the story of a recording that this version can replay, in the language of `mission`. Returns null if nothing
+ * Computes a story from a recording that this version can replay, in the language of `mission`. Returns null if nothing
  * at all happened in it.
  */
 export function* buildStoryInSteps(
   mission: Mission,
   recording: Recording,
   options: StoryOptions = {},
-): Steps<RoundStory | null> {
+): Steps<Story | null> {
   const results = options.results ?? (yield* computeResultInSteps(recording, mission))
   const run = { mission, recording, trace: results.trace }
   const last = run.trace.facts.at(-1)
   if (last === undefined) return null
-  const cause = options.cause ?? chooseCause(mission, results, options.ownNode)
-  return yield* cause === undefined ? safeStory(run, results, last, options.ownNode) : violationStory(run, cause)
+  const { incident = results.incidents.best() } = options
+  return yield* incident === null
+    ? safeStory(run, results, last, options.ownNode)
+    : incidentStory(run, results, incident)
 }

@@ -1,59 +1,40 @@
 // Asks what would have happened instead, and answers with a real fork of the round.
 
 import { texts as t } from '#text/story'
-import { incidentOf, subjectsOf } from '../../analysis/involvement.ts'
-import type { Involvement } from '../../analysis/involvement.ts'
+import { arrivalTimesOf, fitToDiagram, itemsOf, subjectOf } from '../../analysis/incidents/involvement.ts'
+import type { Involvement } from '../../analysis/incidents/involvement.ts'
 import { RoundTrace, withoutAttempt } from '../../analysis/round-trace.ts'
 import type { TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
-import { faultTitle } from '../../describe/faults.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
 import type { ForkChange, ForkPlan } from '../../recording/fork/change.ts'
 import { factComparisonKey } from '../../recording/fork/divergence.ts'
 import { runForkIncrementally } from '../../recording/fork/run.ts'
 import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording, RecordingHeader } from '../../recording/format.ts'
-import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Fact } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { brokenAssumptionOf } from '../../sim/model/results.ts'
-import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type { SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
-import type { Incident, Statement, StoryStep } from '../../sim/model/view/story.ts'
-import {
-  arrivalTimesOf,
-  arrowIdsOf,
-  drawInSteps,
-  faultIdOf,
-  fitToDiagram,
-  labelEnding,
-  requestIdOf,
-} from './diagram.ts'
+import type { Statement, StoryStep } from '../../sim/model/view/story.ts'
+import { isSameSubject } from '../../sim/model/incident.ts'
+import type { IncidentContext } from '../../sim/model/incident.ts'
+import { arrowIdsOf, drawInSteps, faultIdOf, labelEnding, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
-import { draftHarm, sceneOf } from './steps.ts'
-
-type ViolationIncident = Incident & { violation: FactOf<'violated'> }
 
 /** What really happened, with which a fork is compared. */
-export interface Reality<I extends Incident = ViolationIncident> extends TracedRun {
-  incident: I
+interface Reality extends TracedRun {
+  incident: IncidentContext
   scene: Scene
   diagram: SequenceDiagram
 }
 
-export interface WhatIfQuestion {
-  /** How the answer begins, such as "Had A waited for a quorum". */
+interface WhatIfQuestion {
+  /** How the answer begins, such as "Had node A waited for a quorum". */
   premise: string
   plan: ForkPlan
   /** The fork is followed until then, because later violations have other causes. */
   untilMs: SimMs
-  /** The node whose decision the fork corrects, if any. */
-  corrected: NodeId | null
-}
-
-export interface WhatIfAnswer {
-  step: StoryStep
-  /** Whether the fork is free of the story's violation. */
-  isSafe: boolean
 }
 
 /** How long a fork is followed after the story's last event, at least. */
@@ -74,50 +55,31 @@ function timeBefore({ recording, incident: { decision } }: Reality, seat: number
 }
 
 /**
- * Asks what would have happened had a node followed the rules from its wrong decision on: first that node alone, and
- * then all nodes. `correction` is as in `MistakeDescription`.
+ * Asks what would have happened had everybody followed the rules from the wrong decision on or, if no node is to blame,
+ * without the story's fault. Returns null if there is neither.
  */
-export function correctionQuestions(
-  reality: Reality,
-  node: NodeId,
-  correction: string,
-): [WhatIfQuestion, WhatIfQuestion] {
-  const { nodes } = reality.trace
-  const seat = nodes.indexOf(node)
-  const question = (seats: Iterable<number>): WhatIfQuestion => ({
-    premise: t.whatIf.corrected({ node, correction }),
-    plan: { atMs: timeBefore(reality, seat), changes: correctSeats(seats) },
-    untilMs: horizonOf(reality),
-    corrected: node,
-  })
-  return [question([seat]), question(nodes.keys())]
-}
-
-/** Asks what would have happened without the story's fault, if any. The adversary stops where the story begins. */
-export function noFaultQuestion(reality: Reality): WhatIfQuestion | null {
-  if (reality.scene.fault === null) return null
-  const { start } = reality.scene.fault
-  const input = inputsOf(reality.recording).findLastIndex(
+function questionOf(reality: Reality): WhatIfQuestion | null {
+  const { mission, recording, trace, scene } = reality
+  const { node, mistake } = reality.incident
+  const untilMs = horizonOf(reality)
+  if (node !== null && mistake !== null) {
+    const { correction = t.whatIf.followedRules } = mission.view.describeMistake(node, mistake)
+    const plan = { atMs: timeBefore(reality, trace.nodes.indexOf(node)), changes: correctSeats(trace.nodes.keys()) }
+    return { premise: t.whatIf.corrected({ node, correction }), plan, untilMs }
+  }
+  if (scene.fault === null) return null
+  const { start } = scene.fault
+  const input = inputsOf(recording).findLastIndex(
     other => other.kind === 'fault' && other.id === start.fault && other.atMs <= start.atMs,
   )
   // Moves that were right under a broken assumption would be mistakes without it, so bots take over. Only the node
   // that sent the first message repeats its moves, because a bot might begin another story.
-  const {
-    incident: { violation },
-    scene,
-    trace,
-  } = reality
-  const isExcused = brokenAssumptionOf(violation) !== undefined
-  const seats = trace.nodes.flatMap((node, seat) => (isExcused && node !== scene.messages[0]?.sent.node ? seat : []))
-  const values = { type: start.type, title: faultTitle(start.type).toLowerCase() }
+  const seats = trace.nodes.flatMap((id, seat) => (id === scene.messages[0]?.sent.node ? [] : seat))
+  const atMs = start.type === 'adversary' ? reality.diagram.fromMs : start.atMs
   return {
-    premise: t.whatIf.noFault(values),
-    plan: {
-      atMs: start.type === 'adversary' ? reality.diagram.fromMs : start.atMs,
-      changes: [{ kind: 'drop-fault', input }, ...correctSeats(seats)],
-    },
-    untilMs: horizonOf(reality),
-    corrected: null,
+    premise: t.whatIf.noFault,
+    plan: { atMs, changes: [{ kind: 'drop-fault', input }, ...correctSeats(seats)] },
+    untilMs,
   }
 }
 
@@ -183,7 +145,7 @@ function counterpartOf({ requests }: RoundTrace, request: TracedRequest | undefi
 /** Says what the harmed client, or the one whom the decision concerned, got instead. Failing that, what held. */
 function describeOutcome({ mission, trace, incident, scene }: Reality, fork: RoundTrace): Statement {
   const { labels, harmed } = scene
-  const own = trace.requestOf(incident.decision)
+  const own = trace.requests.get(incident.request ?? '')
   for (const request of [harmed, own]) {
     const { start, end } = counterpartOf(fork, request) ?? {}
     if (!request?.end || !start || !end) continue
@@ -193,6 +155,7 @@ function describeOutcome({ mission, trace, incident, scene }: Reality, fork: Rou
       return { text: t.whatIf[end.kind === 'replied' ? 'otherReply' : 'noReply'](values), facts: [end] }
   }
   const facts = [harmed, own].flatMap(request => counterpartOf(fork, request)?.end ?? [])
+  if (incident.violation === null) return { text: t.whatIf.noComplaint, facts }
   return { text: t.whatIf.held({ name: invariantName(mission, incident.violation.invariant) }), facts }
 }
 
@@ -239,7 +202,7 @@ function counterpartsOf(
     facts
       .flatMap(fact => fork.exchangeOf(fact))
       .filter(message => message.sent.atMs >= forkMs && message.sent.atMs <= untilMs && wasUseful(fork, message))
-  const decided = fork.requestOf(incident.decision)
+  const decided = fork.requests.get(incident.request ?? '')
   const repair = [...same, ...sequelOf(decided ? [decided.start] : []).flatMap(message => broadcastOf(fork, message))]
   const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)])
   const all = new Set([...repair, ...others.filter(({ sent }) => kinds.has(sent.body.kind))])
@@ -249,125 +212,74 @@ function counterpartsOf(
   }
 }
 
-/** An answer before it has a diagram. */
-type Outcome = Pick<StoryStep, 'sentence' | 'note'> & { scene: Scene; facts: readonly Fact[] }
+/** Returns whether a fact of a fork harms the incident's subject: any violation of safety, or the same harm again. */
+function isHarmToSubject({ mission, incident }: Reality, fork: RoundTrace, fact: Fact): boolean {
+  const { subject, violation, complaint } = incident
+  if (fact.kind === 'complained') return fact.request === complaint?.request
+  if (fact.kind !== 'violated') return false
+  const isAlike = fact.invariant === violation?.invariant && fact.values['node'] === violation.values['node']
+  return (fact.severity !== 'liveness' || isAlike) && isSameSubject(subject, subjectOf(mission, fork, fact))
+}
 
-function safeOutcome(
-  reality: Reality,
-  { premise, plan, corrected }: WhatIfQuestion,
-  fork: RoundTrace,
-  firstChanged: number,
-): Outcome {
-  const { mission, incident, scene, diagram } = reality
-  const own = mission.story.describeAlternative(incident, fork.facts, firstChanged)
-  const { text, facts } = own ?? describeOutcome(reality, fork)
+/** Returns whether the mistake made no difference to any client of the story. */
+function wasLucky({ incident, scene: { requests, labels } }: Reality, fork: RoundTrace): boolean {
+  const replyOf = (request: TracedRequest | undefined) => request?.end && labelEnding(request.end, labels)
+  return (
+    incident.complaint === null &&
+    incident.violation?.severity === 'minor' &&
+    requests.length > 0 &&
+    requests.every(request => replyOf(request) === replyOf(counterpartOf(fork, request)))
+  )
+}
+
+/** Returns the scene of a fork. It resembles the real one, and includes the facts of the outcome. */
+function forkSceneOf(reality: Reality, fork: RoundTrace, forkMs: SimMs, outcome: readonly Fact[]): Scene {
+  const { mission, scene, diagram } = reality
+  const { node, decision } = reality.incident
   // In place of another bot, the correct one acts a millisecond before the real decision.
-  const decisionMs = Math.max(plan.atMs, incident.decision.atMs - 1)
-  const lastMs = facts.length === 0 ? diagram.toMs : Math.max(decisionMs, ...facts.map(({ atMs }) => atMs))
+  const decisionMs = Math.max(forkMs, decision.atMs - 1)
+  const lastMs = outcome.length === 0 ? diagram.toMs : Math.max(decisionMs, ...outcome.map(({ atMs }) => atMs))
   return {
-    sentence: t.whatIf.answer({ premise, outcome: text }),
-    note: null,
-    facts,
-    scene: {
-      ...fitToDiagram(subjectsOf(fork, facts), counterpartsOf(reality, fork, facts, plan.atMs, lastMs)),
-      labels: scene.labels,
-      marks:
-        corrected === null
-          ? []
-          : [{ id: 'correct', kind: 'correct', node: corrected, atMs: decisionMs, label: t.labels.correct }],
-      instantsMs: [Math.min(...scene.instantsMs), lastMs, ...arrivalTimesOf(fork, facts)],
-      fault: fork.faults.find(fault => scene.fault !== null && faultIdOf(fault) === faultIdOf(scene.fault)) ?? null,
-      harmed: undefined,
-      nodes: diagram.lanes.map(({ node }) => node),
-    },
+    ...fitToDiagram(mission, fork, itemsOf(fork, outcome), counterpartsOf(reality, fork, outcome, forkMs, lastMs)),
+    labels: scene.labels,
+    marks: node === null ? [] : [{ id: 'correct', kind: 'correct', node, atMs: decisionMs, label: t.labels.correct }],
+    instantsMs: [lastMs, ...outcome.map(({ atMs }) => atMs), ...arrivalTimesOf(fork, outcome)],
+    fault: fork.faults.find(fault => scene.fault !== null && faultIdOf(fault) === faultIdOf(scene.fault)) ?? null,
+    harmed: undefined,
+    nodes: diagram.lanes.map(lane => lane.node),
   }
 }
 
-function unsafeOutcome(
-  reality: Reality,
-  { premise }: WhatIfQuestion,
-  fork: TracedRun,
-  violation: FactOf<'violated'>,
-): Outcome {
-  const incident = incidentOf(fork.trace.facts, { kind: 'unknown' }, violation)
-  const harm = draftHarm(fork, incident, violation)
-  const name = invariantName(fork.mission, violation.invariant)
-  const outcome = t.whatIf.violated({ name })
-  const scene = { ...sceneOf(fork, incident, [harm]), nodes: reality.diagram.lanes.map(({ node }) => node) }
-  return { sentence: t.whatIf.answer({ premise, outcome }), note: harm.sentence, facts: harm.facts, scene }
-}
-
-/**
- * Returns whether a violation in a fork is the story's own again: one of the same invariant about the same subject, the
- * same request, or the same event before the fork. Other students' mistakes cause violations of their own.
- */
-function isRecurrence(
-  { violation, witness }: ViolationIncident,
-  other: FactOf<'violated'>,
-  fork: RoundTrace,
-  firstChanged: number,
-): boolean {
-  // A key can hold a fact's number, which a fork shifts.
-  const isIdentical = other.atMs === violation.atMs && JSON.stringify(other.values) === JSON.stringify(violation.values)
-  if (isIdentical) return true
-  // Several nodes can each be late after the same event.
-  if (other.severity === 'liveness' && other.values['node'] !== violation.values['node']) return false
-  const requests = new Set(witness.map(fact => fork.requestOf(fact)).filter(request => request !== undefined))
-  const isShared = (fact: Fact): boolean => {
-    const request = fork.requestOf(fact)
-    return request === undefined
-      ? fact.n < firstChanged && witness.some(({ n }) => n === fact.n)
-      : requests.has(request)
-  }
-  const facts = other.because.flatMap(n => fork.facts[n] ?? [])
-  return other.invariant === violation.invariant && (other.key === violation.key || facts.some(isShared))
-}
-
-/** Runs the fork of a question. `violation` is the story's own if it recurs there. */
-export function* tryWhatIfInSteps(
-  reality: Reality,
-  question: WhatIfQuestion,
-): Steps<{ fork: TracedRun; firstChanged: number; violation: FactOf<'violated'> | undefined }> {
-  const fork = yield* forkInSteps(reality, question)
-  const { facts } = fork.trace
+/** Returns the step that tells what would have happened instead, or null if the subject is harmed in the fork too. */
+export function* whatIfInSteps(reality: Reality): Steps<StoryStep | null> {
+  const { mission, trace, incident } = reality
+  const question = questionOf(reality)
+  if (question === null) return null
+  const { premise, plan } = question
+  const run = yield* forkInSteps(reality, question)
+  const fork = run.trace
+  const sequel = fork.facts.filter(({ atMs }) => atMs >= plan.atMs)
+  if (sequel.some(fact => isHarmToSubject(reality, fork, fact))) return null
   const isChanged = (fact: Fact): boolean => {
-    const original = reality.trace.facts[fact.n]
+    const original = trace.facts[fact.n]
     return original === undefined || factComparisonKey(fact) !== factComparisonKey(original)
   }
-  const firstChanged = facts.find(fact => fact.atMs >= question.plan.atMs && isChanged(fact))?.n ?? facts.length
-  const original = reality.incident.violation
-  const violation = facts
-    .slice(Math.min(firstChanged, original.n))
-    .filter(fact => fact.kind === 'violated')
-    .find(fact => isRecurrence(reality.incident, fact, fork.trace, firstChanged))
-  return { fork, firstChanged, violation }
-}
-
-/** Runs the fork of a question, and returns what happened in it. */
-export function* answerWhatIfInSteps(reality: Reality, question: WhatIfQuestion): Steps<WhatIfAnswer> {
-  const { fork, firstChanged, violation } = yield* tryWhatIfInSteps(reality, question)
-  const { sentence, note, scene, ...outcome } =
-    violation === undefined
-      ? safeOutcome(reality, question, fork.trace, firstChanged)
-      : unsafeOutcome(reality, question, fork, violation)
-  const diagram = yield* drawInSteps(fork, scene)
-  const { requests } = subjectsOf(fork.trace, outcome.facts)
-  const focus = [
-    ...outcome.facts.flatMap(fact => arrowIdsOf(fork.trace, fact)),
-    ...requests.map(requestIdOf),
-    ...scene.marks.map(({ id }) => id),
-  ]
+  const firstChanged = sequel.find(isChanged)?.n ?? fork.facts.length
+  const { text, facts } =
+    mission.story.describeAlternative(incident, fork.facts, firstChanged) ?? describeOutcome(reality, fork)
+  const diagram = yield* drawInSteps(run, forkSceneOf(reality, fork, plan.atMs, facts))
   return {
-    isSafe: violation === undefined,
-    step: {
-      kind: 'what-if',
-      heading: t.headings.whatIf,
-      sentence,
-      note,
-      diagram,
-      untilMs: diagram.toMs,
-      focus,
-      covered: [],
-    },
+    kind: 'what-if',
+    heading: t.headings.whatIf,
+    sentence: t.whatIf.answer({ premise, outcome: text }),
+    note: wasLucky(reality, fork) ? t.whatIf.lucky : null,
+    diagram,
+    untilMs: diagram.toMs,
+    focus: [
+      ...facts.flatMap(fact => arrowIdsOf(fork, fact)),
+      ...itemsOf(fork, facts).requests.map(requestIdOf),
+      'correct',
+    ],
+    covered: [],
   }
 }

@@ -8,7 +8,8 @@ import type { Stages } from './stages.ts'
 import type { StartPosition } from './start-position.ts'
 import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
-import type { Incident, MissionStory } from './view/story.ts'
+import type { MissionStory } from './view/story.ts'
+import type { ExposedBy, HarmDetail, IncidentContext, SubjectSource } from './incident.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type {
@@ -161,21 +162,26 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
     mistake: Mistake,
   ): boolean
   /**
-   * Returns whether a fault can help to explain this violation. A fault that cannot is named only if it disturbed the
-   * messages involved and no other had a part. `move` is the decision, if it was an action. Default: every fault can.
+   * Returns whether a mistake caused a later complaint that proves no violation. Default: if both concern the same
+   * request. The server calls it during the round, so it must read no fact after the complaint.
    */
-  couldExpose?(
-    fault: FactOf<'fault-started'>,
-    violation: FactOf<'violated'>,
-    move?: FactOf<'acted', S>,
-    facts?: readonly Fact<S>[],
-  ): boolean
+  causedComplaint?(incident: IncidentContext<S>, complaint: FactOf<'complained'>): boolean
   /**
-   * Returns the facts whose messages and requests an incident involves, the most important first. Its cause names a
-   * fault that disturbed them, and its story draws them. `involvementOf` documents the `defaults`. The server calls it
-   * during the round, so it must read no fact after the violation, and take at most linear time.
+   * Returns the key, flight or peer that a fact concerns, in constant time. Mistakes on different subjects cannot
+   * affect each other. Undefined, the default, stands for the whole cluster.
    */
-  involvedFacts(incident: Incident<S>, defaults: readonly Fact<S>[]): readonly Fact<S>[]
+  subjectOf?(source: SubjectSource<S>): string | undefined
+  /**
+   * The rules that find the fault which exposed a mistake or broke an assumption, by its code. The first that finds
+   * one applies. Without an entry no fault is named, as is right if the node knew enough.
+   */
+  exposedBy?: { readonly [code: string]: readonly ExposedBy<S>[] }
+  /**
+   * Returns the facts whose messages and requests an incident involves, the most important first. Its story draws them.
+   * `involvementOf` documents the `defaults`. The server calls it during the round, so it must read no fact after the
+   * harm, and take at most linear time.
+   */
+  involvedFacts(incident: IncidentContext<S>, defaults: readonly Fact<S>[]): readonly Fact<S>[]
   /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.
@@ -200,6 +206,13 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
   describeMistake(node: NodeId, mistake: Mistake): MistakeDescription
   /** Formats a complaint in the client's words, such as "A confirmed 7, then D gave me 5." */
   describeComplaint(complaint: Complaint): string
+  /** Formats what `MissionStory.findHarm` has found. */
+  describeHarm(harm: HarmDetail): string
+  /**
+   * The headline of the class's vote, by the code of a complaint or else the id of an invariant. It says in plain words
+   * what went wrong, and names no node.
+   */
+  symptoms: { readonly [code: string]: string }
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
   describeBadge(summary: NodeBadge['summary']): string
 }

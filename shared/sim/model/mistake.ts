@@ -35,12 +35,8 @@ export interface MistakeDescription {
   consequence?: string
   /** What the move caused. Use it instead of `consequence` for a sentence that also holds after a violation. */
   harm?: string
-  /** The heading of the move's picture on the projector, without a verdict, such as "Node A votes". */
-  title?: string
-  /** The rule that the class needs to judge that picture. */
+  /** The rule that the class needs for its vote, without a node's name. Every mistake with a headline has it. */
   legend?: string
-  /** A few words in that picture on why the move was wrong. */
-  evidence?: string
 }
 
 /** The node did nothing although a rule called for an action. Every mission shares this mistake and its text. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
-import { exposuresOf, findExposure, incidentOf, involvementOf } from '#shared/analysis/involvement.ts'
+import { exposuresOf, findExposure, incidentOf, involvementOf } from '#shared/analysis/incidents/involvement.ts'
 import { firstViolationOf, harmsSoon, RootCauseFinder, summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission, Scoring } from '#shared/sim/model/mission.ts'

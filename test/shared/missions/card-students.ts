@@ -15,6 +15,7 @@ import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
+import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { levelOfStage } from '#shared/sim/model/stages.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { actionsOf, completeAction, waitActionFor } from '#shared/analysis/decisions/situations.ts'
@@ -107,6 +108,8 @@ export interface DecisionCardRoundOptions {
   strategy?: Strategy
   /** Replaces `strategy`. */
   blindStrategy?: BlindStrategy
+  /** Faults that the instructor adds to the plan. */
+  extraSteps?: readonly PlanStep[]
   /** The students stop halfway through the round. In a class, bots then stand in as they do on the server. */
   stopsHalfway?: 'absent' | 'idle'
   onLook?(look: Look): void
@@ -385,7 +388,10 @@ export function runDecisionCards(
   const settings = settingsOf(mission, options)
   const { untilMs = settings.durationMs } = options
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(missionSteps(mission, seed, settings.durationMs, settings), { seed: null })
+  const plan = new RunningPlan(
+    [...missionSteps(mission, seed, settings.durationMs, settings), ...(options.extraSteps ?? [])],
+    { seed: null },
+  )
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
     options.onFact?.(fact, sim)

@@ -4,7 +4,6 @@ import type { PlayDefinition } from '#shared/missions/kit/mistakes.ts'
 import { unsafe, wasteful } from '#shared/sim/model/mistake.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import type { ReviewedDecision } from '#shared/sim/model/view/play.ts'
 import { texts as kit } from '#text/missions/kit'
 
@@ -25,11 +24,10 @@ const early = unsafe('early', { count: 2 })
 const slow = wasteful('slow', {})
 
 /** A mission whose pictures know nothing about these mistakes. */
-const pictures = { explain: () => ({ advice: { caption: 'General advice.' } }), explainCause: () => ({ decision: {} }) }
+const pictures = { explain: () => ({ advice: { caption: 'General advice.' } }) }
 const play = withMistakeText(pictures as unknown as PlayDefinition<MissionTypes, Mistake>, describeMistake, kit)
 const explain = (mistake: Mistake, violation: object | null) =>
   play.explain({ self: { id: 'B' }, mistake, violation } as ReviewedDecision, {})
-const explainCause = (mistake: Mistake) => play.explainCause({ node: 'B', mistake } as TracedCause)
 
 describe('the entry of a mistake', () => {
   test('decides whether the move warns', () => {
@@ -44,13 +42,5 @@ describe('the entry of a mistake', () => {
   test('gives the debrief of a violation only what stays true after one', () => {
     expect(explain(early, {}).consequence).toBe(kit.anyMistake.consequence.violation)
     expect(explain(slow, {}).consequence).toBe('A client waited.')
-  })
-
-  test('gives the projector its answer, if it has a headline', () => {
-    expect(explainCause(early)).toMatchObject({
-      mistake: 'Too early',
-      decision: { title: 'Node B decides' },
-    })
-    expect(explainCause(slow)).toBeNull()
   })
 })

@@ -182,6 +182,8 @@ export const probe: Mission<Probe> = {
     describeFact: () => null,
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+    describeHarm: ({ code }) => code,
+    symptoms: {},
     describeComplaint: ({ code }) => code,
     describeBadge: () => '',
     describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),

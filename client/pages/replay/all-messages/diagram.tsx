@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import { subjectsOf } from '#shared/analysis/involvement.ts'
+import { itemsOf } from '#shared/analysis/incidents/involvement.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { arrowIdsOf, requestIdOf } from '#shared/review/story/diagram.ts'
 import { texts as all } from '#text/replay'
@@ -23,7 +23,7 @@ export function PagedDiagram({
   const index = pages.findLastIndex(({ from }) => from <= Math.max(0, cursor.index))
   const page = pages[index]
   const diagram = useMemo(() => page && drawPage(round, trace, page), [page])
-  const { messages, requests } = subjectsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
+  const { messages, requests } = itemsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
   const focus = cursor.playing
     ? []
     : [...messages.flatMap(({ sent }) => arrowIdsOf(trace, sent)), ...requests.map(requestIdOf)]

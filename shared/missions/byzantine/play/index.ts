@@ -5,7 +5,6 @@ import type { ByzantineTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { illustrateLimits } from './limits.ts'
@@ -23,7 +22,6 @@ export const createPlay = ({ play: t, debrief }: ByzantineText): PlayDefinition<
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
-  explainCause: cause => explainCause(cause, t.cause),
   illustrate: (facts, context) => [
     unmask(facts, context, t.unmask),
     ...illustrateLimits(context.size, context.position, t.limits),

@@ -5,7 +5,6 @@ import type { CapTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawPicture } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { livePicture } from './picture.ts'
@@ -18,6 +17,5 @@ export const createPlay = ({ play: t, debrief }: CapText): PlayDefinition<CapTyp
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, t),
   closing: t.closing,
 })

@@ -17,7 +17,9 @@ import {
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { CapTypes, Post, Request, Self } from '../state.ts'
-import { formatAmount } from './cause.ts'
+
+/** Formats an amount with a typographic minus sign. */
+const formatAmount = (amount: number): string => String(amount).replace('-', '−')
 
 /** How many messages of a request's queries a what-if shows. */
 const QUERY_MESSAGES_MAX = 20

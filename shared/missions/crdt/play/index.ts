@@ -5,7 +5,6 @@ import type { CrdtTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { describeIdleStatus } from './idle-status.ts'
@@ -19,6 +18,5 @@ export const createPlay = ({ play: t, debrief }: CrdtText): PlayDefinition<CrdtT
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
-  explainCause: cause => explainCause(cause, t),
   closing: t.closing,
 })

@@ -6,7 +6,6 @@ import type { ElectionTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
@@ -22,6 +21,5 @@ export const createPlay = (
   tallyLabels: { declined: t.redirected },
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, { ...t.cause, raft: kit.raft }),
   closing: t.closing,
 })

@@ -4,7 +4,8 @@ import type { StoryText } from '#text/missions/election'
 import type { RaftText } from '#text/missions/kit'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../../sim/model/incident.ts'
 import { replyTo, findTrigger } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
@@ -13,7 +14,7 @@ import { holdsLease, isCandidate, isLeader, leaseExpiresAtMs, voteMistake } from
 import type { ElectionTypes, Self } from '../state.ts'
 
 type Text = StoryText & { raft: RaftText['story'] }
-type ElectionIncident = Incident<ElectionTypes>
+type ElectionIncident = IncidentContext<ElectionTypes>
 
 /** Returns how long ago a leader's lease expired. Returns null if it is valid, or if the leader has had none. */
 function expiredForMs(self: Self): number | null {

@@ -6,7 +6,6 @@ import type { ExactlyOnceTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBank } from './bank-board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createBankLessons, createTillLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { drawTill } from './till-board.ts'
@@ -19,6 +18,5 @@ export const createPlay = ({ play: t, debrief }: ExactlyOnceText): PlayDefinitio
   bets: createBets(debrief),
   coach: role => (role === 'bank' ? createBankLessons(t) : createTillLessons(t)),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, t),
   closing: t.closing,
 })

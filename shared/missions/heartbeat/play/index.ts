@@ -5,7 +5,6 @@ import type { HeartbeatTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
 import { describeIdle } from './idle.ts'
@@ -25,7 +24,5 @@ export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<
     stuck: ['missedSuspicion', 'staleTrust'],
     timeoutErred: ['earlySuspicion', 'shortTimeout'],
   } satisfies Record<string, Mistake['code'][]>,
-  explainCause: cause => explainCause(cause, t),
-  discussedLiveness: ['strong-completeness', 'accuracy-returns'],
   closing: t.closing,
 })

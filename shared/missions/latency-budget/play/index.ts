@@ -5,7 +5,6 @@ import type { LatencyBudgetTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
@@ -17,8 +16,6 @@ export const createPlay = ({ play: t, debrief }: LatencyBudgetText): PlayDefinit
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, t),
   complaintCauses: { waitedInVain: ['missedHedge', 'unboundedWait', 'delay'] },
-  discussedLiveness: ['bounded-wait'],
   closing: t.closing,
 })

@@ -1,13 +1,11 @@
 import type { LeaseText } from '#text/missions/lease'
-import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
 import { parseRole } from '../state.ts'
-import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
+import type { LeaseTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { costOf, explainDecision } from './explain.ts'
 
@@ -20,6 +18,5 @@ export const createPlay = ({ play: t, debrief }: LeaseText): PlayDefinition<Leas
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),
   costOf,
-  explainCause: (cause: TracedCause<LeaseFactTypes, Mistake>) => explainCause(cause, t.cause),
   closing: t.closing,
 })

@@ -5,7 +5,6 @@ import type { LogicalClocksTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 import { drawTraffic } from './traffic-board.ts'
@@ -20,6 +19,5 @@ export const createPlay = ({ play: t, debrief }: LogicalClocksText): PlayDefinit
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, t),
   closing: t.closing,
 })

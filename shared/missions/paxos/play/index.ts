@@ -1,12 +1,10 @@
 import type { PaxosText } from '#text/missions/paxos'
-import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import type { Mistake } from '../protocol.ts'
-import type { PaxosFactTypes, PaxosTypes } from '../state.ts'
+import type { PaxosTypes } from '../state.ts'
 import { createBets } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
@@ -18,6 +16,5 @@ export const createPlay = ({ play: t, debrief }: PaxosText): PlayDefinition<Paxo
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: (cause: TracedCause<PaxosFactTypes, Mistake>) => explainCause(cause, t),
   closing: t.closing,
 })

@@ -3,7 +3,8 @@
 import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../../sim/model/incident.ts'
 import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply } from '../blame.ts'
@@ -17,12 +18,24 @@ import {
   resultOf,
   upToDateCount,
 } from '../protocol.ts'
-import { isNewerVersion, keyInEpoch } from '../state.ts'
-import type { ActiveRequest, QuorumStoreTypes, Self } from '../state.ts'
-import { versionLabel } from './cause.ts'
+import { isNewerVersion, keyInEpoch, tieLetter } from '../state.ts'
+import type { ActiveRequest, Key, QuorumStoreTypes, Self, Version } from '../state.ts'
+
+/** Labels a version alike in all pictures. Writes with the same counter are lettered in their order: 8a, 8b. */
+function versionLabel(
+  { facts, violation }: Pick<IncidentContext<QuorumStoreTypes>, 'facts' | 'violation'>,
+  key: Key,
+  version: Version,
+): string {
+  const written = facts
+    .slice(0, violation?.n)
+    .flatMap(fact => (fact.kind === 'sent' && fact.body.kind === 'store' && fact.body.key === key ? [fact.body] : []))
+    .map(({ versionedValue }) => versionedValue.version)
+  return `${version[0]}${tieLetter(version, written)}`
+}
 
 type StoreFact = Fact<QuorumStoreTypes>
-type StoreIncident = Incident<QuorumStoreTypes>
+type StoreIncident = IncidentContext<QuorumStoreTypes>
 
 const operationOf = (facts: readonly StoreFact[], about: StoreFact) =>
   arrivalOfRequest<QuorumStoreTypes>(facts, about)?.operation
@@ -54,7 +67,7 @@ function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<Quo
   )
   const own = replyTo(facts.filter(isReply), decision)
   const subject = (conflict?.newer ?? witness.findLast(isReply) ?? own)?.reply
-  const key = subject?.key ?? operationOf(facts, decision)?.key ?? keyInEpoch(1, 0)
+  const key = incident.subject ?? keyInEpoch(1, 0)
   return {
     state(self) {
       const { value, version } = localValue(self, key)
@@ -114,12 +127,12 @@ function describeContext(incident: StoreIncident, t: StoryText): Statement<Quoru
   return [...missed, { text, facts: [olderStore] }]
 }
 
-function describeHarm({ facts, witness }: StoreIncident, t: StoryText): Statement<QuorumStoreTypes> | null {
+function findHarm({ facts, witness }: StoreIncident) {
   const conflict = findConflict(witness)
   if (conflict === undefined) return null
   const [newer, older] = [valuesOf(facts, conflict.newer), valuesOf(facts, conflict.older)]
   const values = { ...older, newer: newer.value, wasRead: newer.isRead }
-  return { text: older.isRead ? t.staleRead(values) : t.lostWrite(values), facts: [conflict.newer, conflict.older] }
+  return { code: older.isRead ? 'staleRead' : 'lostWrite', values, facts: [conflict.newer, conflict.older] }
 }
 
 /** Says what the harmed client reads next in a fork, or on how many replicas a write is acknowledged. */
@@ -167,7 +180,7 @@ export const createStory = (t: StoryText): MissionStory<QuorumStoreTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

@@ -34,8 +34,13 @@ import {
 } from '../log.ts'
 import { isCandidate, isLeader, majorityMatchIndex } from '../protocol.ts'
 import type { AppendEntries, Command, ReplicatedLogFactTypes, Self } from '../state.ts'
-import { replicasOf } from './cause.ts'
 import { entriesAfter } from './describe.ts'
+
+/** Returns the nodes that a leader knows to have the entry at `index`, including itself. */
+const replicasOf = ({ id, memory }: Self, index: number): string[] => [
+  id,
+  ...Object.keys(memory.matchIndex).filter(peer => (memory.matchIndex[peer] ?? 0) >= index),
+]
 
 type Text = StoryText & Pick<ViewText, 'command'> & { raft: RaftText['story'] }
 type LogStatement = Statement<ReplicatedLogFactTypes>

@@ -6,7 +6,6 @@ import { createBets } from './bets.ts'
 import { explainBadClock } from './bad-clock.ts'
 import { drawBoard, drawBriefing } from './board.ts'
 import { describeIdle, listSituations } from './cards.ts'
-import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import { explainDecision } from './explain.ts'
 
@@ -23,6 +22,5 @@ export const createPlay = ({ play: t, debrief }: TruetimeText): PlayDefinition<T
       ? explainBadClock({ ...decision, violation }, t)
       : explainDecision({ ...decision, violation }, t),
   reviewsBrokenAssumptions: true,
-  explainCause: cause => explainCause(cause, t.cause),
   closing: t.closing,
 })

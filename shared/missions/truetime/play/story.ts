@@ -5,7 +5,8 @@ import type { StoryText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
-import type { Incident, MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
+import type { IncidentContext } from '../../../sim/model/incident.ts'
 import { replyTo } from '../../kit/incident-messages.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
@@ -14,7 +15,7 @@ import { isMaster, keyOf } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
 
 type TimeFact = Fact<TrueTimeTypes>
-type TimeIncident = Incident<TrueTimeTypes>
+type TimeIncident = IncidentContext<TrueTimeTypes>
 
 /** `timestamp` is that of the request: a read's own, or a write's commit timestamp. */
 const valuesOf = ({ node, client, reply }: ReplyFact) => ({ ...reply.version, ...reply, node, client: client + 1 })

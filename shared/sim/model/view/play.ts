@@ -5,7 +5,6 @@ import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'
 import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
-import type { CauseExplanation, TracedCause } from './cause.ts'
 import type { Bet, GlobalState } from './screen.ts'
 
 /** A button on a decision card. */
@@ -230,10 +229,6 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * good decision, as a sound `nothing` without a situation, with the violation and the states at that moment.
    */
   reviewsBrokenAssumptions?: true
-  /** Pictures a violation for the class's debrief. Null if the pictures could not show which node broke a rule. */
-  explainCause(cause: TracedCause<S>): CauseExplanation<S> | null
-  /** The liveness invariants whose violations `explainCause` also pictures, if a class had no unsafe one to discuss. */
-  discussedLiveness?: readonly string[]
   /**
    * Draws further screens of the debrief from all facts of the round: the secret roles, if there were any, and what the
    * exam asks about but a round cannot show.

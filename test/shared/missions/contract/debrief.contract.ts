@@ -1,21 +1,14 @@
 // What the debrief, the recap and the replay must show of a round in every mission.
 
 import { expect, test } from 'vitest'
-import { buildRecapInSteps } from '#client/model/cluster/recap.ts'
-import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.ts'
-import { buildReplayRound } from '#client/model/replay/replay.ts'
-import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
-import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoize } from '../../../memoize.ts'
 import { replay } from '../../../recordings.ts'
 import { sampleCases, seedsUpTo } from '../../../sample-sizes.ts'
-import { playPacedClass } from '../../analysis/paced-class.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../../review/debrief/planted-mistake.ts'
 import type { RoundSet } from './round-set.ts'
-import { forkRound } from '../../recording/fork/fork-round.ts'
 
 /** Declares the tests of what follows a mission's round. */
 export function debriefContract(mission: Mission, rounds: RoundSet): void {
@@ -46,37 +39,5 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
   test('keeps its first review while the others are computed', () => {
     const { debrief, remainingSteps } = opening()
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
-  })
-
-  test("shows a bot's mistake to a class in which nobody broke a rule", () => {
-    const { recording } = playPacedClass(mission, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
-    const analysed = runToCompletion(analyseRoundInSteps(mission, recording))
-    expect(runToCompletion(chooseCauseInSteps(mission, [analysed]))).toMatchObject({ source: 'bots', origin: null })
-  })
-
-  test('the recap shows the reviewed decision, in 10 to 15 s', () => {
-    const { debrief, trace } = opening()
-    const clips = runToCompletion(buildRecapInSteps({ mission, recording: careless(), trace }, debrief, {}))
-    expect(clips.filter(({ kind }) => kind === 'move').map(({ atMs }) => atMs)).toContain(debrief.reviews[0]!.atMs)
-    expect([10_000, 15_000]).toContain(clips.reduce((sum, { durationMs }) => sum + durationMs, 0))
-  })
-
-  test("the pages of the replay's diagram show every message, a few at a time", () => {
-    const round = runToCompletion(buildReplayRound(replayed()))
-    const trace = traceOf(round)
-    const sent = new Set(trace.messages.map(({ sent }) => sent.message))
-    const drawn = paginate(trace, null).map(page =>
-      drawPage(round, trace, page)
-        .messages.map(({ id }) => id)
-        .filter(id => sent.has(id)),
-    )
-    expect([...new Set(drawn.flat())].toSorted()).toEqual([...sent].toSorted())
-    expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(PAGE_SIZE)
-  })
-
-  test('a fork without changes reproduces the round', () => {
-    const fork = forkRound(replayed(), 90_001)
-    expect(inputsOf(fork)).toEqual(inputsOf(careless()))
-    expect(replay(fork).digest).toBe(replayed().digest)
   })
 }

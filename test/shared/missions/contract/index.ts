@@ -5,7 +5,6 @@ import { describe } from 'vitest'
 import { tierOf } from '../../../missions.ts'
 import { boardContract } from './board.contract.ts'
 import { botsContract } from './bots.contract.ts'
-import { causeContract } from './cause.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
@@ -25,7 +24,6 @@ const CONTRACTS = {
   mistakes: mistakesContract,
   scoring: scoringContract,
   debrief: debriefContract,
-  cause: causeContract,
   story: storyContract,
 }
 

@@ -91,6 +91,13 @@ export function mistakesContract(mission: Mission, rounds: RoundSet): void {
     expect(tooLong.slice(0, 3)).toEqual([])
   })
 
+  test('each that has a headline has a legend for the vote', () => {
+    const wrong = descriptions().filter(
+      ({ headline, legend }) => headline && (legend?.length ?? Infinity) > LENGTH_MAX.legend,
+    )
+    expect(wrong.slice(0, 3)).toEqual([])
+  })
+
   test('the sentence of each names the node, and is short', () => {
     const wrong = descriptions()
       .filter(

@@ -7,8 +7,9 @@ import { buildStoryInSteps } from '#shared/review/story/story.ts'
 /** Returns the kind and sentence of each step in the story of an invariant's first violation, or the default story. */
 function stepsOf(mission: Mission, recording: Recording, invariant?: string) {
   const results = runToCompletion(computeResultInSteps(recording, mission))
-  const cause = results.occurrences().find(({ effect }) => effect.invariant === invariant)
-  const { steps } = runToCompletion(buildStoryInSteps(mission, recording, { results, cause }))!
+  const first = results.occurrences().find(({ effect }) => effect.invariant === invariant)
+  const incident = first && results.incidents.find(results.incidents.idOfViolation(first.effect.n))
+  const { steps } = runToCompletion(buildStoryInSteps(mission, recording, { results, incident }))!
   return steps.map(({ kind, sentence }) => [kind, sentence.replaceAll(/\s/g, ' ')] as const)
 }
 

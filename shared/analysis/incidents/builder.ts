@@ -1,0 +1,278 @@
+// Builds the incidents of a round. Every mistake is one, also without a harm, and so are the violations of an invariant
+// for which no node is to blame. The server during a round and a page that replays it get the same incidents.
+//
+// Listing the outlines is cheap. Completing one searches the round, so that happens only on demand, in rank order.
+
+import { fail } from '../../sim/model/assert.ts'
+import { requestIdOf } from '../../sim/model/clients.ts'
+import type { Fact, FactOf, Severity } from '../../sim/model/facts.ts'
+import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
+import type { Incident, IncidentId, IncidentOutline, RelatedMistake } from '../../sim/model/incident.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { DELAY } from '../../sim/model/mistake.ts'
+import { brokenAssumptionOf } from '../../sim/model/results.ts'
+import type { FactNo, RequestId } from '../../sim/model/types.ts'
+import type { World } from '../../sim/model/world.ts'
+import { groupBy } from '../../util/group-by.ts'
+import type { DecisionQualityWatcher } from '../decisions/decision-quality.ts'
+import type { NodeDecision } from '../decisions/decision.ts'
+import type { TracedViolation } from '../root-cause.ts'
+import type { RoundTrace } from '../round-trace.ts'
+import { findExposingFault } from './exposure.ts'
+import { ARRIVAL_MS, contextOf, evidenceOf, subjectOf, witnessOf } from './involvement.ts'
+import type { Evidence } from './involvement.ts'
+import { isCentral, isNotable, rankIncidents } from './ranking.ts'
+
+/** Two quorum reads need this many messages. */
+export const CLEAN_MESSAGES_MAX = 16
+/** How many of the best outlines are examined for a clean incident. */
+const EXAMINED_MAX = 24
+const RELATED_MAX = 40
+/** How long before a complaint about a cost its cause is looked for. */
+const COMPLAINT_LOOK_BACK_MS = 90_000
+/** An incident no longer changes this long after its last event, unless it causes further harm. */
+const SETTLED_AFTER_MS = 4 * ARRIVAL_MS
+
+const SEVERITIES: readonly Severity[] = ['severe', 'minor', 'liveness']
+
+type Complaint = FactOf<'complained'>
+type Filter = (outline: IncidentOutline) => boolean
+
+/** Returns the id of a wrong decision's incident. Several cards can be overdue after the same event. */
+export const incidentIdOf = ({ kind, fact, atMs, card }: NodeDecision): IncidentId =>
+  kind === 'late' ? `${fact}-${atMs}-${card?.key.replaceAll(/[^a-z\d]/gi, '') ?? ''}` : String(fact)
+
+/** A press that a warning stopped had no effect. */
+const isMistake = ({ kind, mistake }: NodeDecision): boolean => mistake !== null && kind !== 'warned'
+
+/** What the builder reads. */
+interface Round {
+  mission: Mission
+  trace: RoundTrace
+  quality: DecisionQualityWatcher
+  getViolations(this: void): readonly TracedViolation[]
+  getWorld(this: void): World
+}
+
+export class IncidentBuilder {
+  readonly #round: Round
+  /** The requests that each complaint mentions. The harmed one is the last. */
+  readonly #complaints = new Map<Complaint, RequestId[]>()
+  readonly #costCauses = new Map<Complaint, IncidentId | undefined>()
+  readonly #completed = new Map<IncidentId, { revision: string; incident: Incident }>()
+  #listed: { revision: string; outlines: readonly IncidentOutline[] } | null = null
+  #idsByViolation = new Map<FactNo, IncidentId>()
+
+  constructor(round: Round) {
+    this.#round = round
+  }
+
+  /** Call from the simulation's sink with every fact. */
+  onFact(fact: Fact): void {
+    if (fact.kind !== 'complained') return
+    const { mission, getWorld } = this.#round
+    const { evidence = [] } = mission.workload.findAnomaly?.(getWorld().clients[fact.client]?.history ?? []) ?? {}
+    this.#complaints.set(fact, [...evidence.map(({ n }) => requestIdOf(fact.client, n)), fact.request])
+  }
+
+  /** Returns the outlines of all incidents so far, in rank order. The array is replaced only after a change. */
+  outlines(): readonly IncidentOutline[] {
+    const mistakes = this.#round.quality.decisions().filter(isMistake)
+    const traced = this.#round.getViolations()
+    // A new setting withdraws the one just before, so the number of mistakes does not show every change.
+    const latest = mistakes.reduce((max, { fact }) => Math.max(max, fact), 0)
+    const revision = [mistakes.length, latest, traced.length, this.#complaints.size].join()
+    if (this.#listed?.revision !== revision) this.#listed = { revision, outlines: this.#list(mistakes, traced) }
+    return this.#listed.outlines
+  }
+
+  /** Yields the incidents that pass a filter, in the order of `rankIncidents`. Each costs a search of the round. */
+  *ranked(filter: Filter = () => true): Generator<Incident, undefined, void> {
+    const deferred: IncidentOutline[] = []
+    for (const [index, outline] of this.outlines().filter(filter).entries()) {
+      const isExamined = index < EXAMINED_MAX && isNotable(this.#round.mission, outline)
+      if (isExamined && this.complete(outline).isClean) yield this.complete(outline)
+      else deferred.push(outline)
+    }
+    for (const outline of deferred) yield this.complete(outline)
+  }
+
+  /** Returns the first of `ranked`. Default: among the incidents that `isNotable` accepts. */
+  best(filter: Filter = outline => isNotable(this.#round.mission, outline)): Incident | null {
+    return this.ranked(filter).next().value ?? null
+  }
+
+  /** Returns the incident with an id, or null if the round has none. */
+  find(id: IncidentId | undefined): Incident | null {
+    return this.best(outline => outline.id === id)
+  }
+
+  /** Returns the id of the incident to which a violation belongs. */
+  idOfViolation(violation: FactNo): IncidentId | undefined {
+    this.outlines()
+    return this.#idsByViolation.get(violation)
+  }
+
+  /** Returns the whole incident of an outline. It keeps its identity while nothing about it changes. */
+  complete(outline: IncidentOutline): Incident {
+    const { id, decision, violation, complaint, violationCount } = outline
+    const last = this.#round.trace.facts.at(-1) ?? decision
+    const isSettled = last.kind === 'ended' || last.atMs > (harmOf(outline) ?? decision).atMs + SETTLED_AFTER_MS
+    const revision = [violation?.n, complaint?.n, isSettled].join()
+    const cached = this.#completed.get(id)
+    const found = cached?.revision === revision ? cached.incident : this.#examine(outline)
+    const incident = found.violationCount === violationCount ? found : { ...found, violationCount }
+    this.#completed.set(id, { revision, incident })
+    return incident
+  }
+
+  /** Returns what the diagram of an incident shows. */
+  evidenceOf(incident: IncidentOutline & Pick<Incident, 'fault'>): Evidence {
+    const { mission, trace } = this.#round
+    const requests = (incident.complaint && this.#complaints.get(incident.complaint)) ?? []
+    const replies = requests.flatMap(request => trace.requests.get(request)?.end ?? [])
+    return evidenceOf(mission, trace, contextOf(trace.facts, incident), incident.fault, replies)
+  }
+
+  /** Returns every wrong move and wrong Wait so far, also those that cost no star. Slowness is not among them. */
+  wrongPresses(): NodeDecision[] {
+    const { quality } = this.#round
+    return [...quality.decisions(), ...quality.excusedMistakes()].filter(
+      decision => isMistake(decision) && decision.kind !== 'late' && decision.mistake?.code !== DELAY.code,
+    )
+  }
+
+  /** Returns the outline of a decision, or of a violation that nobody caused, still without a harm. */
+  #outlineOf(cause: NodeDecision | FactOf<'violated'>): IncidentOutline {
+    const { mission, trace } = this.#round
+    const isBlamed = cause.kind !== 'violated'
+    const decision = isBlamed ? (trace.facts[cause.fact] ?? fail(`the round has no fact ${cause.fact}`)) : cause
+    const mistake = isBlamed ? cause.mistake : null
+    const request = isBlamed ? (cause.request ?? null) : null
+    return {
+      id: isBlamed ? incidentIdOf(cause) : String(cause.n),
+      node: isBlamed ? cause.node : null,
+      decision,
+      request,
+      mistake,
+      subject: subjectOf(mission, trace, decision, mistake, request),
+      violation: null,
+      complaint: null,
+      violationCount: 0,
+      spanMs: 0,
+    }
+  }
+
+  #list(mistakes: readonly NodeDecision[], traced: readonly TracedViolation[]): IncidentOutline[] {
+    const { mission, trace } = this.#round
+    const outlines = new Map(mistakes.map(decision => [incidentIdOf(decision), this.#outlineOf(decision)]))
+    const ofStudents = [...outlines.values()]
+    const groups = groupBy(traced, ({ blamed, effect }) =>
+      blamed === null ? `${brokenAssumptionOf(effect)} ${effect.invariant}` : incidentIdOf(blamed),
+    )
+    for (const group of groups.values()) {
+      const severityOf = ({ effect }: TracedViolation): number => SEVERITIES.indexOf(effect.severity)
+      const { blamed, effect } = group.reduce((worst, other) => (severityOf(other) < severityOf(worst) ? other : worst))
+      const outline = { ...this.#outlineOf(blamed ?? effect), violation: effect, violationCount: group.length }
+      outlines.set(outline.id, outline)
+      for (const other of group) this.#idsByViolation.set(other.effect.n, outline.id)
+    }
+    const proofs = groupBy(
+      traced.map(({ effect }) => effect),
+      violation => this.#harmedRequestOf(violation),
+    )
+    for (const complaint of this.#complaints.keys()) {
+      const violations = complaint.invariant === null ? [] : (proofs.get(complaint.request) ?? [])
+      const violation =
+        violations.find(({ invariant }) => invariant === complaint.invariant) ??
+        violations[0] ??
+        this.#findOnlyViolation(complaint, traced)
+      const id = violation ? this.#idsByViolation.get(violation.n) : this.#findCostCause(complaint, ofStudents)
+      const outline = outlines.get(id ?? '')
+      if (outline?.complaint !== null || (outline.node === null && violation !== outline.violation)) continue
+      // A complaint about a cost must not hide a violation of safety.
+      if (violation === undefined && outline.violation?.severity === 'severe') continue
+      outline.complaint = complaint
+      outline.violation = violation ?? outline.violation
+    }
+    for (const outline of outlines.values()) {
+      const { decision, violation } = outline
+      const [first = decision] = witnessOf(trace.facts, violation)
+      outline.spanMs = (harmOf(outline) ?? decision).atMs - Math.min(first.atMs, decision.atMs)
+      outline.subject ??= violation && subjectOf(mission, trace, violation)
+    }
+    return rankIncidents(mission, [...outlines.values()])
+  }
+
+  /** Returns the last request that ends in a violation's witness, or an empty string. */
+  #harmedRequestOf(violation: FactOf<'violated'>): RequestId {
+    const witness = witnessOf(this.#round.trace.facts, violation)
+    return witness.findLast(fact => fact.kind === 'replied' || fact.kind === 'expired')?.request ?? ''
+  }
+
+  /** Returns the latest violation that a complaint can be about, if all such violations belong to one incident. */
+  #findOnlyViolation(complaint: Complaint, traced: readonly TracedViolation[]): FactOf<'violated'> | undefined {
+    const { mission, trace } = this.#round
+    const subject = subjectOf(mission, trace, complaint)
+    const violations = traced
+      .map(({ effect }) => effect)
+      .filter(({ invariant, atMs }) => invariant === complaint.invariant && atMs <= complaint.atMs)
+      .filter(violation => isSameSubject(subject, subjectOf(mission, trace, violation)))
+    return new Set(violations.map(({ n }) => this.#idsByViolation.get(n))).size === 1 ? violations.at(-1) : undefined
+  }
+
+  /** Returns the mistake behind a complaint that proves no violation: a central one if possible, and the earliest. */
+  #findCostCause(complaint: Complaint, outlines: readonly IncidentOutline[]): IncidentId | undefined {
+    if (complaint.invariant !== null || this.#costCauses.has(complaint)) return this.#costCauses.get(complaint)
+    const { mission, trace } = this.#round
+    const causes = outlines
+      .filter(({ decision }) => decision.n < complaint.n && decision.atMs >= complaint.atMs - COMPLAINT_LOOK_BACK_MS)
+      .filter(
+        outline =>
+          mission.scoring.causedComplaint?.(contextOf(trace.facts, outline), complaint) ??
+          outline.request === complaint.request,
+      )
+      .toSorted((a, b) => a.decision.n - b.decision.n)
+    const id = (causes.find(outline => isCentral(mission, outline)) ?? causes[0])?.id
+    // A card that is open now may still turn out to be overdue.
+    if ((trace.facts.at(-1)?.atMs ?? 0) > complaint.atMs + SETTLED_AFTER_MS) this.#costCauses.set(complaint, id)
+    return id
+  }
+
+  #examine(outline: IncidentOutline): Incident {
+    const { mission, trace } = this.#round
+    const withoutFault = this.evidenceOf({ ...outline, fault: null })
+    const fault = findExposingFault(mission, trace, contextOf(trace.facts, outline), withoutFault)
+    const evidence = fault === null ? withoutFault : this.evidenceOf({ ...outline, fault })
+    const related = this.findRelated(outline, evidence)
+    const isSmall = evidence.isComplete && evidence.arrowCount <= CLEAN_MESSAGES_MAX
+    const isClean = outline.node !== null && isNotable(mission, outline) && related.length === 0 && isSmall
+    return { ...outline, harmDetail: evidence.harmDetail, fault, related, isClean }
+  }
+
+  /**
+   * Returns the other mistakes that a reader must know about, the nearest first: the unsafe or central ones on the
+   * subject within the diagram, any on a message or request that is drawn, and earlier ones that could cause the harm.
+   */
+  findRelated(
+    { decision, subject, violation }: Pick<IncidentOutline, 'decision' | 'subject' | 'violation'>,
+    { messages, requests, fromMs, toMs }: Evidence,
+  ): RelatedMistake[] {
+    const { mission, trace, getViolations } = this.#round
+    const suspects = getViolations().find(({ effect }) => effect === violation)?.suspects ?? []
+    const isDrawn = (other: IncidentOutline): boolean =>
+      requests.some(({ start }) => start.request === other.request) ||
+      messages.some(message => message.action === other.decision || message === trace.messageOf(other.decision))
+    const isSerious = (other: IncidentOutline): boolean =>
+      other.mistake?.severity === 'unsafe' || isCentral(mission, other) || suspects.includes(other.decision.n)
+    return this.wrongPresses()
+      .filter(({ fact, atMs }) => fact !== decision.n && atMs <= toMs && (atMs >= fromMs || suspects.includes(fact)))
+      .map(press => this.#outlineOf(press))
+      .filter(other => isDrawn(other) || (isSerious(other) && isSameSubject(subject, other.subject)))
+      .flatMap(({ node, mistake, decision: { n, atMs } }) =>
+        node && mistake ? [{ fact: n, atMs, node, mistake }] : [],
+      )
+      .toSorted((a, b) => Math.abs(a.atMs - decision.atMs) - Math.abs(b.atMs - decision.atMs))
+      .slice(0, RELATED_MAX)
+  }
+}

@@ -1,0 +1,138 @@
+// Finds the fault that exposed a mistake, by the rule that the mission declares for it. `ExposedBy` states the rules.
+// Each reads only the round itself, and finds nothing unless it is sure.
+
+import { linkEffectOf, nodeEffectOf } from '../../faults/effects.ts'
+import { unreachable } from '../../sim/model/assert.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import { harmOf } from '../../sim/model/incident.ts'
+import type { ExposedBy, Exposure, IncidentContext } from '../../sim/model/incident.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { brokenAssumptionOf } from '../../sim/model/results.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { withoutAttempt } from '../round-trace.ts'
+import type { Disturbance, RoundTrace, TracedFault, TracedMessage } from '../round-trace.ts'
+import { actsOnNodes } from './involvement.ts'
+import type { Evidence } from './involvement.ts'
+
+/** Returns what a fault had done to a node by the time of `end`. */
+export function exposureAtNode(trace: RoundTrace, { start, endMs }: TracedFault, node: NodeId, end: Fact): Exposure {
+  const effect = nodeEffectOf(start, node, { ids: trace.nodes, phase: 0 })?.power ?? 'other'
+  return { effect, start, node, atMs: start.atMs, endMs: endMs <= end.atMs ? endMs : null }
+}
+
+/** Returns what a fault did to a message, or to the receiver at which the message got stuck. */
+export function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
+  const { kind, fault, message, fact } = disturbance
+  const { sent } = message
+  if (fault !== null && actsOnNodes(fault)) return exposureAtNode(trace, fault, sent.to, end)
+  const link = fault && linkEffectOf(fault.start, sent.node, sent.to, { ids: trace.nodes, phase: 0 })
+  const start = fault?.start ?? null
+  return { effect: kind, start, isPartition: link?.partitioned === true, message: sent, atMs: fact.atMs }
+}
+
+interface Search {
+  trace: RoundTrace
+  incident: IncidentContext
+  evidence: Evidence
+  harm: Fact
+}
+
+/** Returns the fault because of which neither a message nor any retransmission of it had arrived by `deadline`. */
+function findObstacle({ trace, harm }: Search, message: TracedMessage | undefined, deadline: Fact): Exposure | null {
+  if (message === undefined) return null
+  const id = withoutAttempt(message.sent.message)
+  const body = JSON.stringify(message.sent.body)
+  const hasArrived = trace.messages.some(
+    ({ sent, endings }) =>
+      withoutAttempt(sent.message) === id &&
+      JSON.stringify(sent.body) === body &&
+      endings.some(({ kind, n }) => kind === 'delivered' && n < deadline.n),
+  )
+  const obstacles = message.disturbances.filter(({ kind, fact }) => kind !== 'duplicated' && fact.n < harm.n)
+  const last = obstacles.at(-1)
+  if (hasArrived || last === undefined || message.dueMs > deadline.atMs) return null
+  return obstacles.some(({ fact }) => fact.n < deadline.n) ? exposureOfMessage(trace, last, harm) : null
+}
+
+function findUnheard(search: Search): Exposure | null {
+  const { node, decision, subject, witness } = search.incident
+  const senders = new Set([subject, ...witness.map(fact => fact.node)])
+  const latest = search.evidence.messages.findLast(
+    ({ sent, dueMs }) => sent.to === node && dueMs <= decision.atMs && senders.has(sent.node),
+  )
+  return findObstacle(search, latest, decision)
+}
+
+function findUndelivered(search: Search, kind: string): Exposure | null {
+  const { trace, incident, evidence, harm } = search
+  const attempts = trace
+    .exchangeOf(incident.decision)
+    .filter(({ sent }) => sent.body.kind === kind && sent.to === evidence.harmedNode)
+  return findObstacle(search, attempts.find(attempt => evidence.messages.includes(attempt)) ?? attempts[0], harm)
+}
+
+/** Returns the faults of a node that began before `end`, in order. */
+const faultsAt = ({ trace, harm }: Search, node: NodeId | null, end: Fact): Exposure[] =>
+  trace.faults.flatMap(fault =>
+    node !== null && actsOnNodes(fault) && fault.start.nodes.includes(node) && fault.start.n < end.n
+      ? exposureAtNode(trace, fault, node, harm)
+      : [],
+  )
+
+const isCrash = ({ effect }: Exposure): boolean => effect === 'crash' || effect === 'power-cut'
+
+const isWithinStory = ({ evidence }: Search, fault: Exposure): boolean =>
+  'endMs' in fault && (fault.endMs ?? Infinity) >= evidence.fromMs
+
+function findStop(search: Search): Exposure | null {
+  const { decision, subject } = search.incident
+  const sent = search.trace.messageOf(decision)?.sent
+  const stops = faultsAt(search, sent?.node ?? subject, sent ?? decision).filter(fault => isWithinStory(search, fault))
+  return stops.findLast(isCrash) ?? stops.findLast(({ effect }) => effect === 'pause') ?? null
+}
+
+function findDuplication({ trace, incident: { decision }, harm }: Search): Exposure | null {
+  const { endings = [], disturbances = [] } = trace.messageOf(decision) ?? {}
+  const arrivals = endings.filter(({ kind, n }) => kind === 'delivered' && n < decision.n)
+  const duplication = disturbances.find(({ kind }) => kind === 'duplicated')
+  return duplication !== undefined && arrivals.length > 1 ? exposureOfMessage(trace, duplication, harm) : null
+}
+
+function findClockFault(search: Search): Exposure | null {
+  const { node, decision, witness } = search.incident
+  const faults = [node, ...witness.map(fact => fact.node)].flatMap(id => faultsAt(search, id, decision).toReversed())
+  return faults.find(fault => fault.start?.type.startsWith('clock-') && isWithinStory(search, fault)) ?? null
+}
+
+function applyRule(search: Search, rule: ExposedBy): Exposure | null {
+  const { node, decision } = search.incident
+  if (typeof rule === 'object') return findUndelivered(search, rule.undelivered)
+  switch (rule) {
+    case 'unheard':
+      return findUnheard(search)
+    case 'stopped':
+      return findStop(search)
+    case 'duplicated':
+      return findDuplication(search)
+    case 'forgotten':
+      return faultsAt(search, node, search.harm).find(fault => isCrash(fault) && fault.atMs >= decision.atMs) ?? null
+    case 'clock':
+      return findClockFault(search)
+    default:
+      return unreachable(rule)
+  }
+}
+
+/** Returns the fault that exposed an incident, or null if it did no harm or no fault surely mattered. */
+export function findExposingFault(
+  { scoring }: Mission,
+  trace: RoundTrace,
+  incident: IncidentContext,
+  evidence: Evidence,
+): Exposure | null {
+  const harm = harmOf(incident)
+  const code = incident.mistake?.code ?? (incident.violation && brokenAssumptionOf(incident.violation))
+  if (harm === null) return null
+  const rules = scoring.exposedBy?.[code ?? ''] ?? []
+  return rules.map(rule => applyRule({ trace, incident, evidence, harm }, rule)).find(Boolean) ?? null
+}

@@ -1,0 +1,88 @@
+// Puts an incident into words. Every screen that mentions one takes its sentences from here.
+
+import { texts as t } from '#text/incident'
+import type { Exposure, Incident, IncidentOutline } from '../sim/model/incident.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import { DELAY } from '../sim/model/mistake.ts'
+import { brokenAssumptionOf } from '../sim/model/results.ts'
+import type { SimMs } from '../sim/model/types.ts'
+import { isWait } from '../sim/model/wait.ts'
+import { describeFact, describeViolation, messageName } from './facts.ts'
+import { assumptionName, invariantName } from './invariant-name.ts'
+
+export interface TimedSentence {
+  atMs: SimMs
+  sentence: string
+}
+
+/** The account of an incident, in sentences that can be read aloud. */
+export interface IncidentAccount {
+  /** It gives the answer away, as in "Node A read from too few replicas". */
+  title: string
+  /** The mistake or the broken assumption. Null if the cause is unknown. */
+  decision: TimedSentence | null
+  /** Null if no fault surely mattered. */
+  fault: TimedSentence | null
+  /** The complaint, or else the violation. Null if no harm was traced to the mistake. */
+  harm: TimedSentence | null
+  /** The name of the violated invariant, if any. */
+  invariant: string | null
+}
+
+/** Returns the title of an incident. Unlike the rest of its account, that needs only the outline. */
+export function incidentTitle({ node, mistake, violation }: IncidentOutline, mission: Mission): string {
+  if (node === null || mistake === null)
+    return t.titles.violated({ name: invariantName(mission, violation?.invariant ?? '') })
+  const { headline } = mission.view.describeMistake(node, mistake)
+  return headline ?? t.titles[mistake.code === DELAY.code ? 'late' : 'wasteful']({ node })
+}
+
+function describeDecision({ node, decision, mistake, violation }: Incident, mission: Mission): string | null {
+  if (node === null || mistake === null) {
+    const code = violation === null ? undefined : brokenAssumptionOf(violation)
+    return code === undefined ? null : t.assumption({ name: assumptionName(mission, code) })
+  }
+  if (mistake.code === DELAY.code && decision.kind === 'acted' && isWait(decision.action)) return t.waited({ node })
+  return mission.view.describeMistake(node, mistake).sentence
+}
+
+/** Says what a fault did to a message or to a node. */
+export function describeExposure(fault: Exposure, mission: Mission): string {
+  if ('message' in fault) {
+    const { node: from, to, body } = fault.message
+    const agent = fault.start === null ? 'instructor' : fault.isPartition ? 'partition' : 'network'
+    return t.faults[fault.effect]({ agent, name: messageName(mission, body), from, to })
+  }
+  const { effect, start, node, atMs, endMs } = fault
+  if (effect === 'other') return describeFact(start, mission)
+  return effect === 'pause' && endMs !== null
+    ? t.faults.pausedFor({ node, ms: endMs - atMs })
+    : t.faults[effect]({ node })
+}
+
+/** Says what an incident's violation consisted of. Returns null if it has none. */
+export const describeIncidentViolation = (
+  { violation, harmDetail }: Incident,
+  mission: Mission,
+): TimedSentence | null =>
+  violation && {
+    atMs: violation.atMs,
+    sentence: harmDetail === null ? describeViolation(violation, mission) : mission.view.describeHarm(harmDetail),
+  }
+
+/** Returns the account of an incident in the language of `mission`, which must have the version that was played. */
+export function describeIncident(incident: Incident, mission: Mission): IncidentAccount {
+  const { decision, fault, violation, complaint } = incident
+  const cause = describeDecision(incident, mission)
+  const complained = complaint && {
+    atMs: complaint.atMs,
+    sentence: t.complaint({ client: complaint.client + 1, text: mission.view.describeComplaint(complaint.complaint) }),
+  }
+  return {
+    title: incidentTitle(incident, mission),
+    decision: cause === null ? null : { atMs: decision.atMs, sentence: cause },
+    fault: fault && { atMs: fault.atMs, sentence: describeExposure(fault, mission) },
+    harm: complained ?? describeIncidentViolation(incident, mission),
+    invariant: violation && invariantName(mission, violation.invariant),
+  }
+}

@@ -1,0 +1,126 @@
+// An incident is one mistake, with the harm that followed and the fault that exposed it. `shared/analysis/incidents`
+// builds and ranks incidents, `shared/describe/incident.ts` puts them into words, and every screen reads those two.
+// See docs/decisions/41-one-incident.md.
+
+import type { Fact, FactOf } from './facts.ts'
+import type { Mistake } from './mistake.ts'
+import type { FactNo, Json, MissionTypes, NodeId, RequestId, SimMs } from './types.ts'
+
+/** Names an incident within its recording, also in links. It has only letters, digits and hyphens. */
+export type IncidentId = string
+
+/** A decision and its harm. */
+interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
+  /** The node that decided. Null if a violation is no node's fault. */
+  node: NodeId | null
+  /** Its action or Wait, or the event to which it did not respond. Without a node, the violation. */
+  decision: Fact<S>
+  /** The client's request that the decision was about, if any. */
+  request: RequestId | null
+  /** Null without a node, and in the story of a correct decision. */
+  mistake: Mistake | null
+  /** The key, flight or peer that the decision concerns. Null stands for the whole cluster. */
+  subject: string | null
+  /** The violation behind the complaint, or else the severest and then the earliest. Null if there was none. */
+  violation: FactOf<'violated'> | null
+  /** The first complaint that the decision caused. */
+  complaint: FactOf<'complained'> | null
+}
+
+/** The part of an incident that is known without searching the round. */
+export interface IncidentOutline extends DecisionWithHarm {
+  id: IncidentId
+  /** The number of violations that the decision caused. */
+  violationCount: number
+  /** The time from the decision, or from the first fact that proves the harm, to the harm. */
+  spanMs: number
+}
+
+/** A mission's own account of a violation. `code` is a key under `harms` in its catalogue. */
+export interface HarmDetail {
+  code: string
+  values: { readonly [name: string]: Json }
+}
+
+/** Another mistake that a reader of the incident must know about. It is not a proven cause. */
+export interface RelatedMistake {
+  fact: FactNo
+  atMs: SimMs
+  node: NodeId
+  mistake: Mistake
+}
+
+/** An incident, as plain JSON without text. */
+export interface Incident extends IncidentOutline {
+  harmDetail: HarmDetail | null
+  /** Null if no fault surely mattered. Screens then say nothing about faults. */
+  fault: Exposure | null
+  /** The nearest to the decision first. */
+  related: readonly RelatedMistake[]
+  /** Whether it has a harm, no related mistake, and few enough messages for a projector. */
+  isClean: boolean
+}
+
+/** An incident, or a correct decision, as a mission's functions receive it. */
+export interface IncidentContext<S extends MissionTypes = MissionTypes> extends DecisionWithHarm<S> {
+  /** All facts of the round so far. A fact's number is its index. */
+  facts: readonly Fact<S>[]
+  /** The facts that prove the violation, in order. Empty without one. */
+  witness: readonly Fact<S>[]
+}
+
+/** What a fault did that exposed a mistake. */
+export type Exposure =
+  | {
+      effect: 'lost' | 'delayed' | 'duplicated'
+      /** Null if the instructor did it by hand. */
+      start: FactOf<'fault-started'> | null
+      isPartition: boolean
+      message: FactOf<'sent'>
+      /** When the fault hit the message. */
+      atMs: SimMs
+    }
+  | {
+      effect: 'crash' | 'power-cut' | 'pause' | 'other'
+      start: FactOf<'fault-started'>
+      node: NodeId
+      atMs: SimMs
+      /** Null if the fault outlasted the incident. */
+      endMs: SimMs | null
+    }
+
+/**
+ * Which fault exposes a mistake. A message was *kept* from a node if no copy or retransmission arrived in time.
+ *
+ * - `unheard`: the one that kept from the deciding node the latest involved message of a node in the witness, or of the
+ *   peer that is the subject.
+ * - `undelivered`: the one that kept a message of this kind, in the decision's exchange, from the node where the harm
+ *   appeared.
+ * - `stopped`: the one that stopped that peer, or the sender of the decision's message before it sent it.
+ * - `duplicated`: the one that duplicated the decision's message.
+ * - `forgotten`: the crash of the deciding node between the decision and the harm.
+ * - `clock`: the one that disturbed the clock of the deciding node, or else of a node in the witness.
+ */
+export type ExposedBy<S extends MissionTypes = MissionTypes> =
+  | 'unheard'
+  | { undelivered: S['message']['kind'] }
+  | 'stopped'
+  | 'duplicated'
+  | 'forgotten'
+  | 'clock'
+
+/** A fact whose subject is wanted, with what it responds to. */
+export interface SubjectSource<S extends MissionTypes = MissionTypes> {
+  fact: Fact<S>
+  /** Null unless the fact is a wrong decision. */
+  mistake: Mistake | null
+  operation: S['operation'] | undefined
+  message: S['message'] | undefined
+}
+
+/** Returns the last fact of an incident's harm, or null if it did no harm. */
+export const harmOf = ({ violation, complaint }: Pick<Incident, 'violation' | 'complaint'>): Fact | null =>
+  complaint !== null && complaint.n > (violation?.n ?? -1) ? complaint : violation
+
+/** Returns whether two subjects overlap. Null overlaps with every subject. */
+export const isSameSubject = (a: string | null, b: string | null): boolean => a === null || b === null || a === b

@@ -1,0 +1,53 @@
+// Applies the checks of a story to messy rounds: to each cluster's best incident, and to each student's own. It also
+// counts the clusters that have a story for the projector. With `PRINT=1` it prints every story, to be read by eye.
+
+import { isCentral } from '#shared/analysis/incidents/ranking.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { projectableStoriesInSteps } from '#shared/review/story/class-stories.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findStoryErrors, storiesToCheck } from '../shared/review/story/checks.ts'
+import { playMessyRound } from '../shared/review/story/messy-round.ts'
+import { printStory } from '../shared/review/story/print-story.ts'
+import type { Metric } from './baseline.ts'
+import { parsePlayCommand, report } from './command.ts'
+
+const { command, missions, seeds } = parsePlayCommand('stories', 20)
+const notes: string[] = []
+
+function measure(mission: Mission) {
+  const counts = { stories: 0, faulty: 0, clean: 0, projectable: 0, central: 0 }
+  for (const seed of seeds) {
+    const round = playMessyRound(mission, seed)
+    const [projected] = runToCompletion(projectableStoriesInSteps(mission, [round], 1))
+    counts.clean += Number(round.results.incidents.best()?.isClean === true)
+    counts.projectable += Number(projected !== undefined)
+    if (projected?.incident && isCentral(mission, projected.incident)) counts.central++
+    for (const checked of storiesToCheck(mission, round)) {
+      const name = `${mission.id}, seed ${seed}, incident ${checked.incident.id}, ${checked.incident.mistake?.code}`
+      const errors = findStoryErrors(checked)
+      counts.stories++
+      counts.faulty += Number(errors.length > 0)
+      if (process.env['PRINT'] === '1') notes.push(name, ...printStory(checked.story))
+      notes.push(...errors.map(error => `ERROR ${name}: check ${error}`))
+    }
+  }
+  return { mission: mission.id, ...counts }
+}
+
+const results = missions.map(measure)
+report(command, {
+  data: { results },
+  table: [
+    ['mission', 'stories', 'fail a check', 'rounds with a clean incident', 'projectable', 'and central'],
+    ...results.map(result => Object.values(result).map(String)),
+  ],
+  notes,
+  metrics: results.flatMap(({ mission, faulty, projectable }): Metric[] => [
+    { name: `${mission}: stories that fail a check`, value: faulty, better: 'lower', goal: 0 },
+    {
+      name: `${mission}: rounds with a projectable story, %`,
+      value: (100 * projectable) / seeds.length,
+      better: 'higher',
+    },
+  ]),
+})
