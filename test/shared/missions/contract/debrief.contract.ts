@@ -1,7 +1,10 @@
 // What the debrief, the recap and the replay must show of a round in every mission.
 
 import { expect, test } from 'vitest'
+import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoize } from '../../../memoize.ts'
@@ -9,6 +12,7 @@ import { replay } from '../../../recordings.ts'
 import { sampleCases, seedsUpTo } from '../../../sample-sizes.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../../review/debrief/planted-mistake.ts'
 import type { RoundSet } from './round-set.ts'
+import { forkRound } from '../../recording/fork/fork-round.ts'
 
 /** Declares the tests of what follows a mission's round. */
 export function debriefContract(mission: Mission, rounds: RoundSet): void {
@@ -39,5 +43,24 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
   test('keeps its first review while the others are computed', () => {
     const { debrief, remainingSteps } = opening()
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
+  })
+
+  test("the pages of the replay's diagram show every message, a few at a time", () => {
+    const round = runToCompletion(buildReplayRound(replayed()))
+    const trace = traceOf(round)
+    const sent = new Set(trace.messages.map(({ sent }) => sent.message))
+    const drawn = paginate(trace, null).map(page =>
+      drawPage(round, trace, page)
+        .messages.map(({ id }) => id)
+        .filter(id => sent.has(id)),
+    )
+    expect([...new Set(drawn.flat())].toSorted()).toEqual([...sent].toSorted())
+    expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(PAGE_SIZE)
+  })
+
+  test('a fork without changes reproduces the round', () => {
+    const fork = forkRound(replayed(), 90_001)
+    expect(inputsOf(fork)).toEqual(inputsOf(careless()))
+    expect(replay(fork).digest).toBe(replayed().digest)
   })
 }
