@@ -1,7 +1,9 @@
 // Chooses the stories that a projector may show after a round. The choice depends only on the recordings.
 
-import { rankByCriteria, rankIncidents } from '../../analysis/incidents/ranking.ts'
+import { isCentral, rankByCriteria, rankIncidents } from '../../analysis/incidents/ranking.ts'
+import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
+import { exampleOf } from '../../missions/examples.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { Incident } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -68,4 +70,26 @@ export function storyRankOf({ safety, moves }: RoundResult): number {
     safety.isLucky !== true,
     safety.isExercised,
   ])
+}
+
+/**
+ * Returns the stories that the instructor may project. The first is the default: the class's best projectable story, or
+ * else the mission's example. The example follows a default that is not central. Then come more of the class's stories
+ * or, if it has none to project, a cluster's broken assumption or correct decision, which has no vote.
+ */
+export function* classStoriesInSteps(mission: Mission, recordings: readonly Recording[]): Steps<ClassStory[]> {
+  const rounds: AnalysedRound[] = []
+  for (const [cluster, recording] of recordings.entries())
+    rounds.push({ cluster, recording, results: yield* computeResultInSteps(recording, mission) })
+  const stories = yield* projectableStoriesInSteps(mission, rounds, 4)
+  const [best] = stories
+  const example = best?.incident && isCentral(mission, best.incident) ? null : exampleOf(mission)
+  const ofExample = example && (yield* buildStoryInSteps(mission, example))
+  if (ofExample) stories.splice(1, 0, { ...ofExample, cluster: null })
+  const [round] = rounds.toSorted((a, b) => storyRankOf(b.results.result()) - storyRankOf(a.results.result()))
+  if (best !== undefined || round === undefined) return stories
+  const { cluster, recording, results } = round
+  const incident = results.result().safety.causes === 0 ? results.incidents.best(({ node }) => node === null) : null
+  const story = yield* buildStoryInSteps(mission, recording, { results, incident })
+  return story === null ? stories : [...stories, { ...story, cluster }]
 }
