@@ -182,7 +182,6 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const frame = page.frameLocator('iframe')
       for (const name of ['Start', 'Go', 'Skip practice', 'Menu', 'End the round'])
         await frame.getByRole('button', { name, exact: true }).click()
-      await frame.locator('.debrief-screen').press('Escape')
       const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
       await replay.locator('.replay-story').waitFor()
       expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-coached')

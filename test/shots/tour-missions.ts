@@ -7,8 +7,7 @@ import type { Situation } from '#shared/sim/model/view/play.ts'
 import { texts as soloText, textsIn as soloTextIn } from '#text/solo'
 import { PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT } from '../e2e/page-pool.ts'
 import { savedSoloRound } from '../e2e/student/resume-solo.ts'
-import { skipCoachButton, skipRecap, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
-import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
+import { skipCoachButton, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
 import { LARGE_FONT_PHONE, SIDEWAYS_PHONE, STUDENT_SCREENS, unscrolled, UPRIGHT_PHONE } from './layout-problems.ts'
 import { playSoloRound, situationsBySecond } from './solo-rounds.ts'
 import type { TourContext } from './tour-context.ts'
@@ -125,7 +124,7 @@ export async function tourMissions(tour: TourContext): Promise<void> {
   }
 }
 
-/** Tours what all missions share: the map, the briefing, the coach, the sliders, the recap, a retry and the closing. */
+/** Tours what all missions share: the map, the briefing, the coach, the sliders, a retry and the closing. */
 export async function tourSolo({ url, visit, capture }: TourContext): Promise<void> {
   const page = await visit('/solo')
   async function stop(name: string, selector: string, screens = ROOMY_SCREENS): Promise<void> {
@@ -151,15 +150,8 @@ export async function tourSolo({ url, visit, capture }: TourContext): Promise<vo
   )
   await stop('sliders', '.policy', [unscrolled(SHORT_VIEWPORT)])
 
-  const election = missions['election']!
-  const strategy = answerCarelessly(40)
-  const careless = playDecisionCards(election, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, strategy })
-  await restartSolo(page, savedSoloRound(election, careless, 180_000))
-  await stop('recap', '.recap-caption time')
-
   const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })
   await restartSolo(page, savedSoloRound(mission, recording, ROUND_MS))
-  await skipRecap(page)
   await stop('retry-offer', '.debrief-offer')
   await activate(page, '.debrief-buttons > :first-child')
   await stop('retry', '.retry[data-phase="choose"]', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])

@@ -6,7 +6,6 @@ type TabStorageKey =
   | 'recording'
   | 'practice'
   | 'guess'
-  | 'seen-recap'
   | 'seen-answer'
   | 'session-link'
   | 'one-screen'

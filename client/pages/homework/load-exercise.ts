@@ -19,7 +19,6 @@ import { isStaticSite } from '../../link/page/paths.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { findSeatToken } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
-import { preloadRecap } from '../../screens/debrief/load-recap.ts'
 import { texts } from '#text/homework'
 
 /** A student's entry on the class roster, with its access token. */
@@ -125,7 +124,6 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
       import('../../stage/board/mount-board.ts'),
       import('../../screens/coach/coach.tsx'),
       mission.play.counterfactual?.load(),
-      preloadRecap(),
     ])
     return { ok: true, value: { ...details, task: { exercise, mission } } }
   } catch {

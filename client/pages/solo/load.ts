@@ -16,8 +16,6 @@ export const roundModule = signal<typeof Rounds | null>(null)
 
 export async function loadRoundModule(): Promise<void> {
   roundModule.value = await import('./round-module.ts')
-  // The page may be offline by the end of the round.
-  void roundModule.value.preloadRecap()
 }
 
 /** Returns the course progress stored in this browser. */

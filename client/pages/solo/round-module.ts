@@ -3,4 +3,3 @@
 export { deleteSavedRound, resumeRound } from '../../solo/saved-round.ts'
 export { SoloBriefing } from './solo-briefing.tsx'
 export { SoloRound } from './solo-round.tsx'
-export { preloadRecap } from '../../screens/debrief/load-recap.ts'

@@ -1,4 +1,4 @@
-// The screens after a round, in a class, in solo practice and in homework. After the recap comes the outcome of a
+// The screens after a round, in a class, in solo practice and in homework. First comes the outcome of a
 // challenge, or else the review of one of the student's decisions. A mistake can be tried again before its answer is
 // shown. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if there
 // are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
@@ -36,8 +36,7 @@ import {
 } from './decision-review.tsx'
 import { IllustrationScreen } from './illustration.tsx'
 import { MoveList } from './move-list.tsx'
-import { hasSeen, markSeen } from './progress.ts'
-import { Recap } from './recap.tsx'
+import { hasSeenAnswer, markAnswerSeen } from './progress.ts'
 import { ResultBand } from './result-band.tsx'
 import { Retry } from './retry.tsx'
 import { RoundDetails } from './round-details.tsx'
@@ -84,7 +83,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const [isRetrySound, setRetrySound] = useState<boolean | null>(null)
   const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
   // The reviews come in order, so the answers that have been shown are those of the first few.
-  const [answerCount, setAnswerCount] = useState(() => (hasSeen('answer', recording) ? 1 : 0))
+  const [answerCount, setAnswerCount] = useState(() => (hasSeenAnswer(recording) ? 1 : 0))
   const recordings = useMemo(() => [recording], [recording])
   const position = findStartPosition(mission, recording.header.settings.position)
   const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
@@ -127,7 +126,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
 
   function showAnswer(): void {
     setAnswerCount(Math.max(answerCount, reviewIndex + 1))
-    markSeen('answer', recording)
+    markAnswerSeen(recording)
   }
 
   if (overlay === 'retry' && script !== null) {
@@ -308,21 +307,6 @@ export function StudentDebrief(props: StudentDebriefProps) {
     },
   )
   const whole = useTimeSliced(() => opening?.remainingSteps ?? null, [opening])
-  const [isRecapOver, setRecapOver] = useState(() => hasSeen('recap', recording))
-  useLayoutEffect(() => {
-    if (opening !== null) markSeen('recap', recording)
-  }, [opening])
-  if (opening !== null && !isRecapOver)
-    return (
-      <DebriefFrame topBar={topBar}>
-        <Recap
-          run={{ mission, recording, trace: opening.trace }}
-          debrief={opening.debrief}
-          names={props.names}
-          onDone={() => setRecapOver(true)}
-        />
-      </DebriefFrame>
-    )
   if (opening !== null) return <DebriefScreens {...props} debrief={whole ?? opening.debrief} />
   return (
     <DebriefPlaceholder topBar={topBar} failure={hasFailed ? texts.unavailable : null}>

@@ -7,7 +7,6 @@ import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
 import { subtractSums } from '../../analysis/recent-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
-import type { RoundTrace } from '../../analysis/round-trace.ts'
 import { scoredMetricsOf, watchResult } from '../../analysis/stars.ts'
 import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
@@ -136,7 +135,6 @@ function* evaluateInSteps(
 interface DebriefOpening {
   /** It has only the first review. */
   debrief: Debrief
-  trace: RoundTrace
   /** Computes the whole debrief. */
   remainingSteps: Generator<void, Debrief, void>
 }
@@ -196,7 +194,7 @@ export function* openDebriefInSteps(
     while (!reviews.isDone() && replay.next().done !== true) yield
     return { ...debrief, reviews: reviews.result() }
   }
-  return { debrief, trace: results.trace, remainingSteps: finish() }
+  return { debrief, remainingSteps: finish() }
 }
 
 /** Builds a seat's whole debrief incrementally. The recording must be from this version. */

@@ -81,8 +81,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   await projector.page.locator('.projector-play').waitFor()
   await expectOk(instructor.command({ kind: 'end' }))
   await clock.advance(1_000)
-  // So short a round may have no moment to show, but the recap's code loads all the same.
-  await student.page.locator('.recap canvas, .debrief-headline').waitFor()
+  await student.page.locator('.debrief-headline').waitFor()
   const studentFiles = await student.close()
   await projector.page.locator('.projector-chart').waitFor()
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } }))

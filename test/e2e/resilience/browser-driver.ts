@@ -29,13 +29,10 @@ export const readScript = (selector: string, property = 'textContent'): object =
 })
 
 /** WebDriver's codes of the keys that type no character. */
-const KEY_CODES: Record<string, string> = { Escape: '\uE00C' }
 
 /** Returns the parameters of WebDriver's Perform Actions command for `BrowserDriver.press`. */
 export const keyActions = (key: string): object => ({
-  actions: [
-    { type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value: KEY_CODES[key] ?? key })) },
-  ],
+  actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value: key })) }],
 })
 
 export const playwrightDriver = (page: Page): BrowserDriver => ({

@@ -27,9 +27,8 @@ export function createExpectText(browser: BrowserDriver, screenshotDir?: string)
   }
 }
 
-/** Waits for the result in a student's debrief, and skips the recap before it. */
-export const expectDebrief = (browser: BrowserDriver): Promise<void> =>
-  createExpectText(browser)('.debrief-headline', /./, () => browser.press('Escape'))
+/** Waits for the result in a student's debrief. */
+export const expectDebrief = (browser: BrowserDriver): Promise<void> => createExpectText(browser)('.debrief-headline')
 
 /**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
@@ -76,7 +75,6 @@ export async function playFullRound(
   await expectText('.drawer .inbox-card', /./, () => clock.advance(1_000))
   await expectOk(instructor.command({ kind: 'end' }))
   await clock.advance(100)
-  await expectText('.recap canvas')
   await expectDebrief(browser)
   await expectText('.debrief-cluster', /Safety/)
 

@@ -1,5 +1,4 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
@@ -14,9 +13,6 @@ import {
   waitForDebrief,
 } from './steps.ts'
 import { showAllMessages } from '../replay/steps.ts'
-import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
-import { newIsolatedPage } from '../resilience/isolated-page.ts'
-import { resumeSoloRound } from './resume-solo.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
@@ -55,7 +51,6 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
       const imported = requests.filter(({ initiatorType }) => initiatorType !== 'fetch').map(({ name }) => name)
       return (
         /round-module/.test(imported.join()) &&
-        /recap-player/.test(imported.join()) &&
         /mount-board/.test(imported.join()) &&
         requests.every(({ name }) => !name.includes('/assets/') || imported.includes(name))
       )
@@ -67,7 +62,6 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await startSoloRound(page)
     await suspectSilentPeer(page)
     await chooseMenuItem(page, 'End the round')
-    await page.locator('.recap canvas').waitFor()
     await waitForDebrief(page)
     expect(await page.locator('.debrief-headline').innerText()).toContain('you suspected')
     expect(requestedUrls).toEqual([])
@@ -88,20 +82,6 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     expect(await page.locator('.debrief-band').count()).toBe(1)
     expect(new URL(page.url()).searchParams.get('seed')).toBe('4711')
     await replay.close()
-  })
-
-  test('lists the captions of the recap if the stage does not load', async () => {
-    const page = await newIsolatedPage(app.browser, () => undefined)
-    await page.route(/\/assets\/mount-.{8}\.js/, route => route.fulfill({ status: 404 }))
-    await page.goto(`${app.served.url}/solo`)
-    await page.emulateMedia({ reducedMotion: 'reduce' })
-    const mission = missions['election']!
-    const options = { seed: 1, seats: [0], durationMs: 180_000, strategy: answerCarelessly(40) }
-    await resumeSoloRound(page, mission, playDecisionCards(mission, { ...options, level: 'L2' }), options.durationMs)
-    await page.getByRole('button', { name: 'Next' }).click()
-    expect(await page.locator('.recap-earlier').innerText()).toContain('You choose “Serve”.')
-    await page.getByRole('button', { name: /^Skip/ }).click()
-    await page.locator('[data-step="review"]').waitFor()
   })
 
   test('fits the list of missions on a phone', async () => {

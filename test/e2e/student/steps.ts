@@ -44,15 +44,9 @@ export async function chooseOption(page: Page, id: string): Promise<void> {
 
 export const waitForRound = (page: Page): Promise<void> => page.locator('.round-timer').waitFor()
 
-/** Waits for the debrief, and skips its recap if that is playing. */
-export async function skipRecap(page: Page): Promise<void> {
-  if ((await page.locator('.debrief-screen').getAttribute('data-step')) === 'recap') await page.keyboard.press('Escape')
-  await page.locator('.debrief-screen:not([data-step="recap"])').waitFor()
-}
-
-/** Waits for the debrief, and goes past its recap and its offer of a retry, by keyboard and in any language. */
+/** Waits for the debrief, and goes past its offer of a retry, by keyboard and in any language. */
 export async function waitForDebrief(page: Page): Promise<void> {
-  await skipRecap(page)
+  await page.locator('.debrief-screen').waitFor()
   const showAnswer = page.locator('.debrief-offer + footer .debrief-buttons > :last-child')
   if (await showAnswer.isVisible()) await showAnswer.press('Enter')
 }

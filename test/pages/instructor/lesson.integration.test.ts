@@ -215,7 +215,6 @@ describe('a lesson', () => {
     await student.find('.vote', voteText.own)
     await view.click('button', poll.takeOff)
     await student.waitForNone('.vote')
-    if ((await student.find('.debrief-screen')).dataset['step'] === 'recap') await student.press('{Escape}')
     await student.user.click(await student.find('.debrief-more'))
     await student.findByRole('heading', { name: debriefText.inClass.questions })
   })

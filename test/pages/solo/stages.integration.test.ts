@@ -8,7 +8,7 @@ import { texts as soloText } from '#text/solo'
 import { texts as stageText } from '#text/stages'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { chooseMenuItem, skipRecap } from '../student/steps.ts'
+import { chooseMenuItem } from '../student/steps.ts'
 
 async function leaveBriefing(tab: Tab): Promise<void> {
   await tab.click('button', soloText.briefing.go)
@@ -20,7 +20,7 @@ async function leaveBriefing(tab: Tab): Promise<void> {
 /** Ends a round early, and goes to the last screen of its debrief. */
 async function endRound(tab: Tab): Promise<void> {
   await chooseMenuItem(tab, soloText.end)
-  await skipRecap(tab)
+  await tab.find('.debrief-screen')
   while (tab.all('[data-step="closing"]').length === 0)
     await tab.user.click(await tab.find('.debrief-buttons .button:last-child'))
 }
@@ -66,7 +66,7 @@ describe('the stages of a mission', () => {
     await tab.click('button', stageText.run)
     await tab.waitForText(`${stageText.violations} 0`)
     await tab.click('button', playText.skipToEnd)
-    await skipRecap(tab)
+    await tab.find('.debrief-screen')
     await tab.findControl('heading', stageText.missed)
     await tab.find('details:not([open])', quorumText.challenge.explanation)
 
@@ -76,7 +76,7 @@ describe('the stages of a mission', () => {
     fireEvent.input(tab.all('.dials input').at(-1)!, { target: { value: 2 } })
     fireEvent.change(tab.all('.dials input').at(-1)!)
     for (const name of [stageText.run, playText.skipToEnd]) await tab.click('button', name)
-    await skipRecap(tab)
+    await tab.find('.debrief-screen')
     await tab.findControl('heading', stageText.met)
     await tab.click('button', soloText.choices)
     await tab.findControl('radio', new RegExp(`${stageText.selfPaced.name}.*${challenge} ?3`))

@@ -4,7 +4,6 @@ import { missions } from '#shared/missions/index.ts'
 import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
-import { texts as recapText } from '#text/recap'
 import { texts as replayText } from '#text/replay'
 import { texts as soloText } from '#text/solo'
 import { texts as debriefText } from '#text/student-debrief'
@@ -12,13 +11,12 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { until } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/review/debrief/students.ts'
-import { answerCarelessly, answerCorrectly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { answerCorrectly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import {
   chooseMenuItem,
   chooseOption,
   resumeSoloRound,
   showOption,
-  skipRecap,
   startSoloRound,
   waitForBoard,
   waitForDebrief,
@@ -146,47 +144,6 @@ describe('a solo round with a running clock', () => {
   })
 })
 
-describe('the recap', () => {
-  /** Ends a round in which the student had a rival, and later served a client as a stale leader. */
-  async function openRecap(prefersReducedMotion: string): Promise<Tab> {
-    const options = { seed: 15, isSolo: true, strategy: answerCarelessly(40) }
-    const recording = playDecisionCards(missions['election']!, options)
-    const profile = Object.assign(site.newProfile(), { device: { prefersReducedMotion } })
-    const tab = await resumeSoloRound(profile, recording, recording.header.settings.durationMs)
-    await tab.find('.recap-caption time')
-    tab.isClockHeld = true
-    return tab
-  }
-
-  test('marks each moment on the stage, and leads to the offer of a retry by itself', async () => {
-    const tab = await openRecap('no-preference')
-    let labels = ''
-    while (tab.all('.debrief-offer').length === 0) {
-      labels += tab.texts('.stage-labels, .fault-label').join()
-      await tab.advance(250)
-    }
-    expect(labels).toMatch(/The other leader.*Partition.*Serve.*You.*Client 1 gets/)
-  })
-
-  test('shows stills with reduced motion, and announces their captions', async () => {
-    const tab = await openRecap('reduce')
-    await tab.click('button', recapText.next)
-    await tab.find('.recap [role="status"]', 'E also thinks it leads.')
-  })
-
-  test('is skipped by Escape but by no key of the round, and stays away after a reload', async () => {
-    const tab = await openRecap('reduce')
-    const step = async () => (await tab.find('.debrief-screen')).dataset['step']
-    await tab.press('1 {Enter}')
-    expect(await step()).toBe('recap')
-    await tab.press('{Escape}')
-    expect(await step()).toBe('review')
-    tab.isClockHeld = false
-    await tab.reload()
-    expect(await step()).toBe('review')
-  })
-})
-
 describe('the debrief', () => {
   function openDebrief(missionId: string, mistakePercent: number): Promise<Tab> {
     const { recording } = playWithStudents(missions[missionId]!, {
@@ -234,7 +191,6 @@ describe('the debrief', () => {
   test('lets the student try the moment again before the answer, and judges each new choice', async () => {
     const tab = await openDebrief('quorum-store', 10)
     const { retry } = debriefText
-    await skipRecap(tab)
     const { textContent: result } = await tab.find(
       '.debrief-band',
       /\d+ of \d+\s*scored moves were right\s*Your score: \d+%\./,

@@ -78,15 +78,9 @@ export async function chooseMenuItem(tab: Tab, name: string): Promise<void> {
   for (const button of [playText.menu, name]) await tab.click('button', button)
 }
 
-/** Waits for the debrief, and skips its recap if that is playing. */
-export async function skipRecap(tab: Tab): Promise<void> {
-  if ((await tab.find('.debrief-screen')).dataset['step'] === 'recap') await tab.press('{Escape}')
-  await tab.waitForNone('[data-step="recap"]')
-}
-
-/** Waits for the debrief, and goes past its recap and its offer of a retry. */
+/** Waits for the debrief, and goes past its offer of a retry. */
 export async function waitForDebrief(tab: Tab): Promise<void> {
-  await skipRecap(tab)
+  await tab.find('.debrief-screen')
   if (tab.all('.debrief-offer').length > 0) await tab.click('button', debriefText.offer.showAnswer)
 }
 

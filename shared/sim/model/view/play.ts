@@ -124,8 +124,12 @@ export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M exten
   action: S['action'] | 'nothing'
   /** Null if a correct node could have done the same. The debrief then shows it as a good decision. */
   mistake: M | null
-  /** The first violation that the decision caused, if any. See also `MissionPlay.reviewsBrokenAssumptions`. */
+  /** The violation of the decision's incident, if any. See also `MissionPlay.reviewsBrokenAssumptions`. */
   violation: FactOf<'violated'> | null
+  /** The key, flight or peer of the incident, which the pictures must show. Null or absent if there is none. */
+  subject?: string | null
+  /** The complaint that the decision caused, if any. The debrief quotes it, so no sentence may deny the harm. */
+  complaint?: FactOf<'complained'> | null
   truth: GlobalState<S>
   /** Whether the student's board drew no conclusions. See `BoardContext.isUnguided`. */
   isUnguided?: boolean

@@ -1,4 +1,4 @@
-// What the debrief, the recap and the replay must show of a round in every mission.
+// What the debrief and the replay must show of a round in every mission.
 
 import { expect, test } from 'vitest'
 import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.ts'
