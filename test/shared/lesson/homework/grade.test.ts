@@ -13,7 +13,7 @@ describe('three answers in four right', () => {
 
   test('do not pass', () => {
     expect(formatGrade(scoreOf({ ...common, percent: 75 }), DEFAULT_SCALE)).toBe(
-      'Not yet, 0 of 100 points (decision quality 75%)',
+      'Below minimum, 0 of 100 points (decision quality 75%)',
     )
   })
 
