@@ -1,19 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { describeChain } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { requestIdOf } from '#shared/sim/model/clients.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input, InterceptMode } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
+import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import type { StoryStep } from '#shared/sim/model/view/story.ts'
+import { isProjectable } from '#shared/review/story/class-stories.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { answerWhatIfInSteps, noFaultQuestion } from '#shared/review/story/what-if.ts'
 import { scoreDecisionCards } from '../../missions/card-students.ts'
-import { findCauseError } from './cause-errors.ts'
+import { findStoryErrors, storiesToCheck } from './checks.ts'
+import type { CheckedStory } from './checks.ts'
 import { analyse, sampleRound } from './samples.ts'
 
 const QUORUMS = { key: 'x', readQuorum: 3, writeQuorum: 3 }
@@ -46,7 +47,7 @@ const fault = (type: string, params: Json, durationMs = MISTAKE_MS - 1_000): Inp
 const PARTITION = fault('partition', { side: ['A'] })
 
 /** A client writes 507 at C and reads at A, whose student answers alone. `byHand` intercepts the store to A. */
-function play(started: readonly Input[], { byHand, isCareful }: { byHand?: InterceptMode; isCareful?: true } = {}) {
+function record(started: readonly Input[], { byHand, isCareful }: { byHand?: InterceptMode; isCareful?: true } = {}) {
   const settings = createSettings(mission, 1, 5, END_MS, 'L2', [
     isCareful ? 'bot' : 'student',
     'bot',
@@ -71,8 +72,10 @@ function play(started: readonly Input[], { byHand, isCareful }: { byHand?: Inter
   if (!isCareful) submit({ kind: 'act', atMs: MISTAKE_MS, seat: 0, action: { kind: 'reply-value', request: READ } })
   started.filter(({ atMs }) => atMs > MISTAKE_MS).forEach(submit)
   submit({ kind: 'end', atMs: END_MS })
-  return analyse(mission, recordInputs(mission, 1, settings, inputs)).story
+  return recordInputs(mission, 1, settings, inputs)
 }
+
+const play = (...args: Parameters<typeof record>) => analyse(mission, record(...args)).story
 
 describe('the story of a stale read', () => {
   const story = play([PARTITION])
@@ -81,12 +84,12 @@ describe('the story of a stale read', () => {
   test('leads from the fault to a fork in which the node waits', () => {
     expect(story.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
       [
+        "The partition dropped the “store” message from node C to node A.",
         "Client 1 wrote x = 507, and node C acknowledged it.",
-        "A partition dropped “query x” on its way from A to B, C, D and E.",
         "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
         "Node A chose the value of x with 1 of the 3 responses that it needed.",
-        "A stale read: client 1 got 100 after 507 had been acknowledged.",
-        "Had A waited for a quorum, client 1 would have read 507 instead of 100.",
+        "Client 1 complained: “C confirmed x = 507, then A gave me 100.”",
+        "Had node A waited for a quorum, client 1 would have read 507 instead of 100.",
       ]
     `)
   })
@@ -112,16 +115,27 @@ describe('the story of a stale read', () => {
     expect(lanes.slice(0, 2).map(({ states }) => states.at(-1)?.label)).toEqual(['x=100 v0', 'x=507 v1'])
   })
 
-  const reality = () => ({ ...story.reality, incident: { ...story.reality.incident, violation: story.cause!.effect } })
-
-  test('answers what would have happened without the partition', () => {
-    const { step } = runToCompletion(answerWhatIfInSteps(reality(), noFaultQuestion(reality())!))
-    expect(step.sentence).toBe('Without the partition, client 1 would have read 507 instead of 100.')
+  test('asks the class to choose between the reader and the node that acknowledged the write', () => {
+    expect(story.vote).toMatchObject({ nodes: ['A', 'C'], culprit: 'A' })
   })
 
-  test('reports a fork that changes nothing as unsafe', () => {
-    const question = { ...noFaultQuestion(reality())!, plan: { atMs: 10_000, changes: [] } }
-    expect(runToCompletion(answerWhatIfInSteps(reality(), question)).isSafe).toBe(false)
+  test('has no what-if and is not projected if the read is stale in the fork too', () => {
+    const script = ({ n }: { n: number }) => {
+      const request = REQUESTS[n - 1]
+      return request ? { ...request, operation: { ...request.operation, readQuorum: 2, writeQuorum: 2 } } : null
+    }
+    const weak = { ...mission, workload: { ...mission.workload, script } }
+    const unsure = analyse(
+      weak,
+      record(
+        [PARTITION, fault('partition', { side: ['A', 'B'] }, END_MS)].map((input, id) => ({ ...input, id: `f${id}` })),
+      ),
+    ).story
+    expect([unsure.incident?.mistake?.code, unsure.steps.at(-1)?.kind, isProjectable(unsure)]).toEqual([
+      'earlyRead',
+      'rule',
+      false,
+    ])
   })
 })
 
@@ -131,56 +145,65 @@ test('a fork draws a write-back to every replica, also to one that it does not r
   expect(stores.map(({ to }) => to)).toEqual(['B', 'C', 'D', 'E'])
 })
 
-describe('the fault of a cause', () => {
+describe('the fault of a stale read', () => {
   const SLOW = { from: ['C'], to: ['A'], extraMs: 20_000, spreadMs: 0, share: 100, shape: 'uniform', correlation: 0 }
 
   test.each([
     ['partition', PARTITION],
     ['latency', fault('latency', SLOW, 15_000)],
   ])('is the %s that disturbed its messages, although it has ended', (type, started) => {
-    expect(play([started]).cause?.fault?.type).toBe(type)
+    expect(play([started]).incident?.fault?.start?.type).toBe(type)
   })
 
   test('is not an active fault that touched none of its messages', () => {
-    expect(play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)]).cause?.fault?.type).toBe('partition')
+    expect(play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)]).incident?.fault?.start?.type).toBe(
+      'partition',
+    )
   })
 
   test('comes with the message that it held, if it is the adversary', () => {
-    const { cause } = play([fault('adversary', { from: ['C'], to: ['A'] }, END_MS)])
-    expect(cause?.interference).toMatchObject({ kind: 'held', from: 'C', to: 'A' })
+    const { incident } = play([fault('adversary', { from: ['C'], to: ['A'] }, END_MS)])
+    expect(incident?.fault).toMatchObject({ effect: 'delayed', message: { node: 'C', to: 'A' } })
   })
 
   test.each([
     ['lose', 'dropped'],
-    ['hold', 'held'],
+    ['hold', 'delayed'],
   ] as const)('is the instructor who chose to %s a message', (byHand, verb) => {
-    const [, { sentence }] = describeChain(play([], { byHand }).cause!, mission)
-    expect(sentence).toBe(`The instructor ${verb} a message from node C to node A.`)
+    const sentence = play([], { byHand }).account?.fault?.sentence
+    expect(sentence).toBe(`The instructor ${verb} the “store” message from node C to node A.`)
+  })
+})
+
+describe('the checks of a story', () => {
+  const recording = record([PARTITION])
+  const checked = storiesToCheck(mission, { cluster: 0, recording, ...analyse(mission, recording) })[0]!
+  const real = checked.story.steps[0]!.diagram
+  const withSteps = (change: (step: StoryStep) => Partial<StoryStep>) => ({
+    story: { ...checked.story, steps: checked.story.steps.map(step => ({ ...step, ...change(step) })) },
+  })
+  function withDiagram(change: Partial<SequenceDiagram>) {
+    const changed = { ...real, ...change }
+    return withSteps(({ diagram }) => ({ diagram: diagram === real ? changed : diagram }))
+  }
+  const withoutStores = withDiagram({ messages: real.messages.filter(({ label }) => !label.startsWith('store')) })
+
+  test('accept the story of a stale read', () => {
+    expect(findStoryErrors(checked)).toEqual([])
   })
 
-  test('is said to have delayed a message, and its later loss is mentioned', () => {
-    const latency = fault('latency', SLOW, 15_000)
-    const laterLoss = { ...fault('one-way', { from: ['C'], to: ['A'] }), atMs: MISTAKE_MS + 100 }
-    const sentenceOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')?.sentence
-    expect([[latency], [latency, laterLoss]].map(sentenceOf)).toEqual([
-      'The network delayed “store 507” on its way from C to A.',
-      'The network delayed “store 507” on its way from C to A, and it was later lost.',
-    ])
-  })
-
-  test('is mere background only if the violation recurs without it', () => {
-    const faultStepOf = (started: Input[]) => play(started).steps.find(({ kind }) => kind === 'fault')
-    expect([[PARTITION], [PARTITION, fault('latency', SLOW)]].map(faultStepOf)).toMatchObject([
-      { heading: 'The fault', note: expect.stringContaining('It ended at 0:21') },
-      { heading: 'Background', note: expect.stringContaining('Even without this fault') },
-    ])
-  })
-
-  test('fails the contract if it is denied, or if it touched nothing', () => {
-    const story = play([PARTITION, fault('one-way', { from: ['B'], to: ['D'] }, END_MS)])
-    const named = [null, ...story.reality.trace.faults.map(({ start }) => start)]
-    const errors = named.map(other => findCauseError({ ...story, cause: { ...story.cause!, fault: other } }))
-    expect(errors).toEqual([expect.stringContaining('lost or late'), null, expect.stringContaining('touched nothing')])
+  test.each<[string, Partial<CheckedStory>]>([
+    ['1: the story tells another fault', { incident: { ...checked.incident, fault: null } }],
+    ['2: the story of y draws x', { incident: { ...checked.incident, subject: 'y' } }],
+    ['3: 999 is not drawn', withSteps(() => ({ sentence: 'It read 999.' }))],
+    ['3: .* without its request', withoutStores],
+    ['4: earlyRead of A is not marked', withDiagram({ marks: [] })],
+    ['5: A is a wrong option', { incident: { ...checked.incident, node: 'C' } }],
+    ['6: .* is not drawn', withoutStores],
+    ['7: ', withSteps(() => ({ note: 'No fault was involved.' }))],
+    ['8: the what-if has a violation', { fork: checked.results.trace }],
+  ])('report "%s"', (error, change) => {
+    expect(findStoryErrors({ ...checked, ...change })).toContainEqual(expect.stringMatching(`^${error}`))
   })
 })
 
@@ -189,7 +212,7 @@ test('the story of a safe round has its worst fault and the rule that it provoke
   const { steps } = play([lossy, fault('partition', { side: ['A'] }, END_MS)], { isCareful: true })
   expect(steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
     [
-      "A partition dropped “query x” on its way from A to B, C, D and E.",
+      "The partition dropped the “query” message from node A to node B.",
       "Node A had heard from no other replica, and knew only its own x = 100 (R = 3, W = 3).",
       "Node A did not serve its client, because it needed 3 responses and had 1.",
       "The client got no result instead of one that could be stale: without a quorum, a node gives up availability to stay safe.",
