@@ -51,6 +51,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       metrics,
       couldCause,
       involvedFacts,
+      exposedBy: { noLease: ['unheard'], notPersisted: ['forgotten'] },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },
     buttons: createButtons(t.buttons),

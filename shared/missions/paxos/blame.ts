@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { historyOf, sentIn } from '../kit/incident-messages.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
@@ -33,11 +33,23 @@ export function couldCause(
   return invariant !== 'chosen-before-said' || move.action.kind !== 'propose'
 }
 
-/** Returns the flight that an incident is about. */
-export function flightOf({ decision, violation }: PaxosIncident): number {
-  if (decision.kind === 'requested') return decision.operation.flight
-  return Number(violation?.values['flight'] ?? decisionIn(decision)?.flight ?? 0)
+/** A gate that nobody wanted comes from the proposal that introduced it. Later proposers had to adopt it. */
+export function causedComplaint({ decision }: PaxosIncident, { complaint }: FactOf<'complained'>): boolean {
+  const move = decisionIn(decision)
+  const { flight, value } = complaint.values
+  return (
+    move?.kind === 'propose' && move.flight === flight && move.value === value && move.highestReport?.value !== value
+  )
 }
+
+/** Returns the flight that a fact concerns. Each is an instance of Paxos of its own. */
+export function subjectOf({ fact, operation, message }: SubjectSource<PaxosFactTypes>): string | undefined {
+  const flight = fact.kind === 'violated' ? fact.values['flight'] : (decisionIn(fact) ?? operation ?? message)?.flight
+  return typeof flight === 'number' ? String(flight) : undefined
+}
+
+/** Returns the flight that an incident is about, or 0 if it is about none. */
+export const flightOf = ({ subject }: PaxosIncident): number => Number(subject)
 
 /** A chosen proposal, with its majority and the disk write that completed it. */
 type Choice = Proposal & { acceptors: NodeId[]; write: PaxosFact }

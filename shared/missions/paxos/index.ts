@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -48,7 +48,10 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       invariants,
       metrics,
       couldCause,
+      causedComplaint,
+      subjectOf,
       involvedFacts,
+      exposedBy: { tooFewPromises: ['unheard'], notPersisted: ['forgotten'] },
     },
     buttons: createButtons(t.buttons),
     lesson: createLesson(t.lesson),

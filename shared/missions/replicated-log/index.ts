@@ -51,8 +51,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       metrics,
       couldCause,
       involvedFacts,
-      // Bypassing the log for reads serves five more requests per run, and gives a wrong answer in about half the runs.
-      // One wrongly committed entry keeps causing violations until the nodes reconnect.
+      exposedBy: { uncommittedRead: ['unheard'], notPersisted: ['forgotten'] },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),

@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { replyTo, findTrigger } from '../../kit/incident-messages.ts'
+import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
 import { isAboutVotes, rivalElections } from '../blame.ts'
@@ -53,12 +53,15 @@ function describeKnowledge(self: Self, incident: ElectionIncident, t: Text): str
   return dependsOnVote ? describeVoter(self, from, body.term, t.raft) : describeRole(self, t)
 }
 
-/** A node that serves as a follower has not even its own vote, which the invariant's sentence would count. */
-function describeHarm({ violation, mistake, witness }: ElectionIncident, t: Text): Statement<ElectionTypes> | null {
-  const last = witness.at(-1)
-  if (violation?.invariant !== 'quorum-to-lead' || mistake?.code !== 'notLeader' || last?.kind !== 'replied')
-    return null
-  return { text: t.unelected({ node: last.node, term: last.reply.term }), facts: [last] }
+/** One reply of a node that does not lead makes no second leader, as the invariants' sentences would have it. */
+function findHarm(incident: ElectionIncident) {
+  const { node, violation, mistake, witness } = incident
+  const reply = witness.filter(fact => fact.kind === 'replied').find(fact => fact.node === node)
+  if (mistake?.code !== 'notLeader' || violation?.invariant === 'no-stale-serve' || reply === undefined) return null
+  const { term } = reply.reply
+  const winner = listElections(historyOf(incident)).find(election => election.term === term && election.leader !== node)
+  const values = { node, term, client: reply.client + 1, leader: winner?.leader ?? null }
+  return { code: 'unelected', values, facts: [reply] }
 }
 
 /** Says who leads the term in a fork, who serves the harmed client, or that the old leader steps down. */
@@ -111,7 +114,7 @@ export const createStory = (t: Text): MissionStory<ElectionTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => rivalElections(incident).map(election => describeElection(election, t.raft)),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

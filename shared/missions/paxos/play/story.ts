@@ -63,17 +63,12 @@ const describeContext = (incident: PaxosIncident, t: Text): PaxosStatement[] =>
     .map(choice => ({ text: t.chosen({ ...choice, value: t.gates[choice.value] }), facts: [choice.write] }))
 
 /** Marks the node's own reply as the wrong one, although the other client may have been answered later. */
-function describeHarm({ witness, decision }: PaxosIncident, t: Text): PaxosStatement | null {
+function findHarm({ witness, decision }: PaxosIncident) {
   const own = replyTo(witness, decision)
   const other = witness.filter(fact => fact.kind === 'replied').find(reply => reply !== own)
   if (own === undefined || other === undefined) return null
-  const text = t.twoReplies({
-    node: own.node,
-    value: t.gates[own.reply.value],
-    otherNode: other.node,
-    otherValue: t.gates[other.reply.value],
-  })
-  return { text, facts: [other, own] }
+  const values = { node: own.node, value: own.reply.value, otherNode: other.node, otherValue: other.reply.value }
+  return { code: 'twoReplies', values, facts: [other, own] }
 }
 
 /** Says what the node sends in a fork in place of its wrong Accept or acceptance. */
@@ -141,7 +136,7 @@ export const createStory = (t: Text): MissionStory<PaxosFactTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })
