@@ -1,7 +1,7 @@
 // Finds the updates that a node had missed in an incident, and the messages that should have brought them.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
 import { isOrphan, ledgerOf } from './protocol.ts'
 import type { CapTypes, Post, ReplicaState } from './state.ts'
@@ -23,6 +23,13 @@ export function couldCause(
 ): boolean {
   if (invariant === 'fresh-or-marked' || invariant === 'reply-after-parent') return request === key
   return action.kind !== 'reply-consistent' && action.kind !== 'show-all'
+}
+
+/** The account and the chat are independent. Gossip carries both. */
+export function subjectOf({ fact, operation, message }: SubjectSource<CapTypes>): 'account' | 'chat' | undefined {
+  if (operation !== undefined) return operation.kind === 'read' || operation.kind === 'post' ? 'chat' : 'account'
+  if (fact.kind === 'violated') return fact.invariant === 'no-overdraft' ? 'account' : undefined
+  return message?.kind === 'request-loan' ? 'account' : undefined
 }
 
 /** Returns the fact at which a node served the incident's client, or else the decision. */

@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { transmissionsOf } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
@@ -18,8 +18,14 @@ const isMove = (fact: CrdtFact): fact is FactOf<'acted', CrdtFactTypes> => fact.
 const questionOf = (fact: CrdtFact): Question | undefined =>
   isMove(fact) && fact.action.kind === 'decide' ? fact.action : undefined
 
+/** Returns the item that a fact concerns. Each item has its own tags and version vector. */
+export function subjectOf({ fact, operation, message }: SubjectSource<CrdtTypes>): string | undefined {
+  if (fact.kind === 'violated') return String(fact.values['item'] ?? 'booking')
+  return (questionOf(fact) ?? operation ?? message)?.item
+}
+
 /** Returns the add that the decision was about, or else the violation. Failing that, it returns the first of all. */
-export function subjectOf({ facts, decision, violation, witness }: CrdtIncident): OwnAdd {
+export function addOf({ facts, decision, violation, witness }: CrdtIncident): OwnAdd {
   if (isMove(decision) && 'tag' in decision.action) return decision.action
   const sale = [...witness, ...facts]
     .filter(fact => fact.kind === 'replied')
@@ -36,7 +42,7 @@ export function subjectOf({ facts, decision, violation, witness }: CrdtIncident)
  */
 export function updatesOf(incident: CrdtIncident): Reply[] {
   const { facts, node, decision } = incident
-  const { item, tag } = subjectOf(incident)
+  const { item, tag } = addOf(incident)
   const replies = facts
     .slice(0, decision.n)
     .filter(fact => fact.kind === 'replied')
@@ -54,7 +60,7 @@ export function updatesOf(incident: CrdtIncident): Reply[] {
 /** Narrows an incident to the merged state, the updates on their way to both sides, and the harm's spread. */
 export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
   const { facts, decision, violation, witness } = incident
-  const { item, tag } = subjectOf(incident)
+  const { item, tag } = addOf(incident)
   const harmed = witness.at(-1)?.node ?? null
   const node = incident.node ?? harmed
   const past = facts.slice(0, decision.n)

@@ -1,8 +1,9 @@
 // Finds the move of a shard that an incident is about, and the messages of that move.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { violatedShardId } from './invariants.ts'
+import { shardIdOf } from './state.ts'
 import type { Message, Shard, ShardingTypes } from './state.ts'
 
 export type ShardFact = Fact<ShardingTypes>
@@ -14,6 +15,15 @@ type Move = Sent & { body: Extract<Message, { kind: 'move' }> }
 const MESSAGES_PER_END = 4
 
 const isMove = (fact: ShardFact): fact is Move => fact.kind === 'sent' && fact.body.kind === 'move'
+
+/** Returns the shard that a fact concerns. */
+export function subjectOf({ fact, operation, message }: SubjectSource<ShardingTypes>): string | undefined {
+  if (fact.kind === 'violated') return String(violatedShardId(fact))
+  if (fact.kind === 'acted' && 'shardId' in fact.action) return String(fact.action.shardId)
+  if (operation !== undefined) return String(shardIdOf(operation))
+  const about = message?.kind === 'move' ? message.shard : message
+  return about && 'shardId' in about ? String(about.shardId) : undefined
+}
 
 /** Returns the transmissions of a shard in one epoch, and their acknowledgements. */
 export const messagesOfMove = (facts: readonly ShardFact[], { shardId, epoch }: Shard): Sent[] =>

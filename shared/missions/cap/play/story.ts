@@ -95,7 +95,7 @@ function describeContext(incident: CapIncident, t: StoryText): Statement<CapType
 }
 
 /** Names the payment that overdrew the account. Its reply follows the violation, so the witness lacks it. */
-function describeHarm({ facts, violation }: CapIncident, t: StoryText): Statement<CapTypes> | null {
+function findHarm({ facts, violation }: CapIncident) {
   if (violation?.invariant !== 'no-overdraft') return null
   const { node, paidIn, paidOut } = violation.values
   const payment = facts
@@ -103,10 +103,8 @@ function describeHarm({ facts, violation }: CapIncident, t: StoryText): Statemen
     .find(fact => fact.kind === 'replied' && fact.node === node && fact.reply.kind === 'paid')
   if (payment?.kind !== 'replied' || payment.reply.kind !== 'paid' || payment.atMs > violation.atMs) return null
   const balance = formatAmount(Number(paidIn) - Number(paidOut))
-  return {
-    text: t.overdraft({ ...payment.reply, node: payment.node, client: payment.client + 1, balance }),
-    facts: [payment],
-  }
+  const values = { amount: payment.reply.amount, node: payment.node, client: payment.client + 1, balance }
+  return { code: 'overdraft', values, facts: [payment] }
 }
 
 function describeAlternative(
@@ -151,7 +149,7 @@ export const createStory = (t: StoryText): MissionStory<CapTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

@@ -3,7 +3,7 @@
 import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo } from '../../kit/incident-messages.ts'
-import { subjectOf, updatesOf } from '../incident.ts'
+import { addOf, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
@@ -17,7 +17,7 @@ const TAGS_MAX = 3
 const namesOf = ({ item, tag }: OwnAdd, { play }: CrdtText) => ({ ...play.items[item], tag: tagName(tag) })
 
 function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: CrdtText): SequenceLabels<CrdtTypes> {
-  const { item, tag } = subjectOf(incident)
+  const { item, tag } = addOf(incident)
   function labelContent(shown: Item, { tags }: ItemState): string {
     const names = tags.map(tagName)
     const first = includesTag(tags, tag) ? tagName(tag) : names[0]
@@ -48,7 +48,7 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
 function describeKnowledge(self: Self, incident: CrdtIncident, t: CrdtText): string {
   const { decision } = incident
   const { knowledge } = t.story
-  const subject = subjectOf(incident)
+  const subject = addOf(incident)
   const kind = decision.kind === 'acted' ? decision.action.kind : null
   const question = kind === 'decide' ? openQuestion(self) : undefined
   const names = { ...namesOf(subject, t), node: self.id }
@@ -58,7 +58,7 @@ function describeKnowledge(self: Self, incident: CrdtIncident, t: CrdtText): str
 }
 
 function describeContext(incident: CrdtIncident, t: CrdtText): Statement<CrdtTypes>[] {
-  const subject = subjectOf(incident)
+  const subject = addOf(incident)
   return updatesOf(incident).map(fact => {
     const { node, client, reply } = fact
     const values = { ...namesOf(subject, t), node, client: client + 1 }
@@ -77,7 +77,7 @@ function describeAlternative(
   t: CrdtText,
 ): Statement<CrdtTypes> | null {
   const { node, decision, witness } = incident
-  const subject = subjectOf(incident)
+  const subject = addOf(incident)
   const { item, tag } = subject
   const isListed = (fact: CrdtFact | undefined): boolean | null =>
     fact?.kind === 'replied' && fact.reply.kind === 'value' && fact.reply.item === item
