@@ -193,7 +193,7 @@ async function tourEnd({ url, code, instructor, student, view, command, stop }: 
 
 async function tourReplay({ url, instructor, student: page, capture }: ClassTour): Promise<void> {
   const { recordings } = await instructor.first('recordings')
-  await page.goto(`${url}/replay/${recordings[0]?.id}#decision=C.0`)
+  await page.goto(`${url}/replay/${recordings[0]?.id}#node=C`)
   const screens = [...PAGE_SCREENS, ...SMALL_LAPTOPS]
   await page.locator('.seq-drawing').waitFor()
   await capture('replay-story', page, true, screens)

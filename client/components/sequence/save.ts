@@ -2,10 +2,15 @@
 
 import fontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url'
 import { fail } from '#shared/sim/model/assert.ts'
+import type { StoryStep } from '#shared/sim/model/view/story.ts'
+import { texts } from '#text/sequence'
 import { saveFile } from '../../link/storage/save-file.ts'
 
 const SVG_TYPE = 'image/svg+xml'
 const PNG_WIDTH_PX = 2_560
+/** The caption's type size, as a share of the figure's width. */
+const CAPTION_SIZE = 1 / 48
+const CAPTION_LEADING = 1.4
 const SHAPE_PROPERTIES = [
   'fill',
   'fill-opacity',
@@ -28,7 +33,53 @@ async function loadFontRule(): Promise<string> {
   return `@font-face{font-family:'Atkinson Hyperlegible Next Variable';font-weight:200 800;src:url(data:font/woff2;base64,${data})}`
 }
 
-async function serialize(svg: SVGSVGElement): Promise<string> {
+/** Breaks a text into lines that fit a width in a CSS font. */
+function wrap(text: string, font: string, width: number): string[] {
+  const context = new OffscreenCanvas(1, 1).getContext('2d') ?? fail('the browser has no canvas')
+  context.font = font
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const fits = lines.length > 0 && context.measureText(`${lines.at(-1)} ${word}`).width <= width
+    lines.push(fits ? `${lines.pop()} ${word}` : word)
+  }
+  return lines
+}
+
+/** Extends the copy of a figure upwards, and writes a step's heading and sentence there. */
+function addCaption(copy: SVGSVGElement, { color, fontFamily }: CSSStyleDeclaration, step: StoryStep): void {
+  const setAttributes = (element: Element | null, attributes: object): void => {
+    for (const [name, value] of Object.entries(attributes)) element?.setAttribute(name, String(value))
+  }
+  const { width, height } = copy.viewBox.baseVal
+  const size = width * CAPTION_SIZE
+  const linesOf = (text: string, weight: number) =>
+    wrap(text, `${weight} ${size}px ${fontFamily}`, width - 2 * size).map(line => ({ line, weight }))
+  const lines = [
+    ...linesOf(step.kind === 'what-if' ? `${step.heading} (${texts.notWhatHappened})` : step.heading, 700),
+    ...linesOf(step.sentence.replaceAll('**', ''), 400),
+  ]
+  const top = -(lines.length + 1) * size * CAPTION_LEADING
+  for (const [index, { line, weight }] of lines.entries()) {
+    const text = copy.appendChild(document.createElementNS(copy.namespaceURI, 'text'))
+    const y = top + (index + 1) * size * CAPTION_LEADING
+    setAttributes(text, {
+      x: size,
+      y,
+      fill: color,
+      'font-family': fontFamily,
+      'font-size': size,
+      'font-weight': weight,
+    })
+    text.textContent = line
+  }
+  setAttributes(copy.querySelector('.seq-paper'), { y: top, height: height - top })
+  setAttributes(copy, {
+    viewBox: `0 ${top} ${width} ${height - top}`,
+    height: Math.round((copy.width.baseVal.value * (height - top)) / width),
+  })
+}
+
+async function serialize(svg: SVGSVGElement, step: StoryStep | undefined): Promise<string> {
   const copy = document.importNode(svg, true)
   copy.removeAttribute('aria-hidden')
   const originals = svg.querySelectorAll(':not(g, pattern)')
@@ -43,6 +94,7 @@ async function serialize(svg: SVGSVGElement): Promise<string> {
       element.removeAttribute('stroke')
     }
   }
+  if (step !== undefined) addCaption(copy, getComputedStyle(svg), step)
   // The rule is added as text, because the page's content security policy forbids a style element.
   return new XMLSerializer().serializeToString(copy).replace('>', `><style>${await loadFontRule()}</style>`)
 }
@@ -57,9 +109,17 @@ async function rasterize(source: string): Promise<Blob> {
   return canvas.convertToBlob()
 }
 
-/** Downloads the `svg` of a `SequenceFigure` as it is shown, in the page's theme. `name` has no extension. */
-export async function saveFigure(svg: SVGSVGElement, format: 'svg' | 'png', name: string): Promise<void> {
-  const source = await serialize(svg)
+/**
+ * Downloads the `svg` of a `SequenceFigure` as it is shown, in the page's theme, under the sentence of its story's
+ * `step`. `name` has no extension.
+ */
+export async function saveFigure(
+  svg: SVGSVGElement,
+  format: 'svg' | 'png',
+  name: string,
+  step?: StoryStep,
+): Promise<void> {
+  const source = await serialize(svg, step)
   if (format === 'svg') saveFile(`${name}.svg`, [source], SVG_TYPE)
   else saveFile(`${name}.png`, [await rasterize(source)], 'image/png')
 }

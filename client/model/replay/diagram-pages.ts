@@ -1,6 +1,6 @@
 // Divides a whole round into pages, each with few enough messages and requests for one sequence diagram.
 
-import { ARRIVAL_MS, contextAt, itemsOf } from '#shared/analysis/incidents/involvement.ts'
+import { ARRIVAL_MS, contextAt, contextOf, itemsOf } from '#shared/analysis/incidents/involvement.ts'
 import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { createWorld } from '#shared/sim/create-world.ts'
@@ -10,6 +10,7 @@ import type { Lane, LaneMark, LaneState, SequenceDiagram } from '#shared/sim/mod
 import type { SequenceLabels } from '#shared/sim/model/view/story.ts'
 import { drawScene, intervalOf } from '#shared/review/story/diagram.ts'
 import type { Scene } from '#shared/review/story/diagram.ts'
+import type { Story } from '#shared/review/story/story.ts'
 import { texts } from '#text/story'
 import { factIndexAt } from './replay.ts'
 import type { ReplayRound } from './replay.ts'
@@ -76,15 +77,28 @@ export function paginate(trace: RoundTrace, node: NodeId | null): DiagramPage[] 
   return pages
 }
 
-function labelsOf({ mission, replayed }: ReplayRound, trace: RoundTrace, onPage: readonly Fact[]): SequenceLabels {
+/** Returns the story's labels on the pages that its diagram overlaps. Any other page has a subject of its own. */
+function labelsOf(
+  { mission, replayed }: ReplayRound,
+  trace: RoundTrace,
+  onPage: readonly Fact[],
+  story: Story | null,
+): SequenceLabels {
   const violation = onPage.find(fact => fact.kind === 'violated')
   const decision = onPage.find(({ kind }) => kind === 'requested' || kind === 'replied') ?? onPage[0]
   if (replayed.fromCache || decision === undefined) return PLAIN_LABELS
-  return mission.story.labels(contextAt(mission, trace, violation ?? decision))
+  const { fromMs = Infinity, toMs = 0 } = story?.steps[0]?.diagram ?? {}
+  const shown = onPage.some(({ atMs }) => atMs >= fromMs && atMs <= toMs) ? story : null
+  return mission.story.labels(
+    shown?.incident
+      ? contextOf(trace.facts, shown.incident)
+      : contextAt(mission, trace, shown?.decision ?? violation ?? decision),
+  )
 }
 
-/** Returns the first mistake and the first violation at each node. */
-function marksOf({ mistakes, replayed }: ReplayRound, { from, to }: DiagramPage): LaneMark[] {
+/** Returns one mistake and one violation at each node: the story's, or else the first. */
+function marksOf({ mistakes, replayed }: ReplayRound, { from, to }: DiagramPage, story: Story | null): LaneMark[] {
+  const storyFacts = [story?.decision.n, story?.incident?.violation?.n]
   const violations = replayed.violations.map(({ n, atMs, because }) => ({
     fact: n,
     atMs,
@@ -93,7 +107,8 @@ function marksOf({ mistakes, replayed }: ReplayRound, { from, to }: DiagramPage)
   return replayed.recording.header.nodes.flatMap(node =>
     (['mistake', 'violation'] as const).flatMap(kind => {
       const events = kind === 'mistake' ? mistakes : violations
-      const first = events.find(event => event.node === node && event.fact >= from && event.fact < to)
+      const own = events.filter(event => event.node === node && event.fact >= from && event.fact < to)
+      const first = own.find(({ fact }) => storyFacts.includes(fact)) ?? own[0]
       return first === undefined
         ? []
         : { id: `${kind} ${node}`, kind, node, atMs: first.atMs, label: texts.labels[kind] }
@@ -122,12 +137,17 @@ function lanesOf({ mission, replayed, endMs }: ReplayRound, scene: Scene): Lane[
 }
 
 /** Returns the diagram of a page. All pages have the same lanes in the same order. */
-export function drawPage(round: ReplayRound, trace: RoundTrace, page: DiagramPage): SequenceDiagram {
+export function drawPage(
+  round: ReplayRound,
+  trace: RoundTrace,
+  page: DiagramPage,
+  story: Story | null = null,
+): SequenceDiagram {
   const onPage = trace.facts.slice(page.from, page.to)
   const scene: Scene = {
     ...itemsOf(trace, page.subjects),
-    labels: labelsOf(round, trace, onPage),
-    marks: marksOf(round, page),
+    labels: labelsOf(round, trace, onPage, story),
+    marks: marksOf(round, page, story),
     instantsMs: [onPage[0]?.atMs ?? 0, onPage.at(-1)?.atMs ?? 0],
     fault: trace.faults.findLast(({ start, endMs }) => start.n < page.to && endMs > (onPage[0]?.atMs ?? 0)) ?? null,
     harmed: undefined,

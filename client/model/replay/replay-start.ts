@@ -1,50 +1,70 @@
 // What a link says about how a replay starts. A replay normally opens on a story, and the link can choose which.
 
-import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { IncidentId, IncidentOutline } from '#shared/sim/model/incident.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from './replay.ts'
 
+/** In place of an id, asks for the story of a correct decision. */
+const NO_INCIDENT = 'none'
+
 export interface ReplayStart {
-  /** The violation whose story is shown. Null leaves the choice to the story. */
-  violation: FactNo | null
+  /** The incident whose story is shown. Null stands for a correct decision. */
+  incident: IncidentOutline | null
+  /** Whether the link names an incident that the round does not have, so that `incident` is the default. */
+  isUnknown: boolean
   /** The reader's node. */
   ownNode: NodeId | null
-  /** Where "All messages" starts. Null means at the story's incident. */
+  /** Where "All messages" starts. Null means at the story's decision. */
   atMs: SimMs | null
   /** Whether "All messages" starts on the cluster instead of the diagram. */
   showsCluster: boolean
-  /** Whether the replay opens on "All messages", because no story is about the linked move. */
   opensAllMessages: boolean
 }
 
+const toNumber = (text: string | null): number | null => (/^\d{1,9}$/.test(text ?? '') ? Number(text) : null)
+
+/** Returns the round's best incident, or that of the reader's node. */
+export function defaultIncidentOf(
+  { evaluation, incidents }: ReplayRound,
+  ownNode: NodeId | null,
+): IncidentOutline | null {
+  if (evaluation === null) return incidents[0] ?? null
+  return evaluation.incidents.best(ownNode === null ? undefined : ({ node }) => node === ownNode)
+}
+
+function idOfViolation({ evaluation, incidents, replayed }: ReplayRound, fact: number): IncidentId | undefined {
+  if (evaluation !== null) return evaluation.incidents.idOfViolation(fact)
+  const invariant = replayed.violations.find(({ n }) => n === fact)?.invariant
+  return incidents.find(({ violation }) => violation?.invariant === invariant)?.id
+}
+
 /**
- * Reads a URL's fragment, and ignores whatever the round does not have.
+ * Reads a URL's fragment.
  *
- * - `violation=FACT` or `cause=FACT` names a violation.
- * - `decision=NODE.MS` names the reader's node, and selects the violation that it caused nearest to that time.
- *   The time may be left out.
- * - `t=MS` or `what-if=MS` names a time, and selects the violation of a decision at exactly that time.
- * - `move=MS` does the same, but opens "All messages" if there is no such violation.
+ * - `incident=ID` names an incident. `violation=FACT` and `cause=FACT` name the incident of a violation.
+ * - `node=NODE` names the reader's node.
+ * - `t=MS` names the time at which "All messages" starts. `move=MS` also opens it.
  * - `above` names the view of the cluster.
  */
-export function findReplayStart({ evaluation, replayed }: ReplayRound, fragment: string): ReplayStart {
+export function findReplayStart(round: ReplayRound, fragment: string): ReplayStart {
+  const { evaluation, replayed } = round
   const params = new URLSearchParams(fragment.slice(1))
-  const toNumber = (text?: string | null): number | null => (/^\d{1,9}$/.test(text ?? '') ? Number(text) : null)
-  const [node, decisionTime] = params.get('decision')?.split('.') ?? []
-  const ownNode = replayed.recording.header.nodes.find(id => id === node) ?? null
-  const atMs = toNumber(params.get('t') ?? params.get('move') ?? params.get('what-if') ?? decisionTime)
-  const fact = toNumber(params.get('violation') ?? params.get('cause'))
-  const [nearest] = (evaluation?.occurrences() ?? [])
-    .filter(({ decision, effect, atMs: decisionMs }) =>
-      ownNode === null
-        ? decisionMs === atMs
-        : 'node' in decision && decision.node === ownNode && effect.severity !== 'liveness',
-    )
-    .toSorted((a, b) => Math.abs(a.atMs - (atMs ?? 0)) - Math.abs(b.atMs - (atMs ?? 0)))
+  const ownNode = replayed.recording.header.nodes.find(node => node === params.get('node')) ?? null
+  const atMs = toNumber(params.get('t') ?? params.get('move'))
+  const fact = params.get('violation') ?? params.get('cause')
+  const id = params.get('incident') ?? (fact === null ? null : idOfViolation(round, toNumber(fact) ?? -1))
+  const outlines = evaluation?.incidents.outlines() ?? round.incidents
+  const named = id === NO_INCIDENT ? null : outlines.find(outline => outline.id === id)
   return {
-    violation: (replayed.violations.find(({ n }) => n === fact) ?? nearest?.effect)?.n ?? null,
+    incident: named === undefined ? defaultIncidentOf(round, ownNode) : named,
+    isUnknown: id !== null && named === undefined,
     ownNode,
     atMs: atMs === null ? null : Math.min(atMs, replayed.endMs),
     showsCluster: params.has('above'),
-    opensAllMessages: params.has('move') && atMs !== null && nearest === undefined,
+    opensAllMessages: params.has('move') && atMs !== null,
   }
 }
+
+/** Returns the fragment that names an incident, or a correct decision. */
+export const fragmentOf = (incident: IncidentOutline | null, ownNode: NodeId | null = null): string =>
+  `#incident=${incident?.id ?? NO_INCIDENT}${ownNode === null ? '' : `&node=${ownNode}`}`

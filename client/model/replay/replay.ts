@@ -1,7 +1,10 @@
-import type { RootCause, RoundResult } from '#shared/sim/model/results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
+import { incidentTitle } from '#shared/describe/incident.ts'
+import { harmOf } from '#shared/sim/model/incident.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
@@ -21,6 +24,7 @@ interface MistakeMark {
   fact: FactNo
   node: NodeId
   atMs: SimMs
+  title: string
 }
 
 /** A replayed round that can be inspected at any time. */
@@ -31,11 +35,11 @@ export interface ReplayRound {
   cursor: ReplayCursor
   /** In time order. */
   mistakes: readonly MistakeMark[]
-  /** In the order of `compareCauses`. */
-  causes: readonly RootCause[]
+  /** The few incidents that the menu offers, in rank order. */
+  incidents: readonly IncidentOutline[]
   /** Null for a round of another version, which may have been played under another rule for stars. */
   result: RoundResult | null
-  /** The source of `result` and `causes`, from which a report can be built without another replay. */
+  /** The source of `result` and `incidents`, from which a report can be built without another replay. */
   evaluation: ResultWatcher | null
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isExercised: boolean
@@ -46,6 +50,7 @@ export interface ReplayRound {
 
 /** Most rows of fault bands on the scrubber. Further overlapping bands are merged. */
 export const BAND_ROWS_MAX = 3
+const MENU_INCIDENTS = 6
 /** Facts processed between two yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
@@ -64,7 +69,10 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
   const results = replayed.fromCache ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
   return {
     replayed,
-    causes: results?.causes() ?? groupByInvariant(replayed.violations),
+    incidents:
+      results === null
+        ? outlineByInvariant(replayed.violations)
+        : yield* results.incidents.highlightsInSteps(MENU_INCIDENTS),
     result: replayed.version === 'same' ? (results?.result() ?? null) : null,
     evaluation: results,
     mission,
@@ -72,33 +80,40 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     isExercised: coverage.isSafetyExercised(),
     cursor: createReplayCursor(replayed),
     endMs: replayed.endMs,
-    mistakes: results === null ? [] : listMistakes(results),
+    mistakes: results === null ? [] : listMistakes(results, mission),
     bands: buildFaultBands(observer, replayed.endMs),
     ticks: timelineTicks(replayed.endMs),
   }
 }
 
-/** Groups violations whose causes cannot be traced, earliest first. */
-const groupByInvariant = (violations: readonly FactOf<'violated'>[]): RootCause[] =>
+/** Returns one incident for each violated invariant of a round whose decisions cannot be judged, earliest first. */
+const outlineByInvariant = (violations: readonly FactOf<'violated'>[]): IncidentOutline[] =>
   [...groupBy(violations, ({ invariant }) => invariant).values()].flatMap(group =>
-    group
-      .slice(0, 1)
-      .map(effect => ({ atMs: effect.atMs, decision: { kind: 'unknown' }, fault: null, effect, violations: group })),
+    group.slice(0, 1).map(violation => ({
+      id: String(violation.n),
+      node: null,
+      decision: violation,
+      request: null,
+      mistake: null,
+      subject: null,
+      violation,
+      complaint: null,
+      violationCount: group.length,
+      spanMs: 0,
+    })),
   )
 
-/** Returns the students' wrong moves, and every other decision that caused a violation. */
-function listMistakes(results: ResultWatcher): MistakeMark[] {
-  const moves = results.quality
-    .decisions()
-    .filter(({ kind, mistake }) => mistake !== null && (kind === 'move' || kind === 'wait'))
-  const blamed = results
-    .occurrences()
-    .flatMap(({ decision, atMs }) =>
-      'node' in decision
-        ? { node: decision.node, atMs, fact: (decision.kind === 'late' ? decision.trigger : decision.move).n }
-        : [],
-    )
-  return [...new Map([...moves, ...blamed].map(mark => [mark.fact, mark])).values()].toSorted((a, b) => a.atMs - b.atMs)
+/** Returns the decisions of all incidents, except for harmless slowness. */
+function listMistakes({ incidents }: ResultWatcher, mission: Mission): MistakeMark[] {
+  const presses = new Set(incidents.wrongPresses().map(({ fact }) => fact))
+  return incidents
+    .outlines()
+    .flatMap(outline => {
+      const { node, decision } = outline
+      if (node === null || (harmOf(outline) === null && !presses.has(decision.n))) return []
+      return { fact: decision.n, node, atMs: decision.atMs, title: incidentTitle(outline, mission) }
+    })
+    .toSorted((a, b) => a.fact - b.fact)
 }
 
 /** Returns a labelled band for each fault. Bands that do not fit are merged into the last row. */

@@ -8,6 +8,7 @@ import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFro
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import { currentPath } from '../../link/page/paths.ts'
 
 /** Offers to open a local recording. */
@@ -51,7 +52,11 @@ export function App() {
   const openId = (): void => {
     if (id !== null) startLoading((onState, signal) => loadRecordingById(id, onState, signal))
   }
-  const openFile = (file: File): void => startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
+  const openFile = (file: File): void => {
+    // The fragment names an incident of the previous recording.
+    if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
+    startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
+  }
 
   useEffect(() => {
     const handoffText =
@@ -61,6 +66,13 @@ export function App() {
     return () => running.current?.abort()
   }, [])
   useFileDrop(openFile)
+  // A link to another incident of the same recording does not load the page again.
+  const [linkCount, setLinkCount] = useState(0)
+  useEffect(() => {
+    const onHashChange = (): void => setLinkCount(count => count + 1)
+    addEventListener('hashchange', onHashChange)
+    return () => removeEventListener('hashchange', onHashChange)
+  }, [])
 
   switch (loading.state) {
     case 'idle':
@@ -75,7 +87,7 @@ export function App() {
     case 'ready':
       return (
         <RoundPage
-          key={loading.loadCount}
+          key={`${loading.loadCount} ${linkCount}`}
           round={loading.round}
           id={loading.id}
           text={loading.text}

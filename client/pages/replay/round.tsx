@@ -13,7 +13,7 @@ import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { enterFullScreen } from '../../link/page/full-screen.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { recordingStem } from '../../link/storage/document-name.ts'
-import { findReplayStart } from '../../model/replay/replay-start.ts'
+import { findReplayStart, fragmentOf } from '../../model/replay/replay-start.ts'
 import { describeDigest, replayWarnings } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { StoryView, useStory } from './story.tsx'
@@ -53,8 +53,8 @@ function RoundName({ round: { replayed, mission, result } }: { round: ReplayRoun
   )
 }
 
-function Warnings({ round }: { round: ReplayRound }) {
-  const warnings = replayWarnings(round.replayed)
+function Warnings({ round, isUnknown }: { round: ReplayRound; isUnknown: boolean }) {
+  const warnings = [...replayWarnings(round.replayed), ...(isUnknown ? [texts.story.unknown] : [])]
   if (warnings.length === 0) return null
   return (
     <div class="replay-warnings" role="alert">
@@ -82,7 +82,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
   const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs/index.ts')), [dialog])
   const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const stem = name.replace(/\.\w+$/, '')
-  const labelledMs = tab === 'story' && start.ownNode === null ? state.linkedMs : null
+  const labelledMs = tab === 'story' ? state.linkedMs : null
   const RoundDialog = dialog && dialogs?.ROUND_DIALOGS[dialog]
   return (
     <div class="replay">
@@ -123,7 +123,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
           </>
         }
       />
-      <Warnings round={round} />
+      <Warnings round={round} isUnknown={state.isUnknown} />
       <main>
         <ErrorBoundary key={tab}>
           {tab === 'story' && <StoryView round={round} state={state} name={stem} />}
@@ -138,6 +138,7 @@ export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPage
             round={round}
             id={id}
             info={info}
+            fragment={fragmentOf(state.incident)}
             text={moments.embedIn(text)}
             name={name}
             onClose={() => setDialog(null)}

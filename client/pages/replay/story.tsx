@@ -1,23 +1,27 @@
-// The first view of a replay: the story of one cause, step by step. A round without a story shows the witness instead.
+// The first view of a replay: the story of one incident, step by step. A round without a story shows the witness.
 
 import { useSignal } from '@preact/signals'
 import { useState } from 'preact/hooks'
+import { witnessOf } from '#shared/analysis/incidents/involvement.ts'
 import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
-import { describeBlame } from '#shared/describe/results.ts'
+import { incidentTitle } from '#shared/describe/incident.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Blame } from '#shared/sim/model/results.ts'
-import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { harmOf } from '#shared/sim/model/incident.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Steps } from '#shared/review/story/diagram.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
-import type { RoundStory } from '#shared/review/story/story.ts'
+import type { Story } from '#shared/review/story/story.ts'
 import { texts } from '#text/replay'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Button, Dialog } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
 import { StoryStepView } from '../../components/sequence/story-step.tsx'
+import { replaceUrl } from '../../link/page/history-entry.ts'
+import { defaultIncidentOf, fragmentOf } from '../../model/replay/replay-start.ts'
 import type { ReplayStart } from '../../model/replay/replay-start.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { LONG_SLICE_MS } from '../../model/run-in-slices.ts'
@@ -28,29 +32,35 @@ import { RoundTimeline } from './timeline.tsx'
 /** The chosen story and the reader's place in it. */
 export interface StoryState {
   /** Null while it is pending, and if the round has none. */
-  story: RoundStory | null
+  story: Story | null
   isPending: boolean
-  violation: FactOf<'violated'> | undefined
+  /** Null stands for a correct decision. */
+  incident: IncidentOutline | null
+  /** Whether the link names an incident that the round does not have, until the reader chooses one. */
+  isUnknown: boolean
   ownNode: NodeId | null
   index: number
   /** The time of the current step. */
   atMs: SimMs
-  /** The event that the story is about: its decision or, without a story, the violation. */
-  incident: Fact | undefined
+  /** The event that the story is about. */
+  decision: Fact | undefined
   /** The time that the link names, until the reader moves. */
   linkedMs: SimMs | null
   goTo(index: number): void
-  choose(violation: FactNo | null): void
+  choose(incident: IncidentOutline | null): void
 }
 
-function* tryStory(round: ReplayRound, violation: FactNo | null, ownNode: NodeId | null): Steps<RoundStory | 'none'> {
+function* tryStory(
+  round: ReplayRound,
+  incident: IncidentOutline | null,
+  ownNode: NodeId | null,
+): Steps<Story | 'none'> {
   const { mission, replayed, evaluation: results } = round
   if (results === null || replayed.facts.length >= REPLAY_FACTS_MAX) return 'none'
-  const cause = results.occurrences().find(({ effect }) => effect.n === violation)
   try {
     const story = yield* buildStoryInSteps(mission, replayed.recording, {
       results,
-      cause,
+      incident: incident && results.incidents.complete(incident),
       ownNode: ownNode ?? undefined,
     })
     if (story === null || replayed.version === 'same') return story ?? 'none'
@@ -64,31 +74,30 @@ function* tryStory(round: ReplayRound, violation: FactNo | null, ownNode: NodeId
 
 /** Computes the story that the link or the reader has chosen, without blocking the page. */
 export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
-  const [chosen, setChosen] = useState(start.violation)
+  const [{ incident, isUnknown }, setChoice] = useState<Pick<ReplayStart, 'incident' | 'isUnknown'>>(start)
   const [index, setIndex] = useState<number | null>(null)
-  const result = useTimeSliced(() => tryStory(round, chosen, start.ownNode), [round, chosen], {
+  const result = useTimeSliced(() => tryStory(round, incident, start.ownNode), [round, incident], {
     sliceMs: LONG_SLICE_MS,
   })
   const story = result === 'none' ? null : result
-  const violation =
-    story === null
-      ? (round.replayed.violations.find(({ n }) => n === chosen) ?? round.causes[0]?.effect)
-      : story.cause?.effect
+  const decision = story?.decision ?? incident?.decision
   const step = story?.steps[index ?? 0]
-  const stepMs = step?.kind === 'what-if' ? story?.cause?.atMs : step?.untilMs
-  const atMs = Math.min(stepMs ?? violation?.atMs ?? 0, violation?.atMs ?? Infinity)
+  const stepMs = step === undefined || step.kind === 'what-if' ? decision?.atMs : step.untilMs
+  const atMs = Math.min(stepMs ?? 0, (incident && harmOf(incident))?.atMs ?? Infinity)
   return {
     story,
     isPending: result === null,
-    violation,
+    incident,
+    isUnknown,
     ownNode: start.ownNode,
     index: index ?? 0,
     atMs,
-    incident: story?.reality.incident.decision ?? violation,
+    decision,
     linkedMs: index === null ? start.atMs : null,
     goTo: next => setIndex(Math.max(0, Math.min(next, (story?.steps.length ?? 0) - 1))),
     choose(next) {
-      setChosen(next)
+      replaceUrl(fragmentOf(next, start.ownNode))
+      setChoice({ incident: next, isUnknown: false })
       setIndex(0)
     },
   }
@@ -97,7 +106,7 @@ export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
 /** The events that prove a violation, and the formal argument if its invariant has one. */
 function Witness({ round: { mission, replayed }, violation }: { round: ReplayRound; violation: FactOf<'violated'> }) {
   const invariant = mission.scoring.invariants[violation.invariant]
-  const facts = violation.because.toSorted((a, b) => a - b).flatMap(n => replayed.facts[n] ?? [])
+  const facts = witnessOf(replayed.facts, violation)
   return (
     <section class="replay-witness" tabIndex={0} aria-label={invariantName(mission, violation.invariant)}>
       <p>
@@ -117,23 +126,27 @@ function Witness({ round: { mission, replayed }, violation }: { round: ReplayRou
   )
 }
 
-function CauseMenu({ round: { causes, mission }, state }: { round: ReplayRound; state: StoryState }) {
-  const current = causes.findIndex(({ violations }) => violations.some(({ n }) => n === state.violation?.n))
-  const isSafe = causes.every(({ effect }) => effect.severity === 'liveness')
-  if (causes.length + Number(isSafe) < 2) return null
-  const headlineOf = (blame: Blame): string | undefined =>
-    'node' in blame ? mission.view.describeMistake(blame.node, blame.mistake).headline : undefined
+/** Offers the round's best incidents, the reader's own and the one on show. */
+function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState }) {
+  const { mission, incidents } = round
+  const choices = [...incidents, defaultIncidentOf(round, state.ownNode), state.incident].filter(
+    (choice, index, all) => all.findIndex(other => other?.id === choice?.id) === index,
+  )
+  if (choices.length < 2) return null
   return (
-    <Menu label={isSafe ? texts.story.others : texts.story.cause({ n: current + 1, count: causes.length })}>
-      {isSafe && (
-        <Button kind="quiet" onClick={() => state.choose(null)}>
-          {texts.story.main}
-        </Button>
-      )}
-      {causes.map(({ atMs, decision, effect }, index) => (
-        <Button kind="quiet" pressed={index === current} onClick={() => state.choose(effect.n)}>
-          <time class="mono">{formatClock(atMs, 'm:ss')}</time> {invariantName(mission, effect.invariant)}
-          {decision.kind !== 'unknown' && `: ${headlineOf(decision) ?? describeBlame(decision)}`}
+    <Menu label={texts.story.others}>
+      {choices.map(choice => (
+        <Button kind="quiet" pressed={choice?.id === state.incident?.id} onClick={() => state.choose(choice)}>
+          {choice === null ? (
+            texts.story.correct
+          ) : (
+            <span>
+              <time class="mono">{formatClock(choice.decision.atMs, 'm:ss')}</time> {incidentTitle(choice, mission)}{' '}
+              {choice.node !== null && choice.violation && (
+                <small class="quiet">({invariantName(mission, choice.violation.invariant)})</small>
+              )}
+            </span>
+          )}
         </Button>
       ))}
     </Menu>
@@ -147,7 +160,7 @@ interface StoryViewProps {
   name: string
 }
 
-function StepButtons({ story, state: { index, goTo } }: { story: RoundStory; state: StoryState }) {
+function StepButtons({ story, state: { index, goTo } }: { story: Story; state: StoryState }) {
   const back = (): void => goTo(index - 1)
   const next = (): void => goTo(index + 1)
   const restart = (): void => goTo(0)
@@ -178,7 +191,8 @@ function StepButtons({ story, state: { index, goTo } }: { story: RoundStory; sta
 }
 
 export function StoryView({ round, state, name }: StoryViewProps) {
-  const { story, isPending, violation, index } = state
+  const { story, isPending, index } = state
+  const violation = state.incident?.violation
   const showsText = useSignal(false)
   const [showsWitness, setShowsWitness] = useState(false)
   const witness = violation && <Witness round={round} violation={violation} />
@@ -186,13 +200,13 @@ export function StoryView({ round, state, name }: StoryViewProps) {
     <>
       <div class="replay-toolbar">
         <h2>{story?.title}</h2>
-        <CauseMenu round={round} state={state} />
+        <IncidentMenu round={round} state={state} />
         {story && violation && (
           <Button kind="quiet" opensDialog onClick={() => setShowsWitness(true)}>
             {texts.story.witness}
           </Button>
         )}
-        {story && <FigureMenu name={`${name}-${index + 1}`} showsText={showsText} />}
+        {story && <FigureMenu name={`${name}-${index + 1}`} step={story.steps[index]} showsText={showsText} />}
       </div>
       <div class="replay-story" aria-busy={isPending}>
         {story ? (

@@ -13,7 +13,7 @@ type RoundTimelineProps = { round: ReplayRound } & Pick<TimelineProps, 'cursorMs
 export function RoundTimeline({ round, ...props }: RoundTimelineProps) {
   const marks = useMemo(
     () => ({
-      mistakes: round.mistakes.map(({ node, atMs }) => ({ atMs, label: texts.timeline.mistake({ node, atMs }) })),
+      mistakes: round.mistakes.map(({ title, atMs }) => ({ atMs, label: texts.timeline.mistake({ title, atMs }) })),
       violations: round.replayed.violations.map(({ n, atMs, invariant }) => ({
         key: String(n),
         atMs,

@@ -7,7 +7,7 @@ import { fail } from '../../sim/model/assert.ts'
 import { requestIdOf } from '../../sim/model/clients.ts'
 import type { Fact, FactOf, Severity } from '../../sim/model/facts.ts'
 import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
-import type { Incident, IncidentId, IncidentOutline, RelatedMistake } from '../../sim/model/incident.ts'
+import type { Highlight, Incident, IncidentId, IncidentOutline, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
@@ -62,6 +62,7 @@ export class IncidentBuilder {
   readonly #completed = new Map<IncidentId, { revision: string; incident: Incident }>()
   #listed: { revision: string; outlines: readonly IncidentOutline[] } | null = null
   #idsByViolation = new Map<FactNo, IncidentId>()
+  readonly #invariantsById = new Map<IncidentId, readonly string[]>()
 
   constructor(round: Round) {
     this.#round = round
@@ -86,15 +87,46 @@ export class IncidentBuilder {
     return this.#listed.outlines
   }
 
-  /** Yields the incidents that pass a filter, in the order of `rankIncidents`. Each costs a search of the round. */
-  *ranked(filter: Filter = () => true): Generator<Incident, undefined, void> {
+  /** Yields the outlines that pass a filter in their final order, and null after examining one that is not clean. */
+  *#order(filter: Filter): Generator<IncidentOutline | null, undefined, void> {
     const deferred: IncidentOutline[] = []
     for (const [index, outline] of this.outlines().filter(filter).entries()) {
       const isExamined = index < EXAMINED_MAX && isNotable(this.#round.mission, outline)
-      if (isExamined && this.complete(outline).isClean) yield this.complete(outline)
-      else deferred.push(outline)
+      const isClean = isExamined && this.complete(outline).isClean
+      if (!isClean) deferred.push(outline)
+      if (isExamined) yield isClean ? outline : null
     }
-    for (const outline of deferred) yield this.complete(outline)
+    yield* deferred
+  }
+
+  /** Yields the incidents that pass a filter, in the order of `rankIncidents`. Each costs a search of the round. */
+  *ranked(filter: Filter = () => true): Generator<Incident, undefined, void> {
+    for (const outline of this.#order(filter)) if (outline !== null) yield this.complete(outline)
+  }
+
+  /**
+   * Returns a short list in rank order: the best `count` incidents, in which no node repeats a mistake, and the best for
+   * each violated invariant that those leave out. Each step searches the round at most once.
+   */
+  *highlightsInSteps(count: number, filter: Filter = () => true): Generator<void, Highlight[], void> {
+    const invariantsOf = ({ id }: IncidentOutline): readonly string[] => this.#invariantsById.get(id) ?? []
+    const unexplained = new Set(this.outlines().filter(filter).flatMap(invariantsOf))
+    const highlights: Highlight[] = []
+    let stepCount = 0
+    for (const outline of this.#order(filter)) {
+      if (stepCount++ < EXAMINED_MAX) yield
+      if (outline === null) continue
+      const invariants = invariantsOf(outline)
+      const isRepeat = highlights.some(
+        ({ node, mistake }) => node === outline.node && mistake?.code === outline.mistake?.code,
+      )
+      if ((isRepeat || highlights.length >= count) && !invariants.some(id => unexplained.has(id))) continue
+      highlights.push({ ...this.complete(outline), invariants })
+      for (const id of invariants) unexplained.delete(id)
+      if (highlights.length >= count && unexplained.size === 0) break
+      yield
+    }
+    return highlights
   }
 
   /** Returns the first of `ranked`. Default: among the incidents that `isNotable` accepts. */
@@ -175,6 +207,7 @@ export class IncidentBuilder {
       const { blamed, effect } = group.reduce((worst, other) => (severityOf(other) < severityOf(worst) ? other : worst))
       const outline = { ...this.#outlineOf(blamed ?? effect), violation: effect, violationCount: group.length }
       outlines.set(outline.id, outline)
+      this.#invariantsById.set(outline.id, [...new Set(group.map(other => other.effect.invariant))])
       for (const other of group) this.#idsByViolation.set(other.effect.n, outline.id)
     }
     const proofs = groupBy(

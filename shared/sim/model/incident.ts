@@ -61,6 +61,12 @@ export interface Incident extends IncidentOutline {
   isClean: boolean
 }
 
+/** An incident in a short list. */
+export interface Highlight extends Incident {
+  /** The invariants of all its violations. */
+  invariants: readonly string[]
+}
+
 /** An incident, or a correct decision, as a mission's functions receive it. */
 export interface IncidentContext<S extends MissionTypes = MissionTypes> extends DecisionWithHarm<S> {
   /** All facts of the round so far. A fact's number is its index. */

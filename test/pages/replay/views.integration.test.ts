@@ -3,6 +3,7 @@ import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { texts as playText } from '#text/play'
 import { texts } from '#text/replay'
 import { texts as sequenceText } from '#text/sequence'
@@ -25,7 +26,7 @@ describe('a replay with violations', () => {
   let recording: Recording
   let analysis: ReturnType<typeof analyse>
   beforeAll(() => {
-    // Every test's page replays the whole round, so it is only long enough for a second cause.
+    // Every test's page replays the whole round, so it is only long enough for a second incident.
     const strategy = answerCarelessly(50)
     recording = playDecisionCards(mission, { seed: 3, stage: 'unguided', strategy, untilMs: 45_000 })
     analysis = analyse(mission, recording)
@@ -34,27 +35,31 @@ describe('a replay with violations', () => {
   test('leads through its steps and back to the first, with Space alone', async () => {
     const tab = await openReplay(site, recording)
     for (const { sentence } of analysis.story.steps) {
-      await tab.find('.story-step-sentence', sentence)
+      await tab.find('.story-step-sentence', sentence.replaceAll('**', ''))
       await tab.press(' ')
     }
     await tab.find('.story-step-sentence', analysis.story.steps[0]!.sentence)
   })
 
-  test.each(['link', 'menu'])('shows the cause that the %s names, with its witness one step further', async way => {
-    const causes = analysis.results.causes()
-    const index = causes.findIndex(({ violations }) => !violations.includes(analysis.story.cause!.effect))
-    const { effect } = causes[index]!
-    const tab = await openReplay(site, recording, way === 'link' ? `#violation=${effect.n}` : '')
+  test.each(['link', 'menu'])('shows the incident that the %s names, with its witness one step further', async way => {
+    const { id, violation } = runToCompletion(analysis.results.incidents.highlightsInSteps(2))[1]!
+    const tab = await openReplay(site, recording, way === 'link' ? `#incident=${id}` : '')
     if (way === 'menu') {
-      await tab.click('button', /^Cause \d/)
-      await tab.user.click(tab.all('.menu-items button')[index]!)
+      await tab.click('button', texts.story.others)
+      await tab.user.click(tab.all('.menu-items button')[1]!)
     }
     await tab.click('button', texts.story.witness)
-    await tab.find('dialog', describeViolation(effect, mission))
+    await tab.find('dialog', describeViolation(violation!, mission))
+    expect(tab.url.hash).toBe(`#incident=${id}`)
+  })
+
+  test("says that the link's incident is unknown", async () => {
+    const tab = await openReplay(site, recording, '#incident=0')
+    await tab.find('.replay-warnings', texts.story.unknown)
   })
 
   test("marks a student's node in a diagram that can also be read as text", async () => {
-    const tab = await openReplay(site, recording, '#decision=C.0')
+    const tab = await openReplay(site, recording, '#node=C')
     await tab.find('.seq-drawing', sequenceText.you)
     for (const name of [texts.figure.menu, texts.figure.text]) await tab.click('button', name)
     await tab.find('.seq-sentences')
@@ -63,7 +68,7 @@ describe('a replay with violations', () => {
   test('opens All messages at the decision that the story tells', async () => {
     const tab = await openReplay(site, recording)
     await showAllMessages(tab)
-    const { decision } = analysis.story.reality.incident
+    const { decision } = analysis.story
     await tab.find(
       '.event-list [aria-current="true"]',
       `${formatClock(decision.atMs)} ${describeFact(decision, mission)}`,

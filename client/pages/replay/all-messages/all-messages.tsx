@@ -61,7 +61,7 @@ interface AllMessagesViewProps {
   name: string
 }
 
-/** Opens at the time that the link names, or else at the story's incident once that is known. */
+/** Opens at the time that the link names, or else at the story's decision once that is known. */
 export function AllMessagesView(props: AllMessagesViewProps) {
   const { isPending, linkedMs } = props.story
   return isPending && linkedMs === null ? (
@@ -73,17 +73,17 @@ export function AllMessagesView(props: AllMessagesViewProps) {
   )
 }
 
-function Views({ round, start, story: { linkedMs, incident }, moments, name }: AllMessagesViewProps) {
+function Views({ round, start, story: { story, linkedMs, decision }, moments, name }: AllMessagesViewProps) {
   const { nodes, settings } = round.replayed.recording.header
   const [view, setView] = useState(start.showsCluster ? 'cluster' : 'diagram')
   const [node, setNode] = useState<NodeId | null>(null)
   const showsText = useSignal(false)
-  const cursor = usePageCursor(round, node, linkedMs ?? incident ?? 0)
+  const cursor = usePageCursor(round, node, linkedMs ?? decision ?? 0)
   // The stage's replay cursor runs ahead of the panels' time, so sharing it would force constant rewinds.
   const state = useMemo(() => createReplayCursor(round.replayed), [round]).at(cursor.nowMs)
   const studentNodes = nodes.filter((_, seat) => settings.playedBy[seat] === 'student')
   const screenNode =
-    node ?? start.ownNode ?? studentNodes.find(id => id === incident?.node) ?? studentNodes[0] ?? nodes[0] ?? ''
+    node ?? start.ownNode ?? studentNodes.find(id => id === decision?.node) ?? studentNodes[0] ?? nodes[0] ?? ''
   const views = [
     { value: 'diagram', label: texts.diagram },
     { value: 'cluster', label: texts.cluster },
@@ -109,7 +109,9 @@ function Views({ round, start, story: { linkedMs, incident }, moments, name }: A
       </div>
       <div class="all-messages">
         <ErrorBoundary key={view}>
-          {view === 'diagram' && <PagedDiagram {...props} ownNode={start.ownNode} showsText={showsText.value} />}
+          {view === 'diagram' && (
+            <PagedDiagram {...props} story={story} ownNode={start.ownNode} showsText={showsText.value} />
+          )}
           {view === 'cluster' && (
             <ClusterStage {...props} badges={state.badges} onPick={id => setNode(id === node ? null : id)} />
           )}

@@ -2,6 +2,7 @@ import { useMemo } from 'preact/hooks'
 import { itemsOf } from '#shared/analysis/incidents/involvement.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { arrowIdsOf, requestIdOf } from '#shared/review/story/diagram.ts'
+import type { Story } from '#shared/review/story/story.ts'
 import { texts as all } from '#text/replay'
 import { Button } from '../../../components/index.ts'
 import { SequenceFigure } from '../../../components/sequence/figure.tsx'
@@ -16,13 +17,14 @@ export function PagedDiagram({
   round,
   cursor,
   node,
+  story,
   ...figure
-}: CursorViewProps & { ownNode: NodeId | null; showsText: boolean }) {
+}: CursorViewProps & { story: Story | null; ownNode: NodeId | null; showsText: boolean }) {
   const trace = useMemo(() => traceOf(round), [round])
   const pages = useMemo(() => paginate(trace, node), [trace, node])
   const index = pages.findLastIndex(({ from }) => from <= Math.max(0, cursor.index))
   const page = pages[index]
-  const diagram = useMemo(() => page && drawPage(round, trace, page), [page])
+  const diagram = useMemo(() => page && drawPage(round, trace, page, story), [page, story])
   const { messages, requests } = itemsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
   const focus = cursor.playing
     ? []

@@ -21,6 +21,8 @@ export interface ShareRoundDialogProps {
   id: string | null
   /** The server's information about the recording, or null. */
   info: RecordingInfo | null
+  /** The fragment of a link, which names the story on show. */
+  fragment: string
   /** The recording's text. `name` is its file name. */
   text: string
   name: string
@@ -28,7 +30,7 @@ export interface ShareRoundDialogProps {
 }
 
 /** Shares a round as a file or, for instructors, by an expiring link. */
-export function ShareRoundDialog({ id, info, text, name, onClose }: ShareRoundDialogProps) {
+export function ShareRoundDialog({ id, info, fragment, text, name, onClose }: ShareRoundDialogProps) {
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
@@ -36,7 +38,7 @@ export function ShareRoundDialog({ id, info, text, name, onClose }: ShareRoundDi
       {id !== null && (
         <section class="share-part">
           <h3>{texts.link}</h3>
-          {info?.viewer === 'instructor' ? <Links id={id} /> : <p class="quiet">{texts.only}</p>}
+          {info?.viewer === 'instructor' ? <Links id={id} fragment={fragment} /> : <p class="quiet">{texts.only}</p>}
         </section>
       )}
       <section class="share-part">
@@ -56,7 +58,7 @@ export function ShareRoundDialog({ id, info, text, name, onClose }: ShareRoundDi
 }
 
 /** Lists, creates and revokes a recording's share links. */
-function Links({ id }: { id: string }) {
+function Links({ id, fragment }: { id: string; fragment: string }) {
   const [names, setNames] = useState<'with' | 'without'>('without')
   const [days, setDays] = useState<(typeof EXPIRY_DAYS)[number]>(7)
   const [links, setLinks] = useState<readonly RecordingShare[]>([])
@@ -128,7 +130,7 @@ function Links({ id }: { id: string }) {
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyableLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}`}>
+            <CopyableLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}${fragment}`}>
               <Button
                 kind="quiet"
                 label={texts.revokeThis({ link: describeShare(link) })}

@@ -10,6 +10,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { replay } from '../../../recordings.ts'
 
@@ -66,15 +67,14 @@ describe('fact navigation', () => {
 })
 
 describe('buildReplayRound', () => {
-  test.each([false, true])('puts each violation under one cause, from stored facts: %s', fromCache => {
-    const { causes, result } = runToCompletion(buildReplayRound({ ...round.replayed, fromCache }))
-    expect(causes.flatMap(cause => cause.violations).toSorted((a, b) => a.n - b.n)).toEqual(round.replayed.violations)
-    expect(result === null).toBe(fromCache)
-    expect(causes[0]?.decision.kind).toBe(fromCache ? 'unknown' : 'wrong-move')
+  test('offers one incident for each violated invariant of stored facts', () => {
+    const { incidents } = runToCompletion(buildReplayRound({ ...round.replayed, fromCache: true }))
+    const invariants = new Set(round.replayed.violations.map(({ invariant }) => invariant))
+    expect(incidents.map(({ violation }) => violation?.invariant)).toEqual([...invariants])
   })
 
   test("lists a bot's decision as a mistake if it caused a violation", () => {
-    expect(round.mistakes.map(({ atMs }) => atMs)).toContain(round.causes[0]!.atMs)
+    expect(round.mistakes.map(({ fact }) => fact)).toContain(round.incidents[0]!.decision.n)
   })
 
   test('fits overlapping faults into few rows that still cover every faulty moment', { tags: 'slow' }, () => {
@@ -89,22 +89,27 @@ describe('buildReplayRound', () => {
 })
 
 describe('findReplayStart', () => {
-  const { effect, decision, atMs } = round.causes[0]!
-  const node = 'node' in decision ? decision.node : ''
+  const options = { seed: 3, stage: 'unguided', strategy: answerCarelessly(50), untilMs: 45_000 } as const
+  const messy = runToCompletion(buildReplayRound(replay(playDecisionCards(missions['quorum-store']!, options))))
+  const { incidents } = messy.evaluation!
+  const best = incidents.best()!
+  const { id, node, violation, decision } = incidents.best(other => other.node !== best.node)!
   test.each([
-    [`#violation=${effect.n}`, { violation: effect.n }],
-    [`#cause=${effect.n}`, { violation: effect.n }],
-    [`#decision=${node}.${atMs}`, { violation: effect.n, ownNode: node, atMs }],
-    ['#t=999999999', { atMs: round.endMs }],
-    [`#t=${atMs}`, { violation: effect.n, atMs }],
-    [`#what-if=${atMs}`, { violation: effect.n, atMs }],
-    [`#decision=${node}`, { violation: expect.any(Number), ownNode: node }],
+    ['', {}],
+    [`#incident=${id}&node=${best.node}`, { id, ownNode: best.node }],
+    [`#violation=${violation!.n}`, { id }],
+    [`#cause=${violation!.n}`, { id }],
+    [`#node=${node}`, { id, ownNode: node }],
+    ['#incident=none', { id: undefined }],
+    [`#incident=${decision.n + 1}`, { isUnknown: true }],
+    ['#violation=0&node=Z', { isUnknown: true }],
+    ['#t=999999999', { atMs: messy.endMs }],
     ['#move=1', { atMs: 1, opensAllMessages: true }],
     ['#above', { showsCluster: true }],
-    ['#violation=0&decision=Z.x', {}],
-  ])('reads %s', (fragment, expected) => {
-    const defaults = { violation: null, ownNode: null, atMs: null, showsCluster: false, opensAllMessages: false }
-    expect(findReplayStart(round, fragment)).toEqual({ ...defaults, ...expected })
+  ])('reads "%s"', (fragment, expected) => {
+    const defaults = { isUnknown: false, ownNode: null, atMs: null, showsCluster: false, opensAllMessages: false }
+    const { incident, ...start } = findReplayStart(messy, fragment)
+    expect({ ...start, id: incident?.id }).toEqual({ ...defaults, id: best.id, ...expected })
   })
 })
 
