@@ -14,18 +14,42 @@ type Sent = FactOf<'sent', ElectionTypes>
 /** The acks of a heartbeat that is younger than this may be missing without any fault. */
 const ROUND_TRIP_MS = 6_000
 
-/** Rules out replies that the violation is not about, and unpersisted writes that were never forgotten. */
+/** The invariants that only a mistake in the same term can violate. */
+const INVARIANTS_OF_ONE_TERM = new Set(['one-vote', 'election-safety', 'quorum-to-lead'])
+
+/** Rules out replies and terms that the violation is not about, and unpersisted writes that were never forgotten. */
 export function couldCause(
   { n, node, action, request }: FactOf<'acted', ElectionTypes>,
   { invariant, because, values }: FactOf<'violated'>,
   facts: readonly ElectionFact[],
   mistake: Mistake,
 ): boolean {
-  if (action.kind !== 'serve') return mistake.code !== 'notPersisted' || n < Math.min(...because)
+  if (mistake.code === 'notPersisted') return n < Math.min(...because)
+  const isPersisted = !('durable' in action) || action.durable
+  if (isPersisted && INVARIANTS_OF_ONE_TERM.has(invariant) && mistake.values['term'] !== values['term']) return false
+  if (action.kind !== 'serve') return true
   // The reply of the later term is in the witness too, but it is not the stale one.
   if (invariant === 'no-stale-serve' && node !== values['node']) return false
   return because.map(cited => facts[cited]).some(fact => fact?.kind === 'replied' && fact.request === request)
 }
+
+/** Returns whether the decision gave the client a wrong one of the two replies that it compares. */
+export function causedComplaint(
+  { facts, node, decision, mistake }: ElectionIncident,
+  { n, client, complaint }: FactOf<'complained'>,
+): boolean {
+  const isStale = complaint.code === 'earlierTerm'
+  const canHarm = mistake?.code === 'notLeader' || (mistake?.code === 'noLease' && isStale)
+  if (!canHarm || mistake.values['term'] !== complaint.values['term']) return false
+  const replies = facts.slice(0, n).filter(fact => fact.kind === 'replied' && fact.client === client)
+  return replies.slice(isStale ? -1 : -2).some(reply => reply.node === node && reply.atMs === decision.atMs)
+}
+
+/** Returns the restart that obliged the node to wait, if it did not. */
+export const ignoredRestart = ({ facts, node, decision, mistake }: ElectionIncident): ElectionFact | undefined =>
+  mistake?.values['after'] === 'restart'
+    ? facts.slice(0, decision.n).findLast(fact => fact.kind === 'restarted' && fact.node === node)
+    : undefined
 
 /** Returns whether the decision is a move in an election, and not one about leading or serving. */
 export const isAboutVotes = ({ decision }: ElectionIncident): boolean =>
@@ -41,9 +65,10 @@ function ignoredHeartbeat({ facts, node, decision, mistake }: ElectionIncident):
     .findLast(fact => fact.node === node && fact.body.kind === 'heartbeat' && fact.body.term === mistake.values['term'])
 }
 
-/** Returns the elections of other nodes that the violation is about or, in a safe round, one that replaced the node. */
+/** Returns the elections of other nodes that the violation is about or, without one, that replaced the node. */
 export function rivalElections(incident: ElectionIncident) {
-  const { node, violation } = incident
+  const { node, mistake, violation } = incident
+  if (violation === null && mistake !== null && mistake.code !== 'noLease') return []
   const isLeaderKnown = ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve'
   const elections = listElections(historyOf(incident)).filter(({ flaw }) => !isLeaderKnown || flaw !== null)
   const { term, laterTerm, higherTerm } = violation?.values ?? {}
@@ -78,7 +103,7 @@ function groundsOf(incident: ElectionIncident): ElectionFact[] {
   const heartbeats = earlier.filter(({ to, body }) => to === node && body.kind === 'heartbeat' && body.term >= term)
   const heard = past.filter(fact => fact.kind === 'delivered' && fact.node === node && fact.body.kind === 'heartbeat')
   if (mistake?.code === 'earlyVote' || mistake?.code === 'earlyElection')
-    return [...heard.slice(-1), ...heartbeats.slice(-1)]
+    return ignoredRestart(incident) === undefined ? heard.slice(-1) : []
   const trigger = findTrigger(incident)
   if (isAboutVotes(incident) && trigger?.body.kind === 'request-vote') return votingOf(history, node, trigger.body.term)
   const candidacy = votingOf(past, node, term).filter(
@@ -102,11 +127,15 @@ function waitingRequest({ facts, node, decision }: ElectionIncident): ElectionFa
 
 /** Narrows an incident to the decision with its grounds and its response, the witness, and rivals' votes. */
 export function involvedFacts(incident: ElectionIncident, defaults: readonly ElectionFact[]): ElectionFact[] {
-  const { node, decision, violation, witness } = incident
-  const isAboutWaiting = violation === null && !isAboutVotes(incident)
-  const response = defaults.filter(fact => fact.kind === 'sent' && fact.node === node && fact.n > decision.n)
-  // A leader's first heartbeat only proves that it led, which its lane shows.
-  const proof = witness.filter(fact => fact.kind !== 'sent' || fact.body.kind !== 'heartbeat' || fact.n > decision.n)
+  const { node, decision, mistake, violation, witness } = incident
+  const isAboutWaiting = mistake === null && violation === null && !isAboutVotes(incident)
+  // Another leader's heartbeat only proves that it led, which its lane shows.
+  const proof = witness.filter(
+    fact => fact.kind !== 'sent' || fact.body.kind !== 'heartbeat' || (fact.node === node && fact.n > decision.n),
+  )
+  const response = sentIn(defaults).filter(
+    sent => sent.node === node && sent.n > decision.n && sent.body.kind !== 'heartbeat-ack',
+  )
   return [
     decision,
     ...proof,

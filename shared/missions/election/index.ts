@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -50,6 +50,8 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       invariants,
       metrics,
       couldCause,
+      causedComplaint,
+      gravestInvariant: 'election-safety',
       involvedFacts,
       exposedBy: { noLease: ['unheard'], notPersisted: ['forgotten'] },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },

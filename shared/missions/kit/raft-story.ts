@@ -31,8 +31,9 @@ interface Election<S extends Voting> {
   term: number
   /** Sorted, and including the leader. */
   voters: NodeId[]
-  /** Why it should not have won: too few votes, or that of a candidate, which had voted for itself. */
+  /** Why it should not have won: too few votes, or the second vote of `doubleVoter`. */
   flaw: 'minority' | 'secondVote' | null
+  doubleVoter: NodeId | null
   /** The arrival of each vote, and then the action. */
   facts: Fact<S>[]
 }
@@ -43,17 +44,30 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
   const elections: Election<S>[] = []
   const requests = sentIn(facts).filter(({ body }) => body.kind === 'request-vote')
   const nodeCount = new Set(requests.flatMap(({ node, to }) => [node, to])).size
-  function flawOf({ leader, term, voters }: Election<S>): Election<S>['flaw'] {
-    if (2 * voters.length <= nodeCount) return 'minority'
-    const rivals = requests.filter(({ node, body }) => node !== leader && body.term === term)
-    return rivals.some(({ node }) => voters.includes(node)) ? 'secondVote' : null
+  const firstVotes = new Map<string, NodeId>()
+  function flawOf({ leader, term, voters }: Election<S>): Pick<Election<S>, 'flaw' | 'doubleVoter'> {
+    if (2 * voters.length <= nodeCount) return { flaw: 'minority', doubleVoter: null }
+    const doubleVoter = voters.find(voter => firstVotes.get(`${voter} ${term}`) !== leader) ?? null
+    return { flaw: doubleVoter === null ? null : 'secondVote', doubleVoter }
   }
   for (const fact of facts) {
+    if (fact.kind === 'sent') {
+      const key = `${fact.node} ${fact.body.term}`
+      const candidate = firstVotes.get(key) ?? votedFor(fact, fact.body.term)
+      if (candidate !== undefined) firstVotes.set(key, candidate)
+    }
     const own = candidacies.get(fact.node)
     if (fact.kind === 'sent' && fact.body.term !== own?.term) {
       const { node, body } = fact
       if (body.kind === 'request-vote')
-        candidacies.set(node, { leader: node, term: body.term, voters: [node], flaw: null, facts: [] })
+        candidacies.set(node, {
+          leader: node,
+          term: body.term,
+          voters: [node],
+          flaw: null,
+          doubleVoter: null,
+          facts: [],
+        })
       else if (body.term > (own?.term ?? 0)) candidacies.delete(node)
     }
     if (own === undefined) continue
@@ -62,7 +76,7 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
       own.facts.push(fact)
     }
     if (fact.kind === 'acted' && fact.action.kind === 'become-leader') {
-      elections.push({ ...own, voters: own.voters.toSorted(), flaw: flawOf(own), facts: [...own.facts, fact] })
+      elections.push({ ...own, voters: own.voters.toSorted(), ...flawOf(own), facts: [...own.facts, fact] })
       candidacies.delete(fact.node)
     }
   }
@@ -119,9 +133,7 @@ export function describeTermInFork<S extends Voting>(
     return candidate === undefined || others.length > 0 ? null : { text: t.onlyVote({ node, candidate, term }), facts }
   }
   if (violation?.invariant !== 'election-safety' && violation?.invariant !== 'quorum-to-lead') return null
-  const elections = listElections(fork).filter(other => other.term === term)
-  const own = elections.find(({ leader }) => leader === node)
-  if (own !== undefined) return { text: t.wouldWin(own), facts: own.facts }
-  const leaders = elections.map(({ leader }) => leader).toSorted()
-  return { text: t.wouldLead({ term, leaders, count: leaders.length }), facts: elections.flatMap(({ facts }) => facts) }
+  const election = listElections(fork).find(other => other.term === term)
+  if (election?.leader === node) return { text: t.wouldWin(election), facts: election.facts }
+  return { text: t.wouldLead({ term, leader: election?.leader ?? null }), facts: election?.facts ?? [] }
 }

@@ -4,7 +4,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import { historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
 
@@ -33,13 +33,22 @@ export function couldCause(
   return invariant !== 'chosen-before-said' || move.action.kind !== 'propose'
 }
 
-/** A gate that nobody wanted comes from the proposal that introduced it. Later proposers had to adopt it. */
-export function causedComplaint({ decision }: PaxosIncident, { complaint }: FactOf<'complained'>): boolean {
+/**
+ * Two gates come from a premature reply to the client, or from the mistake that violated agreement with the same two. A
+ * gate that nobody wanted comes from the proposal that introduced it, because later proposers had to adopt it.
+ */
+export function causedComplaint(
+  { decision, violation, witness }: PaxosIncident,
+  { client, complaint }: FactOf<'complained'>,
+): boolean {
   const move = decisionIn(decision)
-  const { flight, value } = complaint.values
-  return (
-    move?.kind === 'propose' && move.flight === flight && move.value === value && move.highestReport?.value !== value
-  )
+  const { flight, value, firstValue } = complaint.values
+  if (move === null || move.flight !== flight) return false
+  if (complaint.code === 'unwantedGate')
+    return move.kind === 'propose' && move.value === value && move.highestReport?.value !== value
+  const gates = new Set([value, firstValue])
+  if (move.kind === 'reply') return gates.has(move.value) && replyTo(witness, decision)?.client === client
+  return gates.has(violation?.values['firstValue']) && gates.has(violation?.values['secondValue'])
 }
 
 /** Returns the flight that a fact concerns. Each is an instance of Paxos of its own. */
@@ -67,6 +76,15 @@ export function listChoices(facts: readonly PaxosFact[], flight: number): Choice
     if (acceptors.size === majority) choices.push({ ...accepted, acceptors: [...acceptors].toSorted(), write })
   }
   return choices
+}
+
+/** Returns the choices that a reader must know of: those that disagree, or that a proposer respected or contradicted. */
+export function relevantChoices(incident: PaxosIncident): Choice[] {
+  const { decision, mistake, violation, complaint } = incident
+  const choices = listChoices(historyOf(incident), flightOf(incident))
+  if (mistake === null || complaint !== null || violation?.invariant === 'agreement') return choices
+  const move = decisionIn(decision)
+  return choices.filter(({ value }) => move !== null && 'value' in move && move.value !== value)
 }
 
 /** Returns the messages about a flight. */
@@ -112,10 +130,9 @@ function groundsOf({ node, decision, mistake }: PaxosIncident, move: Decision, m
 export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosFact[]): readonly PaxosFact[] {
   const { node, decision, witness } = incident
   const move = decisionIn(decision)
-  const history = historyOf(incident)
   const flight = flightOf(incident)
-  const messages = messagesOf(history, flight)
-  const accepts = listChoices(history, flight).flatMap(choice => acceptsOf(messages, choice))
+  const messages = messagesOf(historyOf(incident), flight)
+  const accepts = relevantChoices(incident).flatMap(choice => acceptsOf(messages, choice))
   if (move === null) return [...accepts, ...defaults]
   const later = messagesOf(defaults, flight).filter(sent => sent.node === node && sent.n > decision.n)
   const respondedAtMs = Math.min(...later.map(({ atMs }) => atMs))

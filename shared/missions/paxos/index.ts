@@ -49,6 +49,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       metrics,
       couldCause,
       causedComplaint,
+      gravestInvariant: 'agreement',
       subjectOf,
       involvedFacts,
       exposedBy: { tooFewPromises: ['unheard'], notPersisted: ['forgotten'] },

@@ -32,16 +32,16 @@ export function findStaleRead(facts: readonly LogFact[], witness: readonly LogFa
   return { read, missed, subject: offset < 0 ? null : subjectAt(facts, missed, offset + 1) }
 }
 
-/** Returns the first commit that covers an entry. */
-export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject): Move | undefined =>
-  facts
-    .filter(fact => fact.kind === 'acted')
-    .find(
-      fact =>
-        fact.action.kind === 'commit' &&
-        fact.action.index >= index &&
-        isSameEntry(logAt(facts, fact)[index - 1], entry),
-    )
+/** Returns the first commit that covers an entry, up to the fact `last`. */
+export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject, last?: Fact): Move | undefined =>
+  facts.find(
+    (fact): fact is Move =>
+      fact.kind === 'acted' &&
+      fact.n <= (last?.n ?? Infinity) &&
+      fact.action.kind === 'commit' &&
+      fact.action.index >= index &&
+      isSameEntry(logAt(facts, fact)[index - 1], entry),
+  )
 
 /** Returns whether a move broke the protocol, as its fact records. */
 export const isMistaken = ({ action }: Move): boolean => 'mistake' in action
@@ -65,7 +65,7 @@ function couldCauseStaleRead(
   if (subject?.entry === undefined) return true
   const { index, entry } = subject
   const lacksEntry = (fact: LogFact): boolean => !isSameEntry(logAt(facts, fact)[index - 1], entry)
-  const commit = findCommit(facts.slice(0, missed.n), subject)
+  const commit = findCommit(facts, subject, missed)
   const isLost = lacksEntry(read) && lastEntryId(logAt(facts, read)).term > entry.term
   if (isLost && commit !== undefined && isMistaken(commit)) return move.n === commit.n
   if (action.kind !== 'commit') return couldAffectEntry(move, 'linearizable', index, mistake)
@@ -80,9 +80,36 @@ export function couldCause(
   facts: readonly LogFact[],
   mistake: Mistake,
 ): boolean {
-  if (invariant !== 'linearizable') return couldAffectEntry(move, invariant, Number(values['index']), mistake)
   const witness = because.flatMap(n => facts[n] ?? [])
-  return couldCauseStaleRead(move, witness, facts, mistake)
+  if (invariant === 'linearizable') return couldCauseStaleRead(move, witness, facts, mistake)
+  const index = Number(values['index'])
+  if (!couldAffectEntry(move, invariant, index, mistake)) return false
+  if (isAboutElection(invariant)) return mistake.code !== 'secondVote' || mistake.values.term === values['term']
+  // If leaders committed different entries, a wrong one of those commits explains it, whatever the followers did.
+  const moves = witness.filter(fact => fact.kind === 'acted')
+  if (moves.length < 2) return true
+  const commits = [...new Set(moves.flatMap(fact => findCommit(facts, subjectAt(facts, fact, index), fact) ?? []))]
+  if (commits.length < 2) return true
+  const wrong = commits.filter(commit => isMistaken(commit) && moves.some(({ node }) => node === commit.node))
+  return wrong.length === 0 || wrong.includes(move)
+}
+
+/** Returns the entry of the confirmed write that a client complains about, if it does. */
+function missedWriteOf(facts: readonly LogFact[], { n, client, complaint }: FactOf<'complained'>): Subject | null {
+  if (complaint.code !== 'writeMissing' && complaint.code !== 'writeLost') return null
+  const write = facts.findLast(
+    fact => fact.n < n && fact.kind === 'replied' && fact.client === client && fact.reply.operation.kind === 'write',
+  )
+  return write?.kind === 'replied' && write.reply.index !== null ? subjectAt(facts, write, write.reply.index) : null
+}
+
+/** A confirmed write is missing because of its commit or, if that was correct, because of what made it unsafe. */
+export function causedComplaint({ facts, decision, witness }: LogIncident, complaint: FactOf<'complained'>): boolean {
+  const suspect = [decision, ...witness].find(isCommit)
+  if (suspect === undefined || suspect.node !== complaint.complaint.values['first']) return false
+  const subject = missedWriteOf(facts, complaint)
+  const commit = subject && findCommit(facts, subject, complaint)
+  return commit === suspect && isMistaken(commit) === (commit === decision)
 }
 
 /** A commit changes no log, and says nothing about later entries. */
@@ -94,13 +121,17 @@ function couldAffectEntry({ action }: Move, invariant: string, index: number, mi
   }
   if (isAboutElection(invariant)) return action.kind === 'grant-vote' || action.kind === 'become-leader'
   if (action.kind === 'commit') return invariant !== 'log-matching' && action.index >= index
+  if (mistake.code === 'keptConflict' || mistake.code === 'needlessTruncation') return mistake.values.index <= index
   return action.kind !== 'reply' && action.kind !== 'append'
 }
 
 /** Returns the log on a node's disk just after a fact at that node. */
 export function logAt(facts: readonly LogFact[], { n, node }: LogFact): Log {
-  const write = facts.findLast(fact => fact.n <= n && fact.node === node && fact.kind === 'stored')
-  return write?.kind === 'stored' ? write.disk.log : []
+  for (let at = n; at >= 0; at--) {
+    const fact = facts[at]
+    if (fact?.kind === 'stored' && fact.node === node) return fact.disk.log
+  }
+  return []
 }
 
 /** The index that an incident is about, with the entry that `holder` has there and others may lack. */
@@ -149,9 +180,13 @@ function subjectOfDecision(incident: LogIncident): Subject | null {
 
 /** Returns the entry that an incident is about, or null if it is about none. */
 export function subjectOf(incident: LogIncident): Subject | null {
-  const { violation } = incident
+  const { facts, violation, complaint } = incident
   if (isAboutElection(violation?.invariant)) return null
-  return (violation && subjectOfViolation(incident, violation)) ?? subjectOfDecision(incident)
+  return (
+    (complaint && missedWriteOf(facts, complaint)) ??
+    (violation && subjectOfViolation(incident, violation)) ??
+    subjectOfDecision(incident)
+  )
 }
 
 /** Returns the AppendEntries that contain an entry. */
@@ -240,7 +275,7 @@ function journeyOf(incident: LogIncident, subject: Subject): LogFact[] {
     history.slice(0, (witness.find(isCommit) ?? findCommit(history, subject))?.n),
     subject,
   )
-  if (trigger?.body.kind === 'append-entries' && incident.violation === null) {
+  if (trigger?.body.kind === 'append-entries' && incident.mistake === null && incident.violation === null) {
     const resent = carriersOf(incident.facts.slice(history.length), subject).find(({ to }) => to === node)
     const repair = findLogChange(incident.facts, node, subject, 'gains')?.sent ?? resent
     return [...firstPerLink(carriers), ...(repair === undefined ? [] : [repair])]

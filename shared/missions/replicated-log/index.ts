@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -50,6 +50,8 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       invariants,
       metrics,
       couldCause,
+      causedComplaint,
+      gravestInvariant: 'election-safety',
       involvedFacts,
       exposedBy: { uncommittedRead: ['unheard'], notPersisted: ['forgotten'] },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },

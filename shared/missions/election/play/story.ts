@@ -4,12 +4,13 @@ import type { StoryText } from '#text/missions/election'
 import type { RaftText } from '#text/missions/kit'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
 import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
-import { isAboutVotes, rivalElections } from '../blame.ts'
+import { ignoredRestart, isAboutVotes, rivalElections } from '../blame.ts'
 import { holdsLease, isCandidate, isLeader, leaseExpiresAtMs, voteMistake } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
 
@@ -22,9 +23,16 @@ function expiredForMs(self: Self): number | null {
   return !isLeader(self) || expiresAtMs === null || holdsLease(self) ? null : self.clockMs - expiresAtMs
 }
 
+/** A leader's lane shows its lease, unless the story is about votes. */
+function laneState(self: Self, showsVotes: boolean, t: Text): LaneState {
+  if (showsVotes || !isLeader(self)) return roleState(self, showsVotes, t.raft)
+  const { term } = self.disk
+  if (holdsLease(self)) return { label: t.leases.valid({ term }), tone: 'strong' }
+  return { label: t.leases[expiredForMs(self) === null ? 'none' : 'expired']({ term }), tone: 'rival' }
+}
+
 const createLabels = (incident: ElectionIncident, t: Text): SequenceLabels<ElectionTypes> => ({
-  state: self =>
-    expiredForMs(self) === null ? roleState(self, isAboutVotes(incident), t.raft) : { label: t.noLease, tone: 'rival' },
+  state: self => laneState(self, isAboutVotes(incident), t),
   message: body => formatByKind({ ...t.raft.messages, 'heartbeat-ack': t.ack }, body),
   request: t.request,
   reply: t.reply,
@@ -39,7 +47,7 @@ function describeRole(self: Self, { knowledge: t, raft }: Text): string {
   if (isLeader(self)) return t.leader({ ...values, hasLease: holdsLease(self) })
   if (isCandidate(self))
     return raft.candidate({ ...values, voters: votes.toSorted(), count: votes.length, nodes: peers.length + 1 })
-  if (leader !== null) return t.follower({ node, leader: leader.id, term: leader.term, ms: clockMs - leader.atMs })
+  if (leader !== null) return t.follower({ ...values, leader: leader.id, ms: clockMs - leader.atMs })
   return restartedAtMs === null ? t.noLeader(values) : t.restarted({ node, ms: clockMs - restartedAtMs })
 }
 
@@ -51,6 +59,14 @@ function describeKnowledge(self: Self, incident: ElectionIncident, t: Text): str
     return t.knowledge.higherTerm({ node: self.id, term: self.disk.term, from, higherTerm: body.term })
   const dependsOnVote = body.kind === 'request-vote' && voteMistake(self, { from, body })?.code !== 'earlyVote'
   return dependsOnVote ? describeVoter(self, from, body.term, t.raft) : describeRole(self, t)
+}
+
+function describeContext(incident: ElectionIncident, t: Text): Statement<ElectionTypes>[] {
+  const restart = ignoredRestart(incident)
+  return [
+    ...(restart?.kind === 'restarted' ? [{ text: t.restarted({ node: restart.node }), facts: [restart] }] : []),
+    ...rivalElections(incident).map(election => describeElection(election, t.raft)),
+  ]
 }
 
 /** One reply of a node that does not lead makes no second leader, as the invariants' sentences would have it. */
@@ -113,7 +129,7 @@ function safeguardOf(
 export const createStory = (t: Text): MissionStory<ElectionTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
-  describeContext: incident => rivalElections(incident).map(election => describeElection(election, t.raft)),
+  describeContext: incident => describeContext(incident, t),
   findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),

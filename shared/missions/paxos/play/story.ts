@@ -5,7 +5,7 @@ import type { PlayText, StoryText } from '#text/missions/paxos'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
-import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf } from '../blame.ts'
+import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf, relevantChoices } from '../blame.ts'
 import type { PaxosFact, PaxosIncident } from '../blame.ts'
 import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
 import { GATES } from '../state.ts'
@@ -58,17 +58,18 @@ function describeKnowledge(self: Self, incident: PaxosIncident, { knowledge: t, 
 
 /** Says which values were chosen, except for one whose choice is itself the harm. */
 const describeContext = (incident: PaxosIncident, t: Text): PaxosStatement[] =>
-  listChoices(historyOf(incident), flightOf(incident))
+  relevantChoices(incident)
     .filter(({ write }) => write.n !== incident.witness.at(-1)?.n)
     .map(choice => ({ text: t.chosen({ ...choice, value: t.gates[choice.value] }), facts: [choice.write] }))
 
 /** Marks the node's own reply as the wrong one, although the other client may have been answered later. */
 function findHarm({ witness, decision }: PaxosIncident) {
-  const own = replyTo(witness, decision)
-  const other = witness.filter(fact => fact.kind === 'replied').find(reply => reply !== own)
-  if (own === undefined || other === undefined) return null
-  const values = { node: own.node, value: own.reply.value, otherNode: other.node, otherValue: other.reply.value }
-  return { code: 'twoReplies', values, facts: [other, own] }
+  const replies = witness.filter(fact => fact.kind === 'replied')
+  const wrong = replyTo(replies, decision) ?? replies.at(-1)
+  const other = replies.find(reply => reply !== wrong)
+  if (wrong === undefined || other === undefined) return null
+  const values = { node: wrong.node, value: wrong.reply.value, otherNode: other.node, otherValue: other.reply.value }
+  return { code: 'twoReplies', values, facts: [other, wrong] }
 }
 
 /** Says what the node sends in a fork in place of its wrong Accept or acceptance. */
@@ -78,12 +79,12 @@ function describeMoveInFork(incident: PaxosIncident, changed: readonly PaxosFact
   const own = messages.filter(({ node }) => node === incident.node)
   if (move?.kind === 'accept') {
     const nack = own.findLast(({ body }) => body.kind === 'nack' && body.ballot === move.ballot)
-    return nack?.body.kind === 'nack' ? { text: t.wouldReject({ ...nack.body, node: nack.node }), facts: [nack] } : null
+    return nack?.body.kind === 'nack' ? { text: t.wouldReject(nack.body), facts: [nack] } : null
   }
   if (move?.kind !== 'propose') return null
-  const { node = '', body, atMs = 0 } = own.find(sent => sent.body.kind === 'accept') ?? {}
+  const { body, atMs = 0 } = own.find(sent => sent.body.kind === 'accept') ?? {}
   if (body?.kind !== 'accept') return { text: t.wouldNotPropose({ value: t.gates[move.value] }), facts: [] }
-  const values = { node, value: t.gates[body.value], actual: t.gates[move.value], isSame: body.value === move.value }
+  const values = { value: t.gates[body.value], actual: t.gates[move.value], isSame: body.value === move.value }
   const facts = messages.filter(
     sent => sent.body.ballot === body.ballot && sent.body.kind !== 'prepare' && sent.atMs <= atMs,
   )
@@ -106,7 +107,7 @@ function describeAlternative(
   const basis =
     told?.reply.flight === flight && choices.find(({ value, write }) => value === told.reply.value && write.n < told.n)
   if (basis) {
-    const text = t.wouldBeTold({ ...basis, value: t.gates[basis.value], client: told.client + 1 })
+    const text = t.wouldBeTold({ value: t.gates[basis.value], client: told.client + 1 })
     return { text, facts: [...proofOf(basis), told] }
   }
   if (decisionIn(decision)?.kind === 'reply') return told === undefined ? { text: t.wouldWait, facts: [] } : null

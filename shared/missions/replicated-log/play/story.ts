@@ -14,7 +14,6 @@ import {
   findCommit,
   findLogChange,
   findStaleRead,
-  isMistaken,
   logAt,
   replicationOf,
   rivalElections,
@@ -57,8 +56,8 @@ function detailOf({ violation }: LogIncident, { index }: Subject): Detail {
   return 'firstCommand' in values && values['index'] === index ? 'command' : 'term'
 }
 
-/** Labels a lane with the node's entry at one index and, if it leads, with its term. */
-function entryState(self: Self, { index, entry }: Subject, detail: Detail, t: Text): LaneState {
+/** Labels a lane with the node's entry at one index and, if it leads, with its term or its commits up to `lastIndex`. */
+function entryState(self: Self, { index, entry }: Subject, detail: Detail, lastIndex: number, t: Text): LaneState {
   const { log, term } = self.disk
   const own = log[index - 1]
   const leads = isLeader(self)
@@ -69,16 +68,22 @@ function entryState(self: Self, { index, entry }: Subject, detail: Detail, t: Te
   const name = t.states.has({ index, isOther: isOther && detail !== 'command' })
   if (detail === 'command') return { label: withRole(`${name}: ${labelCommand(own.command, t)}`), tone }
   if (leads && !isOther && self.memory.commitIndex >= index)
-    return { label: t.states.committed({ index }), tone: 'strong' }
+    return {
+      label: t.states.committed({ index: Math.max(index, Math.min(self.memory.commitIndex, lastIndex)) }),
+      tone: 'strong',
+    }
   const showsTerm = detail === 'term' && !(leads && own.term === term)
   return { label: withRole(showsTerm ? t.states.withTerm({ entry: name, term: own.term }) : name), tone }
 }
 
 function createLabels(incident: LogIncident, t: Text): SequenceLabels<ReplicatedLogFactTypes> {
   const subject = subjectOf(incident)
+  const lastIndex = Number(incident.mistake?.values['index'] ?? 0)
   return {
     state: self =>
-      subject === null ? roleState(self, true, t.raft) : entryState(self, subject, detailOf(incident, subject), t),
+      subject === null
+        ? roleState(self, true, t.raft)
+        : entryState(self, subject, detailOf(incident, subject), lastIndex, t),
     message(body) {
       if (body.kind !== 'append-entries') return formatByKind({ ...t.raft.messages, ...t.answers }, body)
       const { prevLog, commands } = body
@@ -131,14 +136,11 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
     .filter(replica => replica !== node)
     .toSorted()
   // A commit covers the earlier entries too, and the story may be about one of those.
-  const first =
-    subject && isSameEntry(disk.log[subject.index - 1], subject.entry) ? Math.min(subject.index, index) : index
-  const command = disk.log[first - 1]?.command
+  const isEarlier = subject !== null && subject.index < index && isSameEntry(disk.log[subject.index - 1], subject.entry)
   return t.knowledge.replicas({
     ...values,
-    index: first,
-    command: command ? labelCommand(command, t) : null,
-    later: first < index ? index : null,
+    index,
+    earlier: isEarlier ? subject.index : null,
     followers,
     count: followers.length + 1,
   })
@@ -153,19 +155,14 @@ function describeFate(incident: LogIncident, subject: Subject, t: Text): LogStat
     const own = write.disk.log[index - 1]
     const wasMissing = logAt(facts, decision).length < index && index <= Number(mistake.values['index'])
     if (own !== undefined && wasMissing && !isSameEntry(own, entry))
-      return [{ text: t.misplaced({ node, index, command: labelCommand(own.command, t) }), facts: [decision, write] }]
+      return [{ text: t.misplaced({ node, index }), facts: [decision, write] }]
   }
-  const isRepair = violation === null && holder !== node
+  const isRepair = mistake === null && violation === null && holder !== node
   const change = isRepair
     ? findLogChange(facts, node, subject, 'gains')
     : findLogChange(historyOf(incident), holder, subject, 'loses')
   if (change === null) return []
-  const values = {
-    node: change.write.node,
-    leader: change.sent.node,
-    index,
-    command: labelCommand(entry?.command ?? null, t),
-  }
+  const values = { node: change.write.node, leader: change.sent.node, index }
   return [{ text: (isRepair ? t.caughtUp : t.overwritten)(values), facts: [change.sent, change.write] }]
 }
 
@@ -181,15 +178,27 @@ function describeContext(incident: LogIncident, t: Text): LogStatement[] {
     return { text: t.electedWithout({ ...election, holder, index }), facts: election.facts }
   })
   const commit = violation && violation.invariant !== 'log-matching' && findCommit(historyOf(incident), subject)
-  const command = labelCommand(entry.command, t)
   const commits =
-    commit && commit.n !== decision.n
-      ? [{ text: t.committed({ node: commit.node, index, command }), facts: [commit] }]
-      : []
+    commit && commit.n !== decision.n ? [{ text: t.committed({ node: commit.node, index }), facts: [commit] }] : []
   return [...describeFate(incident, subject, t), ...commits, ...elections]
 }
 
-/** Says on which majority an entry is committed in a fork, or that it is not. Another wrong commit is no repair. */
+/** Names the entry that the lanes show, where the invariant's sentence would name a later one. */
+function findHarm(incident: LogIncident) {
+  const { invariant, values: { first, second, committedBy, conflictingTerm, index } = {} } = incident.violation ?? {}
+  const subject = subjectOf(incident)
+  if (subject === null || subject.index === index) return null
+  if (invariant === 'log-matching' && first && second && first !== second)
+    return { code: 'divergent', values: { first, second, index: subject.index }, facts: [] }
+  if (invariant !== 'no-lost-commit' || conflictingTerm !== null || !committedBy || !subject.entry?.command) return null
+  return {
+    code: 'notDurable',
+    values: { node: committedBy, index: subject.index, client: subject.entry.command.client },
+    facts: [],
+  }
+}
+
+/** Says on which majority an entry is committed in a fork, or that it is not. */
 function describeCommitInFork(
   incident: LogIncident,
   fork: readonly LogFact[],
@@ -206,9 +215,6 @@ function describeCommitInFork(
   const past = fork.slice(0, commit.n)
   const disks = new Map(past.filter(fact => fact.kind === 'stored').map(({ node, disk }) => [node, disk.log]))
   const holders = [...disks].flatMap(([node, log]) => (isSameEntry(log[index - 1], entry) ? node : [])).toSorted()
-  const nodeCount = new Set(sentIn(fork).flatMap(({ node, to }) => [node, to])).size
-  if (isMistaken(commit) || 2 * holders.length <= nodeCount)
-    return { text: t.wouldNotCommit({ node: incident.node ?? '', index }), facts: [] }
   return {
     text: t.wouldCommit({ index, holders }),
     facts: [...replicationOf(past, { ...subject, holder: commit.node }), commit],
@@ -229,7 +235,7 @@ function describeFollowerInFork(
     .slice(0, 1)
   const write = own.find(fact => fact.kind === 'stored' && isSameEntry(fact.disk.log[index - 1], entry))
   if (write === undefined || holder === null || holder === node)
-    return rejections.length === 0 ? null : { text: t.wouldReject({ node }), facts: rejections }
+    return rejections.length === 0 ? null : { text: t.wouldReject, facts: rejections }
   const resent = carriersOf(changed, subject).filter(({ n, to }) => to === node && n < write.n)
   const facts = [...rejections.filter(({ n }) => n < write.n), ...resent.slice(0, 1), ...resent.slice(-1), write]
   return { text: t.wouldMatch({ node, index, holder, isResent: resent.length > 0 }), facts }
@@ -290,6 +296,7 @@ export const createStory = (t: Text): MissionStory<ReplicatedLogFactTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })
