@@ -203,7 +203,8 @@ export class IncidentBuilder {
       blamed === null ? `${brokenAssumptionOf(effect)} ${effect.invariant}` : incidentIdOf(blamed),
     )
     for (const group of groups.values()) {
-      const severityOf = ({ effect }: TracedViolation): number => SEVERITIES.indexOf(effect.severity)
+      const severityOf = ({ effect }: TracedViolation): number =>
+        effect.invariant === mission.scoring.gravestInvariant ? -1 : SEVERITIES.indexOf(effect.severity)
       const { blamed, effect } = group.reduce((worst, other) => (severityOf(other) < severityOf(worst) ? other : worst))
       const outline = { ...this.#outlineOf(blamed ?? effect), violation: effect, violationCount: group.length }
       outlines.set(outline.id, outline)
@@ -216,10 +217,13 @@ export class IncidentBuilder {
     )
     for (const complaint of this.#complaints.keys()) {
       const violations = complaint.invariant === null ? [] : (proofs.get(complaint.request) ?? [])
-      const violation =
-        violations.find(({ invariant }) => invariant === complaint.invariant) ??
-        violations[0] ??
-        this.#findOnlyViolation(complaint, traced)
+      const proof = violations.find(({ invariant }) => invariant === complaint.invariant) ?? violations[0]
+      const claimant = proof === undefined ? this.#findUnsafeCause(complaint, [...outlines.values()]) : undefined
+      if (claimant !== undefined) {
+        claimant.complaint ??= complaint
+        continue
+      }
+      const violation = proof ?? this.#findOnlyViolation(complaint, traced)
       const id = violation ? this.#idsByViolation.get(violation.n) : this.#findCostCause(complaint, ofStudents)
       const outline = outlines.get(id ?? '')
       if (outline?.complaint !== null || (outline.node === null && violation !== outline.violation)) continue
@@ -241,6 +245,15 @@ export class IncidentBuilder {
   #harmedRequestOf(violation: FactOf<'violated'>): RequestId {
     const witness = witnessOf(this.#round.trace.facts, violation)
     return witness.findLast(fact => fact.kind === 'replied' || fact.kind === 'expired')?.request ?? ''
+  }
+
+  /** Returns the unsafe mistake to which the mission traces a complaint about an invariant. */
+  #findUnsafeCause(complaint: Complaint, outlines: readonly IncidentOutline[]): IncidentOutline | undefined {
+    const { mission, trace } = this.#round
+    if (complaint.invariant === null) return undefined
+    return outlines
+      .filter(({ decision, mistake }) => mistake?.severity === 'unsafe' && decision.n < complaint.n)
+      .find(outline => mission.scoring.causedComplaint?.(contextOf(trace.facts, outline), complaint))
   }
 
   /** Returns the latest violation that a complaint can be about, if all such violations belong to one incident. */

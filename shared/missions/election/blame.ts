@@ -70,7 +70,9 @@ export function rivalElections(incident: ElectionIncident) {
   const { node, mistake, violation } = incident
   if (violation === null && mistake !== null && mistake.code !== 'noLease') return []
   const isLeaderKnown = ignoredHeartbeat(incident) !== undefined && violation?.invariant !== 'no-stale-serve'
-  const elections = listElections(historyOf(incident)).filter(({ flaw }) => !isLeaderKnown || flaw !== null)
+  const elections = listElections(historyOf(incident)).filter(
+    ({ isMinority, doubleVoter }) => !isLeaderKnown || isMinority || doubleVoter !== null,
+  )
   const { term, laterTerm, higherTerm } = violation?.values ?? {}
   const latestTerm = isAboutVotes(incident) ? null : elections.at(-1)?.term
   const rivalTerm = violation === null ? latestTerm : (laterTerm ?? higherTerm ?? term)

@@ -31,8 +31,8 @@ interface Election<S extends Voting> {
   term: number
   /** Sorted, and including the leader. */
   voters: NodeId[]
-  /** Why it should not have won: too few votes, or the second vote of `doubleVoter`. */
-  flaw: 'minority' | 'secondVote' | null
+  isMinority: boolean
+  /** A voter whose first vote of the term went to another node. */
   doubleVoter: NodeId | null
   /** The arrival of each vote, and then the action. */
   facts: Fact<S>[]
@@ -45,11 +45,10 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
   const requests = sentIn(facts).filter(({ body }) => body.kind === 'request-vote')
   const nodeCount = new Set(requests.flatMap(({ node, to }) => [node, to])).size
   const firstVotes = new Map<string, NodeId>()
-  function flawOf({ leader, term, voters }: Election<S>): Pick<Election<S>, 'flaw' | 'doubleVoter'> {
-    if (2 * voters.length <= nodeCount) return { flaw: 'minority', doubleVoter: null }
-    const doubleVoter = voters.find(voter => firstVotes.get(`${voter} ${term}`) !== leader) ?? null
-    return { flaw: doubleVoter === null ? null : 'secondVote', doubleVoter }
-  }
+  const flawsOf = ({ leader, term, voters }: Election<S>) => ({
+    isMinority: 2 * voters.length <= nodeCount,
+    doubleVoter: voters.find(voter => firstVotes.get(`${voter} ${term}`) !== leader) ?? null,
+  })
   for (const fact of facts) {
     if (fact.kind === 'sent') {
       const key = `${fact.node} ${fact.body.term}`
@@ -64,7 +63,7 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
           leader: node,
           term: body.term,
           voters: [node],
-          flaw: null,
+          isMinority: true,
           doubleVoter: null,
           facts: [],
         })
@@ -76,7 +75,7 @@ export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Elec
       own.facts.push(fact)
     }
     if (fact.kind === 'acted' && fact.action.kind === 'become-leader') {
-      elections.push({ ...own, voters: own.voters.toSorted(), ...flawOf(own), facts: [...own.facts, fact] })
+      elections.push({ ...own, voters: own.voters.toSorted(), ...flawsOf(own), facts: [...own.facts, fact] })
       candidacies.delete(fact.node)
     }
   }

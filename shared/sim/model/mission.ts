@@ -163,9 +163,12 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
   ): boolean
   /**
    * Returns whether a mistake caused a later complaint that proves no violation. Default: if both concern the same
-   * request. The server calls it during the round, so it must read no fact after the complaint.
+   * request. The server calls it during the round, so it must read no fact after the complaint. It is also asked,
+   * without that default, about each unsafe mistake if a complaint names an invariant but is in no witness.
    */
   causedComplaint?(incident: IncidentContext<S>, complaint: FactOf<'complained'>): boolean
+  /** The invariant that the others only protect. If a mistake violates several, this one is told as its harm. */
+  gravestInvariant?: string
   /**
    * Returns the key, flight or peer that a fact concerns, in constant time. Mistakes on different subjects cannot
    * affect each other. Undefined, the default, stands for the whole cluster.

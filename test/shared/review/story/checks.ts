@@ -210,7 +210,10 @@ function checkWhatIf({ mission, results, incident, story, fork }: CheckedStory):
       ),
   )
   const outcomeOf = ({ requests, lanes }: SequenceDiagram): string =>
-    JSON.stringify([requests.map(({ reply }) => reply), lanes.map(({ states }) => states.map(({ label }) => label))])
+    JSON.stringify([
+      requests.map(({ node, reply }) => [node, reply]),
+      lanes.map(({ states }) => states.map(({ label }) => label)),
+    ])
   const differs = outcomeOf(whatIf.diagram) !== outcomeOf(diagramOf(story)) || incident.complaint !== null
   return [
     ...unless(violations.length === 0, 'the what-if has a violation on the subject'),
