@@ -1,7 +1,57 @@
-// The order of the result slides, for the keys of both the instructor view and the projector view.
+// The order of the result slides, for both the instructor view and the projector view.
 
+import { isCentral } from '#shared/analysis/incidents/ranking.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
+import type { ClassStory } from '#shared/review/story/class-stories.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
+
+/** What one press of Space shows: a story, and the index of one of its steps. */
+export interface StoryFrame {
+  story: ClassStory
+  step: number
+}
+
+/** The story that a class discusses. */
+export interface Discussion {
+  story: ClassStory
+  /** Its index among the round's `count` stories. */
+  index: number
+  count: number
+  /** Its steps, and those of any story that follows it. */
+  frames: readonly StoryFrame[]
+}
+
+/** The example follows a mistake that is not central. What the class did right follows the example. */
+function sequelOf(mission: Mission, stories: readonly ClassStory[], story: ClassStory): ClassStory | undefined {
+  if (story.cluster === null) return stories.find(({ cluster, vote }) => cluster !== null && vote === null)
+  const isSideIssue = story.incident?.mistake && !isCentral(mission, story.incident)
+  return isSideIssue ? stories.find(({ cluster }) => cluster === null) : undefined
+}
+
+/**
+ * Returns the discussion of the `chosen` story, or of the default. Null if the round has no story. A challenge or a
+ * start position poses a problem that the mission's example does not show, so there the example must be chosen.
+ */
+export function discussionOf(
+  mission: Mission,
+  round: { stage?: Stage | undefined; position?: string | undefined },
+  stories: readonly ClassStory[] | 'pending',
+  chosen: number | undefined,
+): Discussion | 'pending' | null {
+  if (stories === 'pending') return stories
+  if (stories.length === 0) return null
+  const hasOwnProblem = round.stage === 'challenge' || round.position !== undefined
+  const firstOwn = stories.findIndex(({ cluster }) => cluster !== null)
+  const index = chosen ?? (hasOwnProblem ? Math.max(0, firstOwn) : 0)
+  const story = stories[index]
+  // This page's list may still be growing.
+  if (story === undefined) return 'pending'
+  const sequel = hasOwnProblem ? undefined : sequelOf(mission, stories, story)
+  const frames = [story, sequel].flatMap(each => each?.steps.map((_, step) => ({ story: each, step })) ?? [])
+  return { story, index, count: stories.length, frames }
+}
 
 export const resultSlide = (part: ResultPart): ResultSlide => ({ kind: 'result', part })
 

@@ -173,13 +173,7 @@ function toLobbySlide({ slide, sinceMs }: ActiveSlide): LobbySlide {
       result.trends.push(trend)
     }
   } else if (slide.kind === 'text') assign<LobbySlide>(result, slideWithoutNotes(slide))
-  else if (slide.kind === 'result') {
-    const { subject, ...others } = slide
-    assign<LobbySlide>(result, {
-      ...others,
-      ...(typeof subject === 'number' ? { subjectCluster: subject } : { subject }),
-    })
-  } else assign<LobbySlide>(result, slide)
+  else assign<LobbySlide>(result, slide)
   return result
 }
 

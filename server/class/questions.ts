@@ -55,11 +55,11 @@ export class Questions {
   /** Pauses the round, if it is running, and opens a question. */
   async ask(
     commandId: CommandOrigin,
-    { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
+    { text, options, right, story }: Pick<Question, 'text' | 'options' | 'right' | 'story'>,
   ): Promise<ServerError | null> {
     const context = this.#context
     const { round, record } = context
-    const fields = { text, options, ...(right === undefined ? {} : { right }) }
+    const fields = { text, options, ...(right && { right }), ...(story && { story }) }
     const validation = openQuestion(record, { n: (record.questions ?? 0) + 1, ...fields })
     if (!validation.ok) return validation.reason
     // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
@@ -217,7 +217,7 @@ export class Questions {
     const { record, connections } = this.#context
     const { question } = record
     if (question === undefined) return () => null
-    const { n, open, first, puzzle } = question
+    const { n, open, first, puzzle, story } = question
     const forClass = questionWithoutNotes(question)
     const nextDisclosure = disclosureOf(question)
     const current = { ...Object.fromEntries(this.#answers), ...question.answers }
@@ -240,6 +240,7 @@ export class Questions {
         text,
         options,
         ...(puzzle && { puzzle }),
+        ...(story && { story: story.index }),
         open,
         disclosure: nextDisclosure,
         tally,

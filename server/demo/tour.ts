@@ -6,13 +6,13 @@ import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
-import { analyseRoundInSteps, chooseCauseInSteps } from '#shared/review/debrief/cause/choose.ts'
-import { causeVoteCommand } from '#shared/review/debrief/cause/vote.ts'
+import { questionOn } from '#shared/review/story/vote.ts'
 import { classStoriesInSteps } from '#shared/review/story/class-stories.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
 import type { DemoKeys, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
@@ -249,9 +249,9 @@ export class Tour {
     const ownCluster = this.#visitorSeat.cluster
     for (const cluster of this.#clusters) {
       if (cluster === ownCluster) continue
-      for (const { decision, fault, effect } of cluster.results.causes())
-        if (decision.kind === 'wrong-move' && fault?.type === 'partition' && effect.invariant === 'linearizable')
-          return { cluster: cluster.header.cluster, node: decision.node }
+      const isStaleRead = ({ violation }: IncidentOutline): boolean => violation?.invariant === 'linearizable'
+      for (const { node, fault } of cluster.results.incidents.ranked(isStaleRead))
+        if (node !== null && fault?.start?.type === 'partition') return { cluster: cluster.header.cluster, node }
     }
     return null
   }
@@ -292,7 +292,7 @@ export class Tour {
         return
       case 'vote':
         await this.#finishRound()
-        return target === 'comparison' ? undefined : this.#askForCause()
+        return target === 'comparison' ? undefined : this.#startVote()
       case 'answer':
         return target === 'comparison' ? undefined : this.#discloseAnswer()
       case 'story':
@@ -352,21 +352,22 @@ export class Tour {
     this.#status = { ...this.#status, safeCounts: [...this.#status.safeCounts, safeCount] }
   }
 
-  /** Shows the cause and opens the vote on it, with the command that the instructor view would send. */
-  async #askForCause(): Promise<void> {
+  /** Shows the chosen story's diagram and opens the vote on it, with the command that the instructor view would send. */
+  async #startVote(): Promise<void> {
     const { session, store } = this.demo
     await this.#goToCue(resultCue('cause'))
-    // The views search the recordings for the same cause meanwhile.
+    // The views load the same stories meanwhile.
     this.views.resume()
     const mission = (await missionRegistry[DEMO_MISSION_ID]?.load()) ?? fail('the demo has no mission')
     const recordings = session.record.playing?.clusters.flatMap(
       ({ recordingId }) => store.recordingOf(recordingId) ?? [],
     )
-    const rounds = []
-    for (const recording of recordings ?? []) rounds.push(await runInSlices(analyseRoundInSteps(mission, recording)))
-    const chosen = await runInSlices(chooseCauseInSteps(mission, rounds))
-    await this.demo.command(causeVoteCommand(chosen?.slide ?? fail('round 1 has no cause to discuss')))
-    this.#lastFrame = (await runInSlices(classStoriesInSteps(mission, rounds, chosen))).cause.length - 1
+    const index = session.record.playing?.chosenStory ?? 0
+    const stories = await runInSlices(classStoriesInSteps(mission, recordings ?? []))
+    const story = stories[index] ?? fail('round 1 has no story')
+    const question = questionOn(story, index)
+    if (question !== null) await this.demo.command({ kind: 'ask', ...question })
+    this.#lastFrame = story.steps.length - 1
   }
 
   /** Finishes the first and the second vote, as far as the visitor has not, and shows the answer. */

@@ -174,6 +174,8 @@ export interface RoundRecord {
   roundNumber?: number
   setup: RoundSetup
   durationMs: SimMs
+  /** The index of the story that the instructor has chosen to project, if any. */
+  chosenStory?: number
   chaos: boolean
   plan?: FaultPlan
   clusters: readonly RoundCluster[]

@@ -55,9 +55,7 @@ export const LobbySlide = schema(
     missionId: t.string().optional(),
     puzzle: t.string().optional(),
     part: t.string().optional(),
-    /** A `StorySubject` is in `subject` if it is a word, and in `subjectCluster` if it is a cluster's index. */
-    subject: t.string().optional(),
-    subjectCluster: t.number().optional(),
+    story: t.number().optional(),
     frame: t.number().optional(),
     title: t.string().optional(),
     markdown: t.string().optional(),

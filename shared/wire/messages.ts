@@ -16,7 +16,7 @@ import type { Exercise } from '../classroom/exercises.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import type { Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
+import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
 import type { QuestionView } from './question.ts'
 import type { ActiveSlide } from '../classroom/session/slides.ts'
 import type { PredictCommand, SessionCommand, SessionUpdate } from './session/messages.ts'
@@ -160,7 +160,7 @@ export type InstructorCommand =
    * Asks the class a question, in any phase. A round pauses until `resume`. `right` is the correct answer, which only
    * instructors receive until it is disclosed.
    */
-  | { kind: 'ask'; text: string; options: readonly string[]; right?: CorrectAnswer }
+  | { kind: 'ask'; text: string; options: readonly string[]; right?: CorrectAnswer; story?: VotedStory }
   /**
    * Closes the vote, or discloses more about a closed one. It stays visible until `dismiss`. `disclosure` defaults to
    * the votes.

@@ -7,7 +7,7 @@ import { boundedKeyCount, FIELDS_MAX } from '../chaos/bounded-schemas.ts'
 import { parsePlan } from '../chaos/validate-plan.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
-import { correctAnswerSchema, optionIndexSchema, questionFields } from './question-schemas.ts'
+import { correctAnswerSchema, optionIndexSchema, questionFields, votedStorySchema } from './question-schemas.ts'
 import { DISCLOSURES } from '../classroom/questions/question.ts'
 import {
   OPEN_CLASS_KEY_LENGTH_MAX,
@@ -124,7 +124,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       student: id.nullable(),
       text: singleLineTextSchema(NOTICE_LENGTH_MAX),
     }),
-    z.strictObject({ kind: z.literal('ask'), ...questionFields }),
+    z.strictObject({ kind: z.literal('ask'), ...questionFields, story: votedStorySchema.exactOptional() }),
     z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
     z.strictObject({ kind: z.literal('vote-again') }),
     z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswerSchema.nullable() }),

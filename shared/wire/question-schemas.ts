@@ -1,6 +1,8 @@
 // Schemas for a question to the class, whether it is asked at once or prepared in a lesson.
 
 import { z } from 'zod'
+import { CLUSTERS_MAX } from '../classroom/limits.ts'
+import { STORY_INDEX_MAX } from '../classroom/session/slides.ts'
 import { EXPLANATION_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from './question.ts'
 import { replaceControls, singleLineTextSchema } from './single-line-text.ts'
 
@@ -26,3 +28,11 @@ export const questionFields = {
   options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
   right: correctAnswerSchema.exactOptional(),
 }
+
+const id = z.string().regex(/^[\w-]{1,60}$/)
+
+export const votedStorySchema = z.strictObject({
+  index: z.int().min(0).max(STORY_INDEX_MAX),
+  nodes: z.array(id).max(OPTIONS_MAX - 1),
+  source: z.strictObject({ cluster: z.int().min(0).lt(CLUSTERS_MAX), incident: id }).nullable(),
+})

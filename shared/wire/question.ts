@@ -11,6 +11,8 @@ export interface QuestionView {
   options: readonly string[]
   /** Set if the class predicts an attack's result. A page must then pass the question through `describePrediction`. */
   puzzle?: ShownAttack
+  /** Set if the class votes on a story: its index among the round's stories. */
+  story?: number
   open: boolean
   /** How much has been disclosed to the class. Instructors always receive everything. */
   disclosure: Disclosure

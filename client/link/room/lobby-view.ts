@@ -148,7 +148,7 @@ function toActiveSlide(state: LobbySlide): ActiveSlide {
     frame: state.frame,
     title: state.title,
     markdown: state.markdown,
-    subject: state.subjectCluster ?? state.subject,
+    story: state.story,
     trends:
       kind === 'mistakes'
         ? [...state.trends].map(trend => ({

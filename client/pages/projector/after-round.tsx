@@ -1,19 +1,18 @@
 import type { ResultSlide } from '#shared/classroom/session/slides.ts'
-import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
+import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { useStoryFrames } from '../../components/hooks/use-class-debrief.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import { frameIndexOf, resultSlide } from '../../model/result-slides.ts'
+import { discussionOf, frameIndexOf, resultSlide } from '../../model/result-slides.ts'
 import { texts } from '#text/projector'
-import { ProjectorCause } from './cause.tsx'
 import { describeBrokenAssumption, ResultChart } from './chart.tsx'
 import { Screen } from './screen.tsx'
 import { ProjectorStory } from './story.tsx'
+import { ProjectorVote } from './vote.tsx'
 import { ChallengeResults } from './challenge-results.tsx'
 
 interface PositionClosingProps {
@@ -60,22 +59,20 @@ function slideDuring(vote: ProjectorView['question'], slide: ResultSlide): Resul
 }
 
 interface ProjectorDebriefProps {
-  /** Its question, if any, is the vote on the cause. */
+  /** Its question, if any, is the vote on a story. */
   view: ProjectorView
-  recordingIds: readonly string[]
   /** The slide selected in the instructor view. */
   slide: ResultSlide | null
-  cause: ChosenCause | 'pending' | null
+  stories: readonly ClassStory[] | 'pending'
 }
 
-/** The projector view after a round: the chart, the question about the cause, its answer, and the story. */
-export function ProjectorDebrief({ view, recordingIds, slide: selected, cause }: ProjectorDebriefProps) {
+/** The projector view after a round: the chart, the vote, its answer, and the story. */
+export function ProjectorDebrief({ view, slide: selected, stories }: ProjectorDebriefProps) {
   const { question } = view
   const mission = getMissionIfLoaded(view.mission) ?? undefined
   const position = findStartPosition(mission, view.position)
   const slide = slideDuring(question, selected ?? resultSlide('chart'))
   const { part } = slide
-  const frames = useStoryFrames(mission, { ids: recordingIds, shortlist: view.shortlist }, slide.subject)
 
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])
@@ -90,14 +87,12 @@ export function ProjectorDebrief({ view, recordingIds, slide: selected, cause }:
       />
     )
   }
-  if (part === 'story') {
-    if (frames === 'pending') return <Screen class="projector-pending" title={texts.story.pending} />
-    const frame = frames[frameIndexOf(slide, frames.length)]
-    return frame ? <ProjectorStory frame={frame} /> : <Screen class="projector-no-story" title={texts.story.none} />
-  }
-  if (position !== undefined)
+  if (part !== 'story' && position !== undefined)
     return <PositionClosing view={view} mission={mission} position={position} isAnswered={part === 'answer'} />
-  if (cause === 'pending') return <Screen class="projector-pending" title={texts.cause.pending} />
-  if (cause === null) return <Screen class="projector-no-cause" title={texts.cause.none} />
-  return <ProjectorCause cause={cause} vote={question} isAnswered={part === 'answer'} />
+  const discussion = discussionOf(mission, view, stories, question?.story ?? slide.story)
+  if (discussion === 'pending') return <Screen class="projector-pending" title={texts.story.pending} />
+  const frame = discussion?.frames[frameIndexOf(slide, discussion.frames.length)]
+  if (discussion === null || frame === undefined) return <Screen class="projector-no-story" title={texts.story.none} />
+  if (part === 'story') return <ProjectorStory {...frame} />
+  return <ProjectorVote story={discussion.story} question={question} isAnswered={part === 'answer'} />
 }

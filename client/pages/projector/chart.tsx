@@ -268,7 +268,9 @@ export function ResultChart({ current, previous, mission, isUncounted }: ResultC
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { bars, marks, radius, fontSize } = layout
   const labels = mission?.play.resultLabels
-  const discussesLiveness = mission?.play.discussedLiveness !== undefined
+  const discussesLiveness = Object.keys(mission?.view.symptoms ?? {}).some(
+    code => mission?.scoring.invariants[code]?.severity === 'liveness',
+  )
   const faultNote = describeSharedFaults(current, previous)
   return (
     <Screen

@@ -15,8 +15,7 @@ import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
 import { InPlay } from './in-play.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './projector-slide.tsx'
-import { isVoteOn } from '#shared/review/debrief/cause/vote.ts'
-import { useChosenCause } from '../../components/hooks/use-class-debrief.ts'
+import { useClassStories } from '../../components/hooks/use-class-stories.ts'
 import { JoinAddress } from './screen.tsx'
 import { listParameters } from './parameters.ts'
 import { ProjectorPoll } from './poll.tsx'
@@ -82,21 +81,15 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   const { phase, question } = view
   const slide = view.activeSlide?.slide ?? null
   const isAboutRound = slide === null || slide.kind === 'result'
-  // The cause and the story are computed as soon as the round ends, while the class looks at the chart.
+  // The stories are loaded as soon as the round ends, while the class looks at the chart.
   const recordingIds = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = getMissionIfLoaded(view.mission) ?? undefined
-  const cause = useChosenCause(mission, { ids: recordingIds, shortlist: view.shortlist })
-  // A vote on the cause cannot be answered without its picture, so it waits for the search.
-  const isCauseVote =
-    question !== null &&
-    view.position === undefined &&
-    (cause === 'pending'
-      ? recordingIds.length > 0 && slide?.kind === 'result' && slide.part === 'cause'
-      : cause !== null && isVoteOn(cause.slide, question))
+  const stories = useClassStories(mission, { ids: recordingIds })
+  const isStoryVote = phase === 'debrief' && question?.story !== undefined
 
   if (view.isBlank === true) return <ProjectorSlide slide={{ kind: 'blank' }} view={view} link={link} />
   if (question?.puzzle !== undefined) return <LazyPuzzle view={view} puzzleId={question.puzzle.id} />
-  if (question !== null && !(isCauseVote && isAboutRound))
+  if (question !== null && !(isStoryVote && isAboutRound))
     return (
       <ProjectorPoll
         question={question}
@@ -113,7 +106,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
-  return <ProjectorDebrief view={view} recordingIds={recordingIds} slide={slide} cause={cause} />
+  return <ProjectorDebrief view={view} slide={slide} stories={stories} />
 }
 
 function LazyPuzzle(props: { view: ProjectorView; puzzleId: string }) {

@@ -1,19 +1,25 @@
-import type { StoryFrame } from '#shared/review/story/class-stories.ts'
+import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import { texts } from '#text/projector'
+import { Icon } from '../../components/icon.tsx'
 import { StoryStepView } from '../../components/sequence/story-step.tsx'
-import { SourceLabel } from './cause.tsx'
+import type { StoryFrame } from '../../model/result-slides.ts'
 import { Screen } from './screen.tsx'
 
-/** Shows one step of a story. Like the slide of a cause, it names nodes, and never a cluster or a student. */
-export function ProjectorStory({ frame: { title, steps, index, chosen } }: { frame: StoryFrame }) {
-  const isPlainlyReal = chosen === null || chosen.source === 'class'
+/** Says whether a story happened in this class. It never names the cluster. */
+export function SourceLabel({ cluster }: Pick<ClassStory, 'cluster'>) {
+  if (cluster !== null) return <span>{texts.story.fromClass}</span>
   return (
-    <Screen
-      class="projector-story"
-      title={title}
-      aside={isPlainlyReal ? <span>{texts.story.fromClass}</span> : <SourceLabel cause={chosen} />}
-    >
-      <StoryStepView steps={steps} index={index} />
+    <b class="projector-example">
+      <Icon name="bot" /> {texts.story.example}
+    </b>
+  )
+}
+
+/** Shows one step of a story. */
+export function ProjectorStory({ story: { title, steps, cluster }, step }: StoryFrame) {
+  return (
+    <Screen class="projector-story" title={title} aside={<SourceLabel cluster={cluster} />}>
+      <StoryStepView steps={steps} index={step} />
     </Screen>
   )
 }

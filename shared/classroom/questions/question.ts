@@ -1,5 +1,8 @@
 /** A question to the class, as stored in the class record. */
 
+import type { IncidentId } from '../../sim/model/incident.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+
 /**
  * `n` numbers the votes of the class, so a second vote on a question has its own number. `open` means that answers are
  * accepted. The answers of those who play a round are recorded as its inputs. All others are stored in `answers`.
@@ -18,6 +21,18 @@ export interface Question {
   first?: Answers
   /** Set if the class predicts an attack's result. `text` is then empty, and `options` holds codes. */
   puzzle?: ShownAttack
+  /** Set if the class votes on which node broke a rule in a story. */
+  story?: VotedStory
+}
+
+/** A story of the latest round that is put to the vote. */
+export interface VotedStory {
+  /** Its index among the round's stories. */
+  index: number
+  /** The nodes on the ballot. */
+  nodes: readonly NodeId[]
+  /** Null for the mission's example. Only instructors may see it. */
+  source: { cluster: number; incident: IncidentId } | null
 }
 
 /** A puzzle's id, and an attack on it as the codes of its moves. */

@@ -9,7 +9,7 @@ import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from './que
 /** Opens a question, in any phase until the class ends. `n` is the number of the new vote. */
 export function openQuestion(
   record: ClassRecord,
-  question: Pick<Question, 'n' | 'text' | 'options' | 'right' | 'puzzle'>,
+  question: Pick<Question, 'n' | 'text' | 'options' | 'right' | 'puzzle' | 'story'>,
 ): ClassChange {
   if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
   if (record.question?.open === true) return rejectChange({ code: 'question-already-open' })

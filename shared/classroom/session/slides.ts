@@ -7,16 +7,13 @@ import type { MistakeTrend } from '../mistake-counts.ts'
 
 /**
  * The result slides after a round, in their usual order: the chart of safety against availability, the question of
- * which node caused a violation, its answer, and the story. A start position has its own question and answer.
+ * which node broke a rule, its answer, and the story. A start position has its own question and answer.
  */
 export const RESULT_PARTS = ['chart', 'cause', 'answer', 'story'] as const
 export type ResultPart = (typeof RESULT_PARTS)[number]
 
-/**
- * What a story is about: the `cause` on which the class has voted, the most instructive round that the `class` really
- * played, or the round of the cluster with this index.
- */
-export type StorySubject = 'cause' | 'class' | number
+/** No story of a round has a higher index. */
+export const STORY_INDEX_MAX = 15
 
 /** No story has a frame with a higher index. */
 export const STORY_FRAME_MAX = 31
@@ -24,8 +21,8 @@ export const STORY_FRAME_MAX = 31
 export interface ResultSlide {
   kind: 'result'
   part: ResultPart
-  /** Only for a story. Default: `cause`. */
-  subject?: StorySubject
+  /** The index of the chosen story among the round's. It stays chosen for the round's later result slides. */
+  story?: number
   /** The index of the story's frame. Any index beyond its end means the last. Default: 0. */
   frame?: number
 }

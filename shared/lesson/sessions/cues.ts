@@ -10,7 +10,7 @@ import type {
   SessionPlan,
   SessionStep,
 } from '../../classroom/session/plan.ts'
-import type { ResultPart, ResultSlide } from '../../classroom/session/slides.ts'
+import type { ResultPart } from '../../classroom/session/slides.ts'
 import type { Stage } from '../../sim/model/types.ts'
 
 /** A plan and the indices of its shortened steps. */
@@ -123,13 +123,6 @@ export function resultPartsFrom(plan: SessionPlan, from: CuePosition, direction:
   }
   return parts
 }
-
-/** Returns the first slide of a story at `position`. Only after the question about a cause is it about that cause. */
-export const storySlideAt = (plan: SessionPlan, position: CuePosition): ResultSlide => ({
-  kind: 'result',
-  part: 'story',
-  subject: resultPartsFrom(plan, position, -1).includes('cause') ? 'cause' : 'class',
-})
 
 /** Returns whether the next round that starts will be practice. */
 export const isPracticeNext = (running: RunningSession): boolean =>

@@ -36,7 +36,6 @@ import {
   nextUnplayedRound,
   shortenedCueMinutes,
   stageOfCue,
-  storySlideAt,
   wasPlayed,
 } from './cues.ts'
 import { endLesson, lessonsOf } from './ending.ts'
@@ -70,7 +69,12 @@ export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: numbe
   if (slide === null) return acceptChange(rest)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   if (findUnknownId(slide) !== null) return rejectChange(UNKNOWN_ID)
-  return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs } })
+  const { playing } = record
+  const story = slide.kind === 'result' ? (slide.story ?? playing?.chosenStory) : undefined
+  if (slide.kind !== 'result' || story === undefined || playing === null)
+    return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs } })
+  const shown = { slide: { ...slide, story }, sinceMs: nowMs }
+  return acceptChange({ ...rest, playing: { ...playing, chosenStory: story }, shown })
 }
 
 /** Blanks or restores the projector view. */
@@ -285,8 +289,6 @@ function slideOf(record: ClassRecord, running: RunningSession, cue: Cue): Slide 
     case 'round':
     case 'lab':
       return null
-    case 'result':
-      return slide.part === 'story' ? storySlideAt(running.plan, running.at) : slide
     case 'card':
       return { kind: 'card', card: slide.card }
     case 'question':

@@ -3,10 +3,11 @@
 
 import { texts as t } from '#text/story'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
-import type { CorrectAnswer } from '../../classroom/questions/question.ts'
+import type { Question } from '../../classroom/questions/question.ts'
 import type { Incident } from '../../sim/model/incident.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { DiagramView, SequenceDiagram } from '../../sim/model/view/sequence.ts'
+import type { ClassStory } from './class-stories.ts'
 import type { TracedRun } from './diagram.ts'
 
 /** The question of which node broke a rule. Only `culprit` gives the answer away. */
@@ -43,12 +44,15 @@ export function createVote(
   return { symptom, legend, nodes: [culprit, other].toSorted(), culprit }
 }
 
-/** Returns a story's whole diagram without its marks. A red reply would point at the culprit, so none is red. */
+/**
+ * Returns a story's whole diagram with nothing that points at the culprit. No reply is red, and the marks are removed
+ * rather than covered, because the layout gives a mark a tick and room.
+ */
 export const questionViewOf = (diagram: SequenceDiagram): DiagramView => ({
-  diagram: { ...diagram, requests: diagram.requests.map(request => ({ ...request, isWrong: false })) },
+  diagram: { ...diagram, requests: diagram.requests.map(request => ({ ...request, isWrong: false })), marks: [] },
   untilMs: diagram.toMs,
   focus: [],
-  covered: diagram.marks.map(({ id }) => id),
+  covered: [],
 })
 
 /** Returns a story's whole diagram, with the mistake emphasized. */
@@ -59,16 +63,22 @@ export const answerViewOf = (diagram: SequenceDiagram): DiagramView => ({
   covered: [],
 })
 
-/** Returns the question to ask the class. `title` is the story's, which students receive only with the disclosure. */
-export const ballotOf = (
-  { nodes, culprit }: Vote,
-  title: string,
-): { text: string; options: readonly string[]; right: CorrectAnswer } => ({
+/** Returns the words of a ballot with these nodes. */
+export const ballotOf = (nodes: readonly NodeId[]): Pick<Question, 'text' | 'options'> => ({
   text: t.vote.question,
   options: [...nodes.map(node => t.vote.node({ node })), t.vote.noNode],
-  right: { option: nodes.indexOf(culprit), why: `${title}.` },
 })
 
-/** Returns whether a question is this vote, also if it was asked in another language. */
-export const isVoteOn = ({ nodes }: Vote, { options }: { options: readonly string[] }): boolean =>
-  options.length === nodes.length + 1 && nodes.every((node, index) => options[index]?.endsWith(` ${node}`))
+/** Returns the question on the round's story at `index`, or null if that has no vote. */
+export function questionOn(
+  { vote, title, cluster, incident }: ClassStory,
+  index: number,
+): Pick<Question, 'text' | 'options' | 'right' | 'story'> | null {
+  if (vote === null || incident === null) return null
+  const { nodes, culprit } = vote
+  return {
+    ...ballotOf(nodes),
+    right: { option: nodes.indexOf(culprit), why: `${title}.` },
+    story: { index, nodes, source: cluster === null ? null : { cluster, incident: incident.id } },
+  }
+}

@@ -83,7 +83,7 @@ export const upgradeLessonDraft = fields({ base: upgradeSessionPlan, plan: upgra
 
 /** Upgrades the result slides and session plan of a class record, which changed later without a database migration. */
 export const upgradeResultSlides = fields({
-  shown: fields({ slide: resultSlide }),
+  shown: fields({ slide: slide => without('subject')(resultSlide(slide)) }),
   session: fields({ plan: upgradeSessionPlan }),
 })
 

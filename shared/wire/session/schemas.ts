@@ -1,7 +1,7 @@
 // Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist.
 
 import { z } from 'zod'
-import { CLUSTERS_MAX, TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
+import { TITLE_LENGTH_MAX } from '../../classroom/limits.ts'
 import {
   CUES_MAX,
   SESSION_FAULTS,
@@ -18,6 +18,7 @@ import {
   SLIDE_MARKDOWN_LENGTH_MAX,
   SLIDE_TITLE_LENGTH_MAX,
   STORY_FRAME_MAX,
+  STORY_INDEX_MAX,
   SUMMARY_SENTENCE_COUNT,
 } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
@@ -51,7 +52,7 @@ const slide = z.discriminatedUnion('kind', [
   card,
   sheet,
   result.extend({
-    subject: z.union([z.enum(['cause', 'class']), indexBelow(CLUSTERS_MAX)]).exactOptional(),
+    story: z.int().min(0).max(STORY_INDEX_MAX).exactOptional(),
     frame: z.int().min(0).max(STORY_FRAME_MAX).exactOptional(),
   }),
   variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),

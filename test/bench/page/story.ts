@@ -49,7 +49,7 @@ export async function measureStory(browser: Browser, url: string, mission: Missi
   await Promise.all([show({}, '.projector-chart'), page.waitForTimeout(CHART_MS)])
   const pressMs = await timeFigure(page, () => show(showing(STORY), 'body'))
   await show({}, '.projector-chart')
-  const otherClusterMs = await timeFigure(page, () => show(showing({ ...STORY, subject: 1 }), 'body'))
+  const otherClusterMs = await timeFigure(page, () => show(showing({ ...STORY, story: 1 }), 'body'))
   // Intercepting requests has disabled the cache.
   const replayMs = await timeFigure(page, () => page.goto(`${url}/replay/${recordingIdOf(1)}`))
   await context.close()

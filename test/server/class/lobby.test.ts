@@ -67,7 +67,7 @@ describe('the child schemas', () => {
     home: { kind: 'home' },
     demo: { kind: 'demo', missionId: 'election' },
     puzzle: { kind: 'puzzle', puzzle: 'gc-pause' },
-    result: { kind: 'result', part: 'story', subject: 0, frame: 0 },
+    result: { kind: 'result', part: 'story', story: 0, frame: 0 },
     text: { kind: 'text', title: '', markdown: '# ¿Qué?' },
   }
 
@@ -92,7 +92,7 @@ describe('the child schemas', () => {
   test('carry every slide to a page unchanged, once, and then its removal', () => {
     const write = connectPage()
     const variants: Slide[] = [
-      { kind: 'result', part: 'story', subject: 'class' },
+      { kind: 'result', part: 'story', story: 1 },
       { kind: 'result', part: 'chart' },
       { kind: 'mistakes', trends: [] },
     ]

@@ -1,9 +1,8 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
 import type { Slide } from '#shared/classroom/session/slides.ts'
-import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
-import type { CauseSlide } from '#shared/review/debrief/cause/slide.ts'
-import type { StoryFrame } from '#shared/review/story/class-stories.ts'
+import type { ClassStory } from '#shared/review/story/class-stories.ts'
+import type { Vote } from '#shared/review/story/vote.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -12,6 +11,9 @@ import { textsOf } from '#shared/lesson/markup/notes.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { texts as resultText } from '#text/results'
 import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
+import { Emphasis } from '../../../components/emphasis.tsx'
+import { IncidentSummary } from '../../../components/incident.tsx'
+import type { StoryFrame } from '../../../model/result-slides.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
@@ -26,18 +28,17 @@ import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
 import { EditLessonLink } from '../session/edit-link.tsx'
 import { currentGuidance } from '../session/names.ts'
-import { currentResultPart } from '../session/navigation.ts'
+import { currentResultPart, storyChoices } from '../session/navigation.ts'
 import type { Navigation } from '../session/navigation.ts'
 import { pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
 import { useDescribedQuestion } from '../session/puzzle.ts'
 import { formatStepTimeLeft } from '../session/strip.tsx'
 import { OwnFaultsField } from '../setup/own-faults-field.tsx'
 import { describeFaultPlan } from '../setup/setup.tsx'
-import type { SessionProps } from '../state/session.ts'
+import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/private-notes.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
-import { projectedStory } from './played-round.ts'
-import type { PlayedRound, ProjectedStory } from './played-round.ts'
+import type { PlayedRound } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
 
 interface ProjectedProps {
@@ -51,25 +52,27 @@ function projectedCard({ shown }: LobbyView): ConceptCardId | null {
 
 const isQuestionProjected = (lobby: LobbyView): boolean => ['cause', 'answer'].includes(currentResultPart(lobby) ?? '')
 
-function projectedCause({ lobby, played }: ProjectedProps): ChosenCause | undefined {
-  return isQuestionProjected(lobby) && played?.cause !== 'pending' ? (played?.cause ?? undefined) : undefined
+/** Returns the story whose vote or answer is projected. A start position has its own question instead. */
+function votedStory({ lobby, played }: ProjectedProps): ClassStory | undefined {
+  const story = played?.discussion?.story
+  return isQuestionProjected(lobby) && played?.position === undefined && story?.vote ? story : undefined
 }
 
-const sentenceOf = (frame: StoryFrame | undefined): string | undefined => frame?.steps[frame.index]?.sentence
+const sentenceOf = (frame: StoryFrame | undefined): string | undefined => frame?.story.steps[frame.step]?.sentence
 
 /** The text below the preview: the explanation of a card, the answer about the round, or the story's sentence. */
 export function ReadAloud({ lobby, played }: ProjectedProps) {
   const card = projectedCard(lobby)
   const closing = isQuestionProjected(lobby) ? played?.position?.closing : undefined
-  const cause = projectedCause({ lobby, played })
-  const answer = closing?.answer ?? (cause && `${cause.slide.mistake}.`)
-  const story = projectedStory(played)
-  const text = card === null ? (answer ?? sentenceOf(story?.frames[story.index])) : getConceptCard(card).speakerNotes
-  if (text === undefined) return null
+  const answer = closing?.answer ?? votedStory({ lobby, played })?.account?.decision?.sentence
+  const text = card === null ? (answer ?? sentenceOf(played?.frame)) : getConceptCard(card).speakerNotes
+  if (text === undefined || played?.previewed !== undefined) return null
   return (
     <div class="read-aloud" tabIndex={0}>
       <h2 class="frame-label">{answer === undefined ? texts.readAloud : texts.answerAloud}</h2>
-      <p>{text}</p>
+      <p>
+        <Emphasis text={text} />
+      </p>
     </div>
   )
 }
@@ -81,9 +84,8 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const running = session.runningPlan.value
   const cardId = projectedCard(lobby)
   const card = cardId && getConceptCard(cardId)
-  const slide = projectedCause({ lobby, played })?.slide
+  const voted = votedStory({ lobby, played })
   const isStory = currentResultPart(lobby) === 'story'
-  const story = projectedStory(played)
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
   const cue = running && cueAt(running.plan, running.at)
@@ -104,9 +106,10 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
+      {played?.previewed && <StoryAccount session={session} story={played.previewed} />}
       {isStory && (
-        <div>
-          {story !== null && <StoryNotes {...story} />}
+        <div class="story-notes">
+          {played && <StoryNotes session={session} lobby={lobby} played={played} />}
           {skipButton}
         </div>
       )}
@@ -135,7 +138,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       {pausedVote && (
         <Note title={sessionTexts.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
-      {slide !== undefined && <IfYouHear replies={repliesTo(slide)} />}
+      {voted?.vote && <IfYouHear replies={repliesTo(voted.vote)} />}
       {currentResultPart(lobby) === 'chart' && played?.stage === 'challenge' && (
         <Note title={stageTexts.question} text={played.mission.stages.challenge.explanation} />
       )}
@@ -179,13 +182,39 @@ function Note({ title, text }: { title: string; text: string }) {
   )
 }
 
-function StoryNotes({ frames, index }: ProjectedStory) {
-  const cluster = frames[index]?.cluster ?? null
-  const t = texts.story
+const describeSource = (session: InstructorSession, { cluster }: ClassStory): string =>
+  cluster === null
+    ? texts.story.example
+    : texts.story.from({ cluster: session.classView.value?.clusters[cluster]?.name ?? '' })
+
+function StoryAccount({ session, story }: { session: InstructorSession; story: ClassStory }) {
+  return (
+    <div class="story-account">
+      <h2 class="frame-label">{describeSource(session, story)}</h2>
+      <b>{story.title}</b>
+      {story.account !== null && <IncidentSummary account={story.account} />}
+    </div>
+  )
+}
+
+function StoryNotes(props: SessionProps & { played: PlayedRound }) {
+  const { frame, nextFrame, previewed } = props.played
   return (
     <>
-      <Note title={t.next} text={sentenceOf(frames[index + 1]) ?? t.end} />
-      <Note title={cluster === null ? t.otherClusters : t.from({ cluster })} text={t.chooseCluster} />
+      {frame !== undefined && previewed === undefined && (
+        <>
+          <h2 class="frame-label">{texts.story.next}</h2>
+          <p>
+            <Emphasis text={sentenceOf(nextFrame) ?? texts.story.end} />
+          </p>
+          <p class="quiet">{describeSource(props.session, frame.story)}</p>
+        </>
+      )}
+      {storyChoices(props).map(({ label, run }) => (
+        <button key={label} type="button" class="link" onClick={run}>
+          {label}
+        </button>
+      ))}
     </>
   )
 }
@@ -213,8 +242,8 @@ interface Reply {
 }
 
 /** Returns replies to the two wrong options on the ballot: the other node, and no node at all. */
-function repliesTo({ ballot: { nodes, rightIndex } }: CauseSlide): Reply[] {
-  const otherNodes = nodes.filter((_, index) => index !== rightIndex)
+function repliesTo({ nodes, culprit }: Vote): Reply[] {
+  const otherNodes = nodes.filter(node => node !== culprit)
   const { response, reply } = texts.replies.otherNode
   return [...otherNodes.map(node => ({ response: response({ node }), reply: reply({ node }) })), texts.replies.noNode]
 }

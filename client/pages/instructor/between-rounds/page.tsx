@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks'
 import { elapsedMinutes, plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import type { StoryFrame } from '../../../model/result-slides.ts'
 import { texts } from '#text/between-rounds'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import type { Prompt } from '../frame/bottom-bar.tsx'
@@ -11,12 +12,10 @@ import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
 import { currentGuidance } from '../session/names.ts'
-import { clusterStoryAction, currentResultPart, useNavigation } from '../session/navigation.ts'
+import { currentResultPart, useNavigation } from '../session/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
-import { currentResultSlide, projectedStory } from './played-round.ts'
-import type { ProjectedStory } from './played-round.ts'
 import { ClusterSummary, PageLink, ResultList } from './results.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import { tryOrReport } from '../../../link/page/report-errors.ts'
@@ -43,7 +42,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         </>
       }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
-      prompt={tryOrReport(() => currentPrompt(props, projectedStory(played))) ?? null}
+      prompt={tryOrReport(() => currentPrompt(props, played?.frame)) ?? null}
       action={next}
       back={back}
       skipStep={skipStep}
@@ -76,6 +75,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           ) : (
             <ErrorBoundary>
               <preview.ProjectorPreview session={session} />
+              {played && <preview.StoryPreview {...props} played={played} />}
             </ErrorBoundary>
           )}
           {notes && (
@@ -85,13 +85,9 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           )}
         </section>
         <section class="frame-panel notes" key={lobby.shown?.sinceMs} aria-label={texts.notes} tabIndex={0}>
-          {selected !== null && selected !== currentResultSlide(lobby)?.subject && (
+          {selected !== null && (
             <ErrorBoundary resetKey={selected}>
-              <ClusterSummary
-                session={session}
-                cluster={selected}
-                showStory={clusterStoryAction({ ...props, played }, selected)}
-              />
+              <ClusterSummary session={session} cluster={selected} />
             </ErrorBoundary>
           )}
           {notes && (
@@ -117,7 +113,7 @@ function LessonClock({ session }: { session: InstructorSession }) {
 }
 
 /** Returns the sentence for the running vote or a story's later step, else the plan's, else the slide's usual one. */
-function currentPrompt({ session, lobby }: SessionProps, story: ProjectedStory | null): Prompt | null {
+function currentPrompt({ session, lobby }: SessionProps, frame: StoryFrame | undefined): Prompt | null {
   const question = session.question.value
   const running = session.runningPlan.value
   const say = (text: string): Prompt => ({ kind: 'say', text })
@@ -126,8 +122,7 @@ function currentPrompt({ session, lobby }: SessionProps, story: ProjectedStory |
     return say(isTalking ? texts.say.talk : texts.say.vote)
   }
   if (question?.puzzle !== undefined) return say(texts.say.prediction)
-  const frame = story !== null && story.index > 0 ? story.frames[story.index] : undefined
-  const step = frame?.steps[frame.index]
+  const step = frame !== undefined && frame.step > 0 ? frame.story.steps[frame.step] : undefined
   if (step !== undefined) return say(texts.say.storySteps[step.kind])
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)

@@ -1,12 +1,12 @@
 import type { ResultSlide } from '#shared/classroom/session/slides.ts'
-import type { ChosenCause } from '#shared/review/debrief/cause/choose.ts'
-import type { StoryFrame } from '#shared/review/story/class-stories.ts'
+import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
-import { useChosenCause, useStoryFrames } from '../../../components/hooks/use-class-debrief.ts'
+import { useClassStories } from '../../../components/hooks/use-class-stories.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
+import { discussionOf, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
+import type { Discussion, StoryFrame } from '../../../model/result-slides.ts'
 import type { SessionProps } from '../state/session.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 
@@ -17,16 +17,15 @@ export interface PlayedRound {
   position: StartPosition | undefined
   /** Recording ids, in cluster order. */
   ids: readonly string[]
-  /** Null if there is none, or if the round's start position has its own question. */
-  cause: ChosenCause | 'pending' | null
-  /** Null unless a story is projected. */
-  story: ProjectedStory | 'pending' | null
-}
-
-export interface ProjectedStory {
-  frames: readonly StoryFrame[]
-  /** The index of the frame on the projector. */
-  index: number
+  /** Whether the chosen story is still being loaded. */
+  isPending: boolean
+  /** Null while it is pending, and if the round has no story. */
+  discussion: Discussion | null
+  /** Set while a story is projected. */
+  frame: StoryFrame | undefined
+  nextFrame: StoryFrame | undefined
+  /** The story that the instructor sees before the class does: beside the chart, or the end of the story before it. */
+  previewed: ClassStory | undefined
 }
 
 /** Returns the result slide that the projector view shows, if any. A debrief without a slide shows the chart. */
@@ -36,10 +35,6 @@ export function currentResultSlide({ phase, shown }: LobbyView): ResultSlide | n
   return shown.slide.kind === 'result' ? shown.slide : null
 }
 
-/** Returns the story on the projector, or null if there is none yet. */
-export const projectedStory = (played: PlayedRound | null): ProjectedStory | null =>
-  played === null || played.story === 'pending' ? null : played.story
-
 /** Returns the round under debrief, or null outside a debrief and while its recordings are being saved. */
 export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | null {
   const current = lobby.phase === 'debrief' ? session.round.value : null
@@ -48,11 +43,14 @@ export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | 
   const position = findStartPosition(mission, saved?.position)
   const ids = saved?.recordings.map(({ id }) => id) ?? []
   const slide = currentResultSlide(lobby)
-  const recordings = { ids, shortlist: saved?.shortlist }
-  const cause = useChosenCause(mission ?? undefined, recordings)
-  const frames = useStoryFrames(mission ?? undefined, recordings, slide?.subject)
-  if (mission === null || ids.length === 0) return null
-  const round = { mission, stage: saved?.stage, position, ids, cause: position === undefined ? cause : null }
-  if (slide?.part !== 'story') return { ...round, story: null }
-  return { ...round, story: frames === 'pending' ? frames : { frames, index: frameIndexOf(slide, frames.length) } }
+  const stories = useClassStories(mission ?? undefined, { ids })
+  if (mission === null || !saved || ids.length === 0) return null
+  const found = discussionOf(mission, saved, stories, session.question.value?.story ?? slide?.story)
+  const isPending = found === 'pending'
+  const discussion = isPending ? null : found
+  const frames = discussion?.frames ?? []
+  const [frame, nextFrame] = slide?.part === 'story' ? frames.slice(frameIndexOf(slide, frames.length)) : []
+  const sequel = nextFrame?.step === 0 ? nextFrame.story : undefined
+  const previewed = slide?.part === 'chart' ? discussion?.story : sequel
+  return { mission, stage: saved.stage, position, ids, isPending, discussion, frame, nextFrame, previewed }
 }

@@ -1,8 +1,15 @@
+import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
+import { answerViewOf } from '#shared/review/story/vote.ts'
+import { texts } from '#text/between-rounds'
+import { Button } from '../../../components/index.ts'
+import { SequenceFigure } from '../../../components/sequence/figure.tsx'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { connectProjector } from '../../../link/room/projector-connection.ts'
 import { ProjectorPage } from '../../projector/projector.tsx'
-import type { InstructorSession } from '../state/session.ts'
+import { currentResultPart, storyChoices } from '../session/navigation.ts'
+import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { PlayedRound } from './played-round.ts'
 import '../../projector/projector.css'
 
 /** The class's projector view, through a connection of its own. */
@@ -12,16 +19,51 @@ export function LiveProjectorView({ session }: { session: InstructorSession }) {
   return <ProjectorPage link={link} />
 }
 
-/** Shows the projector view in small. It is laid out at full size and then scaled. */
-export function ProjectorPreview({ session }: { session: InstructorSession }) {
+/** Lays out its children at the size of a projector, and scales them down. */
+function Miniature({ class: name, children }: { class: string; children: ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null)
   const screen = useRef<HTMLDivElement>(null)
   const scale = useSize(box).width / Math.max(1, useSize(screen).width)
   return (
-    <div class="preview" ref={box} data-theme="light" inert>
+    <div class={name} ref={box} data-theme="light" inert>
       <div ref={screen} style={{ transform: `scale(${scale})` }}>
-        <LiveProjectorView session={session} />
+        {children}
       </div>
     </div>
+  )
+}
+
+/** Shows the projector view in small. */
+export function ProjectorPreview({ session }: { session: InstructorSession }) {
+  return (
+    <Miniature class="preview">
+      <LiveProjectorView session={session} />
+    </Miniature>
+  )
+}
+
+/** Shows the diagram of a story before it is projected, with the mistake marked. The notes have its account. */
+export function StoryPreview(props: SessionProps & { played: PlayedRound }) {
+  const { discussion, previewed, isPending } = props.played
+  const isChart = currentResultPart(props.lobby) === 'chart'
+  const diagram = previewed?.steps[0]?.diagram
+  if (diagram === undefined && !(isChart && isPending)) return null
+  const t = texts.story
+  const title = discussion === null ? t.pending : t.preview({ number: discussion.index + 1, count: discussion.count })
+  return (
+    <>
+      <header>
+        <p class="frame-label" role="status">
+          {isChart ? title : t.sequel}
+        </p>
+        {isChart &&
+          storyChoices(props).map(({ label, run }) => (
+            <Button key={label} kind="quiet" onClick={run}>
+              {label}
+            </Button>
+          ))}
+      </header>
+      <Miniature class="story-preview">{diagram && <SequenceFigure view={answerViewOf(diagram)} />}</Miniature>
+    </>
   )
 }

@@ -1,27 +1,25 @@
 // The results of a round as the instructor sees them without Advanced.
 
-import { pickReplay } from '#shared/analysis/pick-replay.ts'
 import { describeChain } from '#shared/describe/facts.ts'
 import { describeBlame, formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { CauseChain } from '../../../components/cause.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
-import { Button, InvariantStatusIcon } from '../../../components/index.ts'
+import { InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '#text/between-rounds'
+import { fragmentOf } from '../../../model/replay/replay-start.ts'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { texts as viewTexts } from '#text/instructor-view'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
 import { SetHomeworkLink } from '../home/set-homework-link.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
-import type { NavAction } from '../session/navigation.ts'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { projectedStory } from './played-round.ts'
 import type { PlayedRound } from './played-round.ts'
 
 /** Returns the clusters with the most stars first. Clusters with equal stars tie, and stay in their usual order. */
@@ -80,21 +78,17 @@ function renderResult({ result }: ObservedCluster) {
 interface ClusterSummaryProps {
   session: InstructorSession
   cluster: number
-  showStory: NavAction | null
 }
 
 /** Shows a cluster's first violation with its cause, and why it lacks a star. */
-export function ClusterSummary({ session, cluster: index, showStory }: ClusterSummaryProps) {
+export function ClusterSummary({ session, cluster: index }: ClusterSummaryProps) {
   const classView = session.classView.value
   const cluster = classView?.clusters[index]
   if (classView === null || cluster === undefined) return null
   const [cause] = cluster.causes
   return (
     <div class="cluster-summary">
-      <h2 class="frame-label">
-        {cause === undefined ? cluster.name : texts.firstViolationIn({ cluster: cluster.name })}
-      </h2>
-      {showStory !== null && <Button onClick={showStory.run}>{showStory.label}</Button>}
+      <h2 class="frame-label">{cluster.name}</h2>
       {cause !== undefined && (
         <>
           <b>{describeBlame(cause.decision)}</b>
@@ -131,33 +125,13 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
 }
 
 /**
- * Returns the replay of a cluster's projected story, or of the selected cluster at its first violation. Otherwise
- * returns that of the cause under discussion, or else the most instructive moment of any cluster.
+ * Returns the replay of the story under discussion, unless another cluster is selected. The example has no replay, so
+ * the class's best incident takes its place.
  */
 function replayPath(session: InstructorSession, played: PlayedRound, selected: number | null): string | null {
-  const clusters = session.classView.value?.clusters ?? []
-  const pathOf = (cluster: number, fragment: string): string | null => {
-    const id = recordingIdOf(session, cluster)
-    return id === undefined ? null : `/replay/${id}${fragment}`
-  }
-  const story = projectedStory(played)
-  const frame = story?.frames[story.index]
-  const projected = frame?.chosen === null ? clusters.find(({ name }) => name === frame.cluster)?.cluster : undefined
-  if (projected !== undefined && (selected === null || selected === projected)) return pathOf(projected, '')
-  if (selected !== null) {
-    const [cause] = clusters[selected]?.causes ?? []
-    return pathOf(selected, cause === undefined ? '' : `#cause=${cause.effect.n}`)
-  }
-  const origin = played.cause === 'pending' ? null : played.cause?.origin
-  const originCluster = clusters.find(({ name }) => name === origin?.recording.header.cluster)
-  if (origin && originCluster) return pathOf(originCluster.cluster, `#t=${origin.atMs}`)
-  const highlight = pickReplay(
-    clusters.map(candidate => {
-      const leaderless = candidate.leaderless(candidate.clock.at(performance.now()))
-      // At a start position, a leader may already be in office although no fact records its election.
-      const isInitial = played.position !== undefined && leaderless?.fromMs === 0
-      return { cluster: candidate.cluster, causes: candidate.causes, leaderless: isInitial ? null : leaderless }
-    }),
-  )
-  return highlight === null ? pathOf(0, '') : pathOf(highlight.cluster, `#t=${highlight.atMs}`)
+  const story = played.frame?.story ?? played.discussion?.story
+  const cluster = selected ?? story?.cluster ?? session.classView.value?.feed(1)[0]?.cluster ?? 0
+  const id = recordingIdOf(session, cluster)
+  if (id === undefined) return null
+  return `/replay/${id}${story?.cluster === cluster ? fragmentOf(story.incident) : ''}`
 }

@@ -3,10 +3,10 @@
 // for each of its frames.
 
 import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
+import { RESULT_PARTS, STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
 import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
-import { causeVoteCommand, isVoteOn } from '#shared/review/debrief/cause/vote.ts'
+import { questionOn } from '#shared/review/story/vote.ts'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import {
   cueAt,
@@ -16,7 +16,6 @@ import {
   isPracticeNext,
   presentableCuesFrom,
   resultPartsFrom,
-  storySlideAt,
   wasPlayed,
 } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
@@ -26,7 +25,7 @@ import { useKeyActions } from '../../../keys/bindings.ts'
 import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import { texts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
-import { currentResultSlide, projectedStory, usePlayedRound } from '../between-rounds/played-round.ts'
+import { currentResultSlide, usePlayedRound } from '../between-rounds/played-round.ts'
 import type { PlayedRound } from '../between-rounds/played-round.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
@@ -117,7 +116,7 @@ const show = (slide: ResultSlide): InstructorCommand => ({ kind: 'show', slide }
 export const currentResultPart = (lobby: LobbyView): ResultPart | null => currentResultSlide(lobby)?.part ?? null
 
 const hasQuestion = (played: PlayedRound | null): boolean =>
-  played === null || played.position !== undefined || played.cause !== null
+  played === null || played.position !== undefined || played.isPending || Boolean(played.discussion?.story.vote)
 
 const waitAction = (): NavAction => ({ label: texts.next.wait, run() {} })
 
@@ -126,25 +125,47 @@ function resultPartAt({ plan }: RunningSession, position: CuePosition): ResultPa
   return cue?.kind === 'result' ? cue.part : null
 }
 
-/** Returns the action that projects a cluster's story. Null outside the results, and until the answer is shown. */
-export function clusterStoryAction({ session, lobby, played }: NavigationProps, cluster: number): NavAction | null {
+/** Returns the cues after (1) or before (-1) the current one, without the vote of a story that has none. */
+const cuesToShow = (running: RunningSession, played: PlayedRound | null, direction: 1 | -1): CuePosition[] =>
+  presentableCuesFrom(running, direction).filter(
+    position => hasQuestion(played) || !['cause', 'answer'].includes(resultPartAt(running, position) ?? ''),
+  )
+
+/** Returns whether the instructor has returned to an earlier result slide than the plan's, for another story. */
+const isBehindPlan = (running: RunningSession, slide: ResultSlide | null): boolean =>
+  slide !== null &&
+  RESULT_PARTS.indexOf(slide.part) < RESULT_PARTS.indexOf(resultPartAt(running, running.at) ?? 'chart')
+
+/**
+ * Returns the actions that choose a story. The choice is made while the class sees the chart, so a projected story leads
+ * back there. If the lesson goes on without a story, a further action projects it.
+ */
+export function storyChoices({ session, lobby, played }: NavigationProps): NavAction[] {
   const slide = currentResultSlide(lobby)
-  if (slide === null || slide.part === 'cause') return null
+  if (slide === null || !played?.discussion) return []
+  const { index, count } = played.discussion
+  const showPart = (part: ResultPart, story: number) => show({ ...resultSlide(part), story })
+  const showOther = showPart('chart', (index + 1) % count)
+  if (slide.part !== 'chart') return count > 1 ? [moveAction(session, texts.next.chooseStory, showOther)] : []
   const running = session.runningPlan.value
-  const isQuestionAhead =
-    running === null ? slide.part === 'chart' : resultPartsFrom(running.plan, running.at, 1).includes('cause')
-  if (isQuestionAhead && hasQuestion(played)) return null
-  return moveAction(session, texts.next.clusterStory, show({ ...resultSlide('story'), subject: cluster }))
+  const isStoryAhead =
+    running === null || isBehindPlan(running, slide) || resultPartsFrom(running.plan, running.at, 1).length > 0
+  return [
+    ...(count > 1 ? [commandAction(session, texts.next.otherStory, showOther)] : []),
+    ...(isStoryAhead ? [] : [moveAction(session, texts.next.projectStory, showPart('story', index))]),
+  ]
 }
 
 /** Returns the action that goes to the next (1) or previous (-1) frame of the projected story, if there is one. */
 function frameAction({ session, lobby, played }: NavigationProps, direction: 1 | -1): NavAction | null {
   const current = currentResultSlide(lobby)
-  const frames = projectedStory(played)?.frames ?? []
+  const frames = played?.discussion?.frames ?? []
   const slide = current && adjacentFrame(current, direction, frames.length)
   const frame = slide && frames[frameIndexOf(slide, frames.length)]
   if (!frame) return null
-  const label = frame.index === 0 ? texts.next.ownStory : (frame.steps[frame.index]?.heading ?? '')
+  const { story, step } = frame
+  const opening = story.cluster === null ? texts.next.example : texts.next.ownStory
+  const label = step === 0 ? opening : (story.steps[step]?.heading ?? '')
   return moveAction(session, label, show(slide))
 }
 
@@ -163,7 +184,6 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   const question = session.question.value
   const part = currentResultPart(lobby)
   const advance = advanceAction(props)
-  const slide = played?.cause === 'pending' ? undefined : played?.cause?.slide
   if (question === null && lobby.shown?.slide.kind === 'puzzle')
     return {
       next: commandAction(session, texts.next.predict, { kind: 'predict-attack' }),
@@ -174,7 +194,7 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
     return { next: question.disclosure === 'answer' || question.correctAnswer === null ? advance : uncover, skip: null }
   }
   if (question !== null) {
-    if (slide !== undefined && part !== null && isVoteOn(slide, question)) return causeVoteActions(props, question)
+    if (part !== null && question.story !== undefined) return storyVoteActions(props, question)
     const running = session.runningPlan.value
     if (running !== null && isAtQuestion(running)) {
       const next = nextPollAction(session, question, advance)
@@ -183,13 +203,15 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
     const dismiss = commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
     return { next: nextPollAction(session, question, dismiss), skip: null }
   }
-  const isStoryPending = part === 'story' && projectedStory(played) === null
+  const isStoryPending = part === 'story' && (played === null || played.isPending)
   const nextFrame = isStoryPending ? waitAction() : frameAction(props, 1)
   if (nextFrame !== null) return { next: nextFrame, skip: skipAction(props, texts.next.skipStory) }
   const skip = skipAction(props, texts.next.skipVote)
-  if (part === 'cause' && played?.cause === 'pending') return { next: waitAction(), skip }
-  if (part === 'cause' && slide !== undefined)
-    return { next: commandAction(session, texts.next.vote, causeVoteCommand(slide)), skip }
+  if (part === 'cause' && played?.position === undefined) {
+    if (played === null || played.isPending) return { next: waitAction(), skip }
+    const vote = played.discussion && questionOn(played.discussion.story, played.discussion.index)
+    if (vote !== null) return { next: commandAction(session, texts.next.vote, { kind: 'ask', ...vote }), skip }
+  }
   const card = conceptCardToVoteOn(props)
   if (card === null) return { next: advance, skip: null }
   // Imported on demand to keep the cards out of the initial bundle.
@@ -198,8 +220,8 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   return { next: { label: texts.next.vote, run }, skip }
 }
 
-/** The vote on a cause ends with the answer slide, while the students' screens show the votes and the answer. */
-function causeVoteActions(props: NavigationProps, question: QuestionView): Pick<Navigation, 'next' | 'skip'> {
+/** The vote on a story ends with the answer slide, while the students' screens show the votes and the answer. */
+function storyVoteActions(props: NavigationProps, question: QuestionView): Pick<Navigation, 'next' | 'skip'> {
   const { session } = props
   if (question.disclosure === 'answer') return { next: frameAction(props, 1) ?? advanceAction(props), skip: null }
   const running = session.runningPlan.value
@@ -222,7 +244,7 @@ function advanceAction(props: NavigationProps): NavAction {
   const { session, lobby, played } = props
   const running = session.runningPlan.value
   const slide = currentResultSlide(lobby)
-  if (running !== null) {
+  if (running !== null && !isBehindPlan(running, slide)) {
     // The story explains the answer, so it also follows in a plan that does not list it.
     const lacksStory = slide?.part === 'answer' && !resultPartsFrom(running.plan, running.at, 1).includes('story')
     if (!lacksStory) return advancePlanAction(props, running)
@@ -240,13 +262,17 @@ function advanceAction(props: NavigationProps): NavAction {
   const next = adjacentPart(slide, 1, hasQuestion(played))
   return next === null
     ? moveAction(session, texts.next.round, { kind: 'brief' })
-    : moveAction(session, texts.results[next.part], show(next))
+    : moveAction(
+        session,
+        texts.results[next.part],
+        show({ ...next, ...(played?.discussion && { story: played.discussion.index }) }),
+      )
 }
 
 /** Returns the action that starts the briefed round, goes to the next cue or, after the last cue, ends the lesson. */
-function advancePlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction {
+function advancePlanAction({ session, lobby, played }: NavigationProps, running: RunningSession): NavAction {
   const { plan, at: position } = running
-  const [next] = presentableCuesFrom(running, 1)
+  const [next] = cuesToShow(running, played, 1)
   const isUnplayedRound = (at: CuePosition | undefined): boolean =>
     at !== undefined && cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at)
   const isBriefing = lobby.phase === 'briefing' && lobby.shown === undefined
@@ -270,7 +296,8 @@ function cueLabel(plan: SessionPlan, cue: Cue): string {
 /** Passes over a vote or a story. Null at the end of a step, where skipping the step does the same. */
 function skipAction(props: NavigationProps, label: string): NavAction | null {
   const running = props.session.runningPlan.value
-  const endsStep = running !== null && presentableCuesFrom(running, 1)[0]?.step !== running.at.step
+  const isInPlan = running !== null && !isBehindPlan(running, currentResultSlide(props.lobby))
+  const endsStep = isInPlan && presentableCuesFrom(running, 1)[0]?.step !== running.at.step
   return endsStep ? null : { ...advanceAction(props), label }
 }
 
@@ -299,22 +326,22 @@ function backAction(props: NavigationProps): NavAction | null {
   if (session.question.value?.puzzle !== undefined) return commandAction(session, label, { kind: 'dismiss' })
   const previousFrame = frameAction(props, -1)
   if (previousFrame !== null) return { ...previousFrame, label }
-  if (running !== null) return backInPlanAction(props, running)
-  if (lobby.phase === 'briefing') return { label, run: () => updateSetup({ session, lobby }, {}) }
   const slide = currentResultSlide(lobby)
+  if (running !== null && !isBehindPlan(running, slide)) return backInPlanAction(props, running)
+  if (lobby.phase === 'briefing') return { label, run: () => updateSetup({ session, lobby }, {}) }
   const previous = slide && adjacentPart(slide, -1, hasQuestion(played))
   return previous && moveAction(session, label, show(previous))
 }
 
 /** Goes to the previous cue, and to the end of a story. From a story outside the plan, goes to the current cue. */
-function backInPlanAction({ session, lobby }: SessionProps, running: RunningSession): NavAction | null {
+function backInPlanAction({ session, lobby, played }: NavigationProps, running: RunningSession): NavAction | null {
   const isOutsidePlan = currentResultPart(lobby) === 'story' && resultPartAt(running, running.at) !== 'story'
-  const [position] = isOutsidePlan ? [running.at] : presentableCuesFrom(running, -1)
+  const [position] = isOutsidePlan ? [running.at] : cuesToShow(running, played, -1)
   if (position === undefined) return null
   const goBack = async (): Promise<void> => {
     await goToCue(session, position)
     if (resultPartAt(running, position) === 'story')
-      await session.command(show({ ...storySlideAt(running.plan, position), frame: STORY_FRAME_MAX }))
+      await session.command(show({ ...resultSlide('story'), frame: STORY_FRAME_MAX }))
   }
   return { label: texts.next.back, run: () => void goBack() }
 }

@@ -218,11 +218,6 @@ test('each preset tells the story right after the vote and its answer', () => {
     )
 })
 
-test("a story is about the cause after a vote, and otherwise about the class's own round", () => {
-  expect(go(begun(firstLesson), 5, 3).shown?.slide).toEqual({ kind: 'result', part: 'story', subject: 'cause' })
-  expect(go(begun(firstLesson), 10, 2).shown?.slide).toEqual({ kind: 'result', part: 'story', subject: 'class' })
-})
-
 test('a plan plays Figure 8 with five nodes; unknown positions are rejected', () => {
   const plan = withFigure8
   const fresh = createClassRecord(firstMission, 'Tuesday')
