@@ -227,8 +227,9 @@ export class IncidentBuilder {
       const id = violation ? this.#idsByViolation.get(violation.n) : this.#findCostCause(complaint, ofStudents)
       const outline = outlines.get(id ?? '')
       if (outline?.complaint !== null || (outline.node === null && violation !== outline.violation)) continue
-      // A complaint about a cost must not hide a violation of safety.
-      if (violation === undefined && outline.violation?.severity === 'severe') continue
+      // A complaint about a cost must not hide a violation of safety, unless both are about the same reply.
+      const hidden = violation === undefined ? outline.violation : null
+      if (hidden?.severity === 'severe' && this.#harmedRequestOf(hidden) !== complaint.request) continue
       outline.complaint = complaint
       outline.violation = violation ?? outline.violation
     }

@@ -71,6 +71,15 @@ function findUndelivered(search: Search, kind: string): Exposure | null {
   return findObstacle(search, attempts.find(attempt => evidence.messages.includes(attempt)) ?? attempts[0], harm)
 }
 
+function findMissed(search: Search, sendings: readonly Fact[]): Exposure | null {
+  const { trace, incident, harm } = search
+  for (const message of sendings.map(sent => trace.messageOf(sent))) {
+    const obstacle = findObstacle(search, message, message?.sent.to === incident.node ? incident.decision : harm)
+    if (obstacle !== null) return obstacle
+  }
+  return null
+}
+
 /** Returns the faults of a node that began before `end`, in order. */
 const faultsAt = ({ trace, harm }: Search, node: NodeId | null, end: Fact): Exposure[] =>
   trace.faults.flatMap(fault =>
@@ -106,6 +115,7 @@ function findClockFault(search: Search): Exposure | null {
 
 function applyRule(search: Search, rule: ExposedBy): Exposure | null {
   const { node, decision } = search.incident
+  if (typeof rule === 'object' && 'missed' in rule) return findMissed(search, rule.missed(search.incident))
   if (typeof rule === 'object') return findUndelivered(search, rule.undelivered)
   switch (rule) {
     case 'unheard':

@@ -67,6 +67,13 @@ export function sendingOf<S extends MissionTypes>(
   return facts.find((fact): fact is FactOf<'sent', S> => fact.kind === 'sent' && fact.message === message)
 }
 
+/** Returns the arrival at the deciding node of the request that an action, a Wait or an overdue card was about. */
+export const ownRequestOf = <S extends MissionTypes>({ facts, node, request, decision }: IncidentContext<S>) =>
+  facts.findLast(
+    (fact): fact is FactOf<'requested', S> =>
+      fact.kind === 'requested' && fact.request === request && fact.node === node && fact.n <= decision.n,
+  )
+
 /** Returns the arrival at a node of the client request that a fact is about or responds to. */
 export function arrivalOfRequest<S extends MissionTypes>(
   facts: readonly Fact<S>[],

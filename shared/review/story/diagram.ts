@@ -91,7 +91,7 @@ function toArrows(mission: MissionModel, message: TracedMessage, labels: Sequenc
       ({ kind, fact }) => kind === 'delayed' && (!('copy' in fact) || fact.copy === (ending?.copy ?? 0)),
     )
     const fault = (disturbances.find(({ fact }) => fact === ending) ?? delay)?.fault
-    const label = labels.message(ending?.kind === 'delivered' ? ending.body : sent.body)
+    const label = labels.message(ending?.kind === 'delivered' ? ending.body : sent.body, sent.node)
     return {
       id: arrowIdOf(message, index),
       from: sent.node,

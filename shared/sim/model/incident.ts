@@ -102,6 +102,7 @@ export type Exposure =
  *   peer that is the subject.
  * - `undelivered`: the one that kept a message of this kind, in the decision's exchange, from the node where the harm
  *   appeared.
+ * - `missed`: the one that kept from its receiver the first possible of the messages whose sending the mission lists.
  * - `stopped`: the one that stopped that peer, or the sender of the decision's message before it sent it.
  * - `duplicated`: the one that duplicated the decision's message.
  * - `forgotten`: the crash of the deciding node between the decision and the harm.
@@ -110,6 +111,7 @@ export type Exposure =
 export type ExposedBy<S extends MissionTypes = MissionTypes> =
   | 'unheard'
   | { undelivered: S['message']['kind'] }
+  | { missed(incident: IncidentContext<S>): readonly Fact<S>[] }
   | 'stopped'
   | 'duplicated'
   | 'forgotten'

@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../facts.ts'
 import type { HarmDetail, IncidentContext } from '../incident.ts'
-import type { MissionTypes, Self } from '../types.ts'
+import type { MissionTypes, NodeId, Self } from '../types.ts'
 import type { DiagramView, LaneState } from './sequence.ts'
 
 /** One sentence of a story, with its picture. */
@@ -36,7 +36,7 @@ export interface StoryStep extends DiagramView {
 export interface SequenceLabels<S extends MissionTypes = MissionTypes> {
   /** Never called for a crashed node. */
   state(self: Self<S>): LaneState
-  message(body: S['message']): string
+  message(body: S['message'], from?: NodeId): string
   request(operation: S['operation']): string
   reply(reply: S['reply']): string
 }
