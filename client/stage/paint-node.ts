@@ -9,14 +9,12 @@ export const hasDottedOutline = ({ state }: Pick<StageNode, 'state'>): boolean =
 
 /** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
-  const colour = node.own
-    ? palette['accent-ink']
-    : node.state === 'crashed'
+  const colour =
+    node.state === 'crashed'
       ? palette.fault
       : node.state === 'suspected' || hasDottedOutline(node)
         ? palette['ink-3']
         : palette.ink
-  const fillColour = node.own ? palette.accent : colour
   const stroke = Math.max(2, r * 0.085)
   const outline = (): void => {
     context.beginPath()
@@ -24,7 +22,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     else context.arc(0, 0, r, 0, Math.PI * 2)
   }
   outline()
-  context.fillStyle = node.fill === 'full' && node.state !== 'crashed' ? fillColour : palette.stage
+  context.fillStyle = node.fill === 'full' && node.state !== 'crashed' ? colour : palette.stage
   context.fill()
   if (node.state === 'crashed') paintCrashed(context, r, stroke, palette)
   else {
@@ -32,33 +30,20 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       context.save()
       outline()
       context.clip()
-      context.fillStyle = fillColour
+      context.fillStyle = colour
       context.fillRect(-r, r * 0.42, r * 2, r)
       context.restore()
     }
-    if (node.own && palette['packet-edge'].startsWith('#')) {
-      outline()
-      context.lineWidth = stroke + 3
-      context.strokeStyle = palette['packet-edge']
-      context.stroke()
-    }
     outline()
     context.lineWidth = stroke
-    context.strokeStyle = fillColour
+    context.strokeStyle = colour
     context.lineCap = hasDottedOutline(node) ? 'round' : 'butt'
     context.setLineDash(hasDottedOutline(node) ? [1, 6] : node.state === 'suspected' ? [11, 5] : [])
     context.stroke()
     context.setLineDash([])
   }
   const third = node.fill === 'third' && node.state !== 'crashed'
-  const textColour =
-    node.state === 'crashed'
-      ? palette.ink
-      : node.fill === 'full'
-        ? node.own
-          ? palette['on-accent']
-          : palette.stage
-        : colour
+  const textColour = node.state === 'crashed' ? palette.ink : node.fill === 'full' ? palette.stage : colour
   paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
   if (node.isLeader && node.state !== 'crashed') {
     const h = r * 0.62
@@ -67,7 +52,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     context.lineTo(0, -r - h)
     context.lineTo(h * 0.95, -r - h * 0.7)
     context.lineTo(0, -r - h * 0.4)
-    context.fillStyle = context.strokeStyle = fillColour
+    context.fillStyle = context.strokeStyle = colour
     context.lineWidth = 2
     context.fill()
     context.stroke()

@@ -5,7 +5,6 @@ import type { StageNode, StageScene } from './scene.ts'
 const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   id,
   shape: 'circle',
-  own: false,
   selected: false,
   fill: 'empty',
   isLeader: false,

@@ -6,7 +6,6 @@ export interface StageNode {
   id: string
   /** A square is a bot, a circle is a student. */
   shape: 'circle' | 'square'
-  own: boolean
   selected: boolean
   /** Empty for a follower, one third for a candidate, full for a leader. */
   fill: 'empty' | 'third' | 'full'

@@ -16,7 +16,7 @@ const partition = (first: string, second: string, more: Partial<StagePartition> 
 
 /** Lays out a cluster. `regions` lists the nodes between the partition lines, from left to right. */
 function arrange(partitions: StagePartition[], { ids = 'ABCDE', crashed = '', width = 790, height = 360 } = {}) {
-  const nodes = [...ids].map(id => ({ id, own: false, state: crashed.includes(id) ? 'crashed' : 'ok' }) as StageNode)
+  const nodes = [...ids].map(id => ({ id, state: crashed.includes(id) ? 'crashed' : 'ok' }) as StageNode)
   const positions = layoutNodes({ nodes, partitions }, width, height)
   const partitionLines = computePartitionLines(partitions, positions, width, height)
   const edges = [

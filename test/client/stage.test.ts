@@ -16,7 +16,6 @@ import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
 const node = (id: string): StageNode => ({
   id,
-  own: false,
   shape: 'circle',
   selected: false,
   fill: 'empty',

@@ -13,7 +13,7 @@ export function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: St
       ? { '--x': `${x}px`, left: `${x}px`, top: `${y + r + ringPx + (node.badge ? 12 : 6)}px` }
       : { left: `${x + (r * 1.3 + 6) * (labelSide === 'left' ? -1 : 1)}px`, top: `${y}px`, width: `${SIDE_LABEL_PX}px` }
   return (
-    <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}${node.own ? ' is-own' : ''}`} style={style}>
+    <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}`} style={style}>
       {node.labelLines.map((line, index) => (index === 0 ? <b>{line}</b> : <span>{line}</span>))}
     </div>
   )

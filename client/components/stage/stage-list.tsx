@@ -26,7 +26,7 @@ interface StageListProps {
 function describeNode(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
-    node.own ? texts.stage.own({ node: node.id }) : node.id,
+    node.id,
     node.shape === 'square' && !node.labelLines.includes(texts.stage.bot) ? texts.stage.bot : null,
     state,
     node.badge,

@@ -1,4 +1,3 @@
-import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { readKey } from '../../model/read-key.ts'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
@@ -27,8 +26,6 @@ export interface StageProps extends Partial<Omit<StageControls, 'focused'>> {
   onHeal?: (faultId: string) => void
   theme: 'dark' | 'light'
   label?: string
-  /** Draws something on top of the canvas at a node. Screen readers do not get it. */
-  renderAtNode?: (id: string, position: NodePosition) => ComponentChildren
 }
 
 /**
@@ -36,7 +33,7 @@ export interface StageProps extends Partial<Omit<StageControls, 'focused'>> {
  * labels and the accessible list are plain DOM, and the list does not wait for Phaser.
  */
 export function Stage(props: StageProps) {
-  const { onPick, onHeal, theme, label = texts.stage.cluster, renderAtNode, pickable = onPick ? ALL_KINDS : [] } = props
+  const { onPick, onHeal, theme, label = texts.stage.cluster, pickable = onPick ? ALL_KINDS : [] } = props
   const root = useRef<HTMLElement>(null)
   const container = useRef<HTMLDivElement>(null)
   const handle = useRef<StageHandle | null>(null)
@@ -100,7 +97,6 @@ export function Stage(props: StageProps) {
             const position = positions[node.id]
             return position && <NodeLabel key={node.id} node={node} position={position} />
           })}
-          {renderAtNode && Object.entries(positions).map(([id, position]) => renderAtNode(id, position))}
           {partitionLines.length > 0 && quorums.map(quorum => <GroupCaption key={quorum.ids.join()} {...quorum} />)}
         </div>
       </div>

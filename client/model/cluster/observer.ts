@@ -177,7 +177,6 @@ export function createClusterObserver(
       return {
         id,
         shape: (options.students?.(seat) ?? true) ? 'circle' : 'square',
-        own: false,
         selected: options.selected === id,
         fill: badge.fill,
         isLeader: badge.isLeader,

@@ -23,8 +23,8 @@ export function drawNodes(
   for (const node of nodes) {
     const position = positions[node.id]
     if (!position) continue
-    const { id, shape, own, selected, fill, isLeader, badge, state, slow = false } = node
-    const key = `node ${[id, shape, own, selected, fill, isLeader, badge, state, slow, Math.round(position.r * 4)].join()}`
+    const { id, shape, selected, fill, isLeader, badge, state, slow = false } = node
+    const key = `node ${[id, shape, selected, fill, isLeader, badge, state, slow, Math.round(position.r * 4)].join()}`
     const image = showSprite(
       surface,
       images.get(id),

@@ -12,13 +12,6 @@ export function drawRings(
   { positions }: SceneLayout,
 ): void {
   /** Draws a fraction of a circle, clockwise from the top. */
-  const drawArc = (x: number, y: number, r: number, fraction: number, widthPx: number, colour: string): void => {
-    rings
-      .lineStyle(widthPx, colourNumber(colour), 1)
-      .beginPath()
-      .arc(x, y, r, -Math.PI / 2, -Math.PI / 2 + Math.PI * 2 * fraction)
-      .strokePath()
-  }
   rings.clear()
   for (const node of nodes) {
     const position = positions[node.id]
@@ -26,13 +19,13 @@ export function drawRings(
     const { x, y } = position
     if (!node.ring) continue
     const r = position.r + Math.max(7, position.r * 0.24)
-    const widthPx = node.own ? 5 : 4
     const fraction = Math.min(1, node.ring.fraction)
     rings.lineStyle(1, colourNumber(palette.line), 1).strokeCircle(x, y, r)
     if (fraction <= 0) continue
-    // Only some themes outline highlighted shapes. In those, `packet-edge` is a hex colour.
-    if (node.own && palette['packet-edge'].startsWith('#'))
-      drawArc(x, y, r, fraction, widthPx + 3, palette['packet-edge'])
-    drawArc(x, y, r, fraction, widthPx, node.own ? palette.accent : palette['ink-2'])
+    rings
+      .lineStyle(4, colourNumber(palette['ink-2']), 1)
+      .beginPath()
+      .arc(x, y, r, -Math.PI / 2, -Math.PI / 2 + Math.PI * 2 * fraction)
+      .strokePath()
   }
 }
