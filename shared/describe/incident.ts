@@ -1,7 +1,7 @@
 // Puts an incident into words. Every screen that mentions one takes its sentences from here.
 
 import { texts as t } from '#text/incident'
-import type { Exposure, Incident, IncidentOutline } from '../sim/model/incident.ts'
+import type { Exposure, Incident, IncidentOutline, RelatedMistake } from '../sim/model/incident.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { DELAY } from '../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
@@ -44,6 +44,12 @@ function describeDecision({ node, decision, mistake, violation }: Incident, miss
   }
   if (mistake.code === DELAY.code && decision.kind === 'acted' && isWait(decision.action)) return t.waited({ node })
   return mission.view.describeMistake(node, mistake).sentence
+}
+
+/** Names a related mistake. Its values may not be drawn, so its headline is preferred. */
+export function describeRelated({ node, mistake }: RelatedMistake, mission: Mission): string {
+  const { headline, sentence } = mission.view.describeMistake(node, mistake)
+  return headline === undefined ? sentence : `${headline}.`
 }
 
 /** Says what a fault did to a message or to a node. */

@@ -31,7 +31,7 @@ function measure(mission: Mission) {
     else
       misses.push(
         `MISSED, seed ${seed}: ${choice.kind} at ${formatClock(atMs, 'm:ss')}. ` +
-          `Shown instead, at ${formatClock(review?.atMs ?? 0, 'm:ss')} (${review?.rank}): ${headline}`,
+          `Shown instead, at ${formatClock(review?.atMs ?? 0, 'm:ss')} (${review?.kind}): ${headline}`,
       )
   }
   const found = played - misses.length

@@ -1,7 +1,7 @@
 // What a link says about how a replay starts. A replay normally opens on a story, and the link can choose which.
 
 import type { IncidentId, IncidentOutline } from '#shared/sim/model/incident.ts'
-import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from './replay.ts'
 
 /** In place of an id, asks for the story of a correct decision. */
@@ -14,6 +14,8 @@ export interface ReplayStart {
   isUnknown: boolean
   /** The reader's node. */
   ownNode: NodeId | null
+  /** The press that the story of a correct decision is about. Null leaves the choice to the story. */
+  correctPress: FactNo | null
   /** Where "All messages" starts. Null means at the story's decision. */
   atMs: SimMs | null
   /** Whether "All messages" starts on the cluster instead of the diagram. */
@@ -42,6 +44,7 @@ function idOfViolation({ evaluation, incidents, replayed }: ReplayRound, fact: n
  * Reads a URL's fragment.
  *
  * - `incident=ID` names an incident. `violation=FACT` and `cause=FACT` name the incident of a violation.
+ * - `incident=none` asks for a correct decision, which `correct=FACT` can name.
  * - `node=NODE` names the reader's node.
  * - `t=MS` names the time at which "All messages" starts. `move=MS` also opens it.
  * - `above` names the view of the cluster.
@@ -59,6 +62,7 @@ export function findReplayStart(round: ReplayRound, fragment: string): ReplaySta
     incident: named === undefined ? defaultIncidentOf(round, ownNode) : named,
     isUnknown: id !== null && named === undefined,
     ownNode,
+    correctPress: toNumber(params.get('correct')),
     atMs: atMs === null ? null : Math.min(atMs, replayed.endMs),
     showsCluster: params.has('above'),
     opensAllMessages: params.has('move') && atMs !== null,
@@ -66,5 +70,10 @@ export function findReplayStart(round: ReplayRound, fragment: string): ReplaySta
 }
 
 /** Returns the fragment that names an incident, or a correct decision. */
-export const fragmentOf = (incident: IncidentOutline | null, ownNode: NodeId | null = null): string =>
-  `#incident=${incident?.id ?? NO_INCIDENT}${ownNode === null ? '' : `&node=${ownNode}`}`
+export const fragmentOf = (
+  incident: { id: IncidentId } | null,
+  ownNode: NodeId | null = null,
+  correctPress: FactNo | null = null,
+): string =>
+  `#incident=${incident?.id ?? NO_INCIDENT}${ownNode === null ? '' : `&node=${ownNode}`}` +
+  (incident === null && correctPress !== null ? `&correct=${correctPress}` : '')

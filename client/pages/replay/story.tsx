@@ -1,7 +1,7 @@
 // The first view of a replay: the story of one incident, step by step. A round without a story shows the witness.
 
 import { useSignal } from '@preact/signals'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { witnessOf } from '#shared/analysis/incidents/involvement.ts'
 import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
@@ -12,9 +12,11 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { harmOf } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
 import type { Steps } from '#shared/review/story/diagram.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import { texts as incidentText } from '#text/incident'
 import { texts } from '#text/replay'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Button, Dialog } from '../../components/index.ts'
@@ -53,7 +55,7 @@ export interface StoryState {
 function* tryStory(
   round: ReplayRound,
   incident: IncidentOutline | null,
-  ownNode: NodeId | null,
+  { ownNode, correctPress }: ReplayStart,
 ): Steps<Story | 'none'> {
   const { mission, replayed, evaluation: results } = round
   if (results === null || replayed.facts.length >= REPLAY_FACTS_MAX) return 'none'
@@ -62,6 +64,7 @@ function* tryStory(
       results,
       incident: incident && results.incidents.complete(incident),
       ownNode: ownNode ?? undefined,
+      correctPress: correctPress ?? undefined,
     })
     if (story === null || replayed.version === 'same') return story ?? 'none'
     // A fork would continue the round under rules that it was not played by.
@@ -76,7 +79,7 @@ function* tryStory(
 export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
   const [{ incident, isUnknown }, setChoice] = useState<Pick<ReplayStart, 'incident' | 'isUnknown'>>(start)
   const [index, setIndex] = useState<number | null>(null)
-  const result = useTimeSliced(() => tryStory(round, incident, start.ownNode), [round, incident], {
+  const result = useTimeSliced(() => tryStory(round, incident, start), [round, incident], {
     sliceMs: LONG_SLICE_MS,
   })
   const story = result === 'none' ? null : result
@@ -96,7 +99,7 @@ export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
     linkedMs: index === null ? start.atMs : null,
     goTo: next => setIndex(Math.max(0, Math.min(next, (story?.steps.length ?? 0) - 1))),
     choose(next) {
-      replaceUrl(fragmentOf(next, start.ownNode))
+      replaceUrl(fragmentOf(next, start.ownNode, start.correctPress))
       setChoice({ incident: next, isUnknown: false })
       setIndex(0)
     },
@@ -150,6 +153,26 @@ function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState 
         </Button>
       ))}
     </Menu>
+  )
+}
+
+/** Tells a student what the others did while their node was cut off. It is no step, because it may have caused nothing. */
+function IsolationNote({
+  round: { mission, evaluation },
+  state: { ownNode, decision },
+}: {
+  round: ReplayRound
+  state: StoryState
+}) {
+  const isolations = useMemo(
+    () => (evaluation === null || ownNode === null ? [] : findIsolations(mission, evaluation.trace, ownNode)),
+    [mission, evaluation, ownNode],
+  )
+  const text = describeIsolation(mission, isolations, decision?.atMs)
+  return text === null ? null : (
+    <p class="replay-isolation">
+      <b>{incidentText.aside}</b> {text}
+    </p>
   )
 }
 
@@ -219,6 +242,7 @@ export function StoryView({ round, state, name }: StoryViewProps) {
         )}
       </div>
       <div class="replay-footer">
+        {!isPending && <IsolationNote round={round} state={state} />}
         <RoundTimeline round={round} cursorMs={isPending ? null : state.atMs} />
         {story && <StepButtons story={story} state={state} />}
       </div>

@@ -2,15 +2,11 @@ import { useMemo } from 'preact/hooks'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { Review } from '#shared/review/debrief/reviews.ts'
-import { describeViolation } from '#shared/describe/facts.ts'
-import { assumptionName } from '#shared/describe/invariant-name.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { brokenAssumptionOf } from '#shared/sim/model/results.ts'
-import type { RootCause } from '#shared/sim/model/results.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { BoardContext } from '#shared/sim/model/view/play.ts'
-import { texts as resultText } from '#text/results'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { BoardPicture } from '../../components/stage/board-picture.tsx'
@@ -22,50 +18,12 @@ type Names = BoardContext['names']
 
 export const PANELS = ['saw', 'truth', 'advice'] as const
 
-/** Says who caused the cluster's violation, when it was not the student. */
-export function CauseByOthers({ cause: { decision, atMs }, names }: { cause: RootCause; names: Names }) {
-  const t = texts.causeByOthers
-  const time = formatClock(atMs, 'm:ss')
-  if (!('node' in decision)) return <p class="debrief-note">{t.unknown({ time })}</p>
-  const { node } = decision
-  const isBot = decision.kind === 'wrong-move' && decision.move.rule !== null
-  const name = names[node]
-  const who = isBot ? t.bot({ node }) : name === undefined ? node : t.student({ node, name })
-  return <p class="debrief-note">{t[decision.kind]({ who, time })}</p>
-}
-
-interface BrokenAssumptionProps {
-  mission: Mission
-  causes: readonly RootCause[]
-  /** Set if the review above already describes the violation. */
-  isReviewed?: boolean
-}
-
-/** Describes the first violation that followed from a broken assumption, if any did, and names the assumption. */
-export function BrokenAssumption({ mission, causes, isReviewed = false }: BrokenAssumptionProps) {
-  const effect = causes.find(({ decision }) => decision.kind === 'assumption')?.effect
-  const code = effect && brokenAssumptionOf(effect)
-  if (effect === undefined || code === undefined) return null
-  return (
-    <p class="debrief-note debrief-assumption">
-      <span>
-        {!isReviewed && `${describeViolation(effect, mission)} `}
-        <b>{resultText.brokenAssumption({ name: assumptionName(mission, code) })}</b>
-      </span>
-    </p>
-  )
-}
-
-const isDelay = ({ rank }: Review): boolean => rank === 'delay' || rank === 'delay-lost-client'
-
 /** Returns the label of the link from one review to the next. Neither a broken assumption nor a delay is a mistake. */
 export function describeReviewLink(shown: Review, next: Review): string {
   const time = formatClock(next.atMs, 'm:ss')
-  if (next.rank === 'broken-assumption') return texts.brokenAssumption({ time })
-  if (isDelay(next)) return texts.delay({ time })
-  return shown.rank === 'broken-assumption' || isDelay(shown)
-    ? texts.ownMistake({ time })
-    : texts.otherMistake({ time })
+  if (next.kind === 'broken-assumption') return texts.brokenAssumption({ time })
+  if (next.kind === 'delay') return texts.delay({ time })
+  return shown.kind === 'mistake' ? texts.otherMistake({ time }) : texts.ownMistake({ time })
 }
 
 /** Says whether the choice in a retry was right. */
@@ -102,11 +60,6 @@ export function RetryOffer({ mission, review, names }: { mission: Mission; revie
   )
 }
 
-/** Returns what followed a decision. A mission calls an unsafe move harmless if no violation was traced to it. */
-function describeConsequence({ complaint, decision: { mistake, violation } }: Review, consequence: string): string {
-  return complaint !== undefined && violation === null && mistake?.severity === 'unsafe' ? texts.wasUnsafe : consequence
-}
-
 interface DecisionReviewProps {
   mission: Mission
   review: Review
@@ -118,18 +71,18 @@ interface DecisionReviewProps {
 
 /** Explains one decision with a headline and three pictures: what the student saw, what was true and what to do. */
 export function DecisionReview({ mission, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
-  const { play, view } = mission
-  const { complaint } = review
+  const { play } = mission
+  const harm = review.incident && describeIncident(review.incident, mission).harm
   const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
   const decision = uncapitalize(explanation.decision)
   const headingOf = (panel: (typeof PANELS)[number]): string =>
     explanation[panel].isHypothetical ? texts.hypothetical : texts.panels[panel]
   return (
     <>
-      <h2 class="debrief-headline" data-rank={review.rank}>
+      <h2 class="debrief-headline" data-kind={review.kind} data-violation={review.incident?.violation?.severity}>
         <Emphasis text={texts.decisionAt({ time: formatClock(review.atMs, 'm:ss'), decision })} />{' '}
-        <em>
-          <Emphasis text={describeConsequence(review, explanation.consequence)} />
+        <em data-part={harm ? 'harm' : undefined}>
+          <Emphasis text={harm?.sentence ?? explanation.consequence} />
         </em>
       </h2>
       <div class="debrief-tabs">
@@ -160,14 +113,6 @@ export function DecisionReview({ mission, review, names, panelIndex, onSelectPan
           </section>
         ))}
       </div>
-      {complaint !== undefined && (
-        <p class="debrief-note">
-          {texts.complaint({
-            time: formatClock(complaint.atMs, 'm:ss'),
-            complaint: view.describeComplaint(complaint.complaint),
-          })}
-        </p>
-      )}
     </>
   )
 }

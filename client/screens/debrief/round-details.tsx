@@ -1,38 +1,39 @@
-import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
-import { describeChain, describeViolation } from '#shared/describe/facts.ts'
-import { describeBlame } from '#shared/describe/results.ts'
-import { formatClock } from '#shared/i18n/format.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import type { Recording } from '#shared/recording/format.ts'
+import type { Incident } from '#shared/sim/model/incident.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { RootCause } from '#shared/sim/model/results.ts'
-import { CauseChain, Consequences } from '../../components/cause.tsx'
 import { Counterfactual } from '../../components/class/counterfactual.tsx'
+import { IncidentSummary } from '../../components/incident.tsx'
 import { texts } from '#text/student-debrief'
 import { FinalMetricsTable } from './decision-review.tsx'
 
-/** Lists root causes, each with its chain, the rule that would have prevented it, and its folded violations. */
-function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission: Mission }) {
+interface IncidentListProps {
+  mission: Mission
+  title: string
+  incidents: readonly Incident[]
+  /** Includes those that are not listed. */
+  count?: number
+}
+
+function IncidentList({ mission, title, incidents, count = 0 }: IncidentListProps) {
+  if (incidents.length === 0) return null
   return (
-    <ol class="cause-list">
-      {causes.map(summarizeCause).map(cause => (
-        <li key={cause.effect.n}>
-          <b>{describeBlame(cause.decision)}</b>
-          <CauseChain chain={describeChain(cause, mission)} />
-          <p class="quiet">{mission.scoring.invariants[cause.effect.invariant]?.prevention}</p>
-          <Consequences count={cause.violationCount}>
-            {cause.violations.map(violation => (
-              <p key={violation.n}>
-                <time class="mono">{formatClock(violation.atMs, 'm:ss')}</time> {describeViolation(violation, mission)}
-              </p>
-            ))}
-            {cause.violationCount > cause.violations.length && (
-              <p>{texts.details.more({ count: cause.violationCount - cause.violations.length })}</p>
-            )}
-          </Consequences>
-        </li>
-      ))}
-    </ol>
+    <section>
+      <h3>{title}</h3>
+      <ol class="debrief-incidents">
+        {incidents.map(incident => {
+          const account = describeIncident(incident, mission)
+          return (
+            <li key={incident.id}>
+              <b>{account.title}</b>
+              <IncidentSummary account={account} />
+            </li>
+          )
+        })}
+      </ol>
+      {count > incidents.length && <p class="quiet">{texts.details.more({ count: count - incidents.length })}</p>}
+    </section>
   )
 }
 
@@ -42,17 +43,14 @@ interface RoundDetailsProps {
   debrief: Debrief
 }
 
-/** Lists what the debrief's screens leave out: all root causes, the metrics and the what-if question. */
+/** Lists what the debrief's screens leave out: whole incidents, the metrics and the what-if question. */
 export function RoundDetails({ mission, recordings, debrief }: RoundDetailsProps) {
-  const { causes } = debrief
+  const reviewed = debrief.reviews.flatMap(({ incident }) => incident ?? [])
+  const { best, count } = debrief.unreviewed
   return (
     <>
-      {causes.length > 0 && (
-        <section>
-          <h3>{texts.details.violations}</h3>
-          <CauseList causes={causes} mission={mission} />
-        </section>
-      )}
+      <IncidentList mission={mission} title={texts.details.own} incidents={reviewed} />
+      <IncidentList mission={mission} title={texts.details.others} incidents={best} count={count} />
       <FinalMetricsTable mission={mission} debrief={debrief} />
       <Counterfactual mission={mission} recordings={recordings} />
     </>

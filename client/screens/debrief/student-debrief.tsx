@@ -18,14 +18,13 @@ import { Dialog } from '../../components/dialog.tsx'
 import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../components/position/closing.tsx'
+import { fragmentOf } from '../../model/replay/replay-start.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/student-debrief'
 import { BetsScreen } from './bets-screen.tsx'
 import { ClosingCard } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import {
-  BrokenAssumption,
-  CauseByOthers,
   chartOutcomeOf,
   DecisionReview,
   describeReviewLink,
@@ -39,13 +38,12 @@ import { MoveList } from './move-list.tsx'
 import { hasSeenAnswer, markAnswerSeen } from './progress.ts'
 import { ResultBand } from './result-band.tsx'
 import { Retry } from './retry.tsx'
+import { ReviewNotes } from './review-notes.tsx'
 import { RoundDetails } from './round-details.tsx'
 import { ChallengeReview } from './challenge-review.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-/** The replay starts while the card is still open. Any earlier, it could tell the story of the decision before. */
-const REPLAY_LEAD_IN_MS = 1
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 /** Matches the screens on which `student-debrief.css` shows one panel at a time. */
@@ -152,8 +150,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   }
   const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
   const chartOutcome = chartOutcomeOf(mission, debrief)
-  const replayTime = review ? `.${Math.max(0, review.atMs - REPLAY_LEAD_IN_MS)}` : ''
-  const replayHash = `#decision=${debrief.node}${replayTime}`
+  const replayHash = fragmentOf(review ? review.incident : debrief.brokenAssumption, debrief.node, review?.fact.n)
   return (
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
@@ -188,12 +185,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                 />
               )}
               {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
-              {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
-              <BrokenAssumption
-                mission={mission}
-                causes={debrief.causes}
-                isReviewed={review?.rank === 'broken-assumption'}
-              />
+              <ReviewNotes mission={mission} debrief={debrief} review={review} />
               {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
             </section>
           )}
@@ -273,7 +265,11 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
           onClose={() => setOverlay(null)}
         >
           <div class="debrief-details">
-            <MoveList mission={mission} decisions={debrief.decisions} />
+            <MoveList
+              mission={mission}
+              decisions={debrief.decisions}
+              onReplay={id => props.onReplay(fragmentOf({ id }, debrief.node))}
+            />
           </div>
         </Dialog>
       )}

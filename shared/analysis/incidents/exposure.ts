@@ -21,7 +21,7 @@ export function exposureAtNode(trace: RoundTrace, { start, endMs }: TracedFault,
 }
 
 /** Returns what a fault did to a message, or to the receiver at which the message got stuck. */
-export function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
+function exposureOfMessage(trace: RoundTrace, disturbance: Disturbance, end: Fact): Exposure {
   const { kind, fault, message, fact } = disturbance
   const { sent } = message
   if (fault !== null && actsOnNodes(fault)) return exposureAtNode(trace, fault, sent.to, end)
@@ -38,7 +38,11 @@ interface Search {
 }
 
 /** Returns the fault because of which neither a message nor any retransmission of it had arrived by `deadline`. */
-function findObstacle({ trace, harm }: Search, message: TracedMessage | undefined, deadline: Fact): Exposure | null {
+export function findObstacle(
+  { trace, harm }: Pick<Search, 'trace' | 'harm'>,
+  message: TracedMessage | undefined,
+  deadline: Fact,
+): Exposure | null {
   if (message === undefined) return null
   const id = withoutAttempt(message.sent.message)
   const body = JSON.stringify(message.sent.body)
@@ -100,7 +104,8 @@ function findStop(search: Search): Exposure | null {
   return stops.findLast(isCrash) ?? stops.findLast(({ effect }) => effect === 'pause') ?? null
 }
 
-function findDuplication({ trace, incident: { decision }, harm }: Search): Exposure | null {
+/** Returns the fault because of which the decision's message had arrived twice. */
+export function findDuplication({ trace, incident: { decision }, harm }: Omit<Search, 'evidence'>): Exposure | null {
   const { endings = [], disturbances = [] } = trace.messageOf(decision) ?? {}
   const arrivals = endings.filter(({ kind, n }) => kind === 'delivered' && n < decision.n)
   const duplication = disturbances.find(({ kind }) => kind === 'duplicated')

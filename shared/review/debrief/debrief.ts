@@ -4,6 +4,7 @@
 
 import { countMoves } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
+import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
 import { subtractSums } from '../../analysis/recent-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
@@ -12,17 +13,24 @@ import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
+import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
+import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { MetricTotals } from '../../sim/model/metric.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MoveCounts, RootCause, RoundResult, StudentScore } from '../../sim/model/results.ts'
+import type { MoveCounts, RoundResult, StudentScore } from '../../sim/model/results.ts'
 import type { Json, Level, NodeId, RoundStart, Self, SimMs } from '../../sim/model/types.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { findIsolations } from './isolation.ts'
+import type { Isolation } from './isolation.ts'
 import { replayWithObservers } from './observed-replay.ts'
 import type { ReplayObserver } from './observed-replay.ts'
-import { watchReviews, watchSeatHistory } from './reviews.ts'
+import { findOwnMistakes, watchReviews } from './reviews.ts'
 import type { Review } from './reviews.ts'
 import { watchBets } from './settled-bets.ts'
 import type { SettledBet } from './settled-bets.ts'
+
+/** The number of incidents that the details list, apart from the reviewed ones. */
+const OTHER_INCIDENTS_MAX = 5
 
 /** The mission's metrics at the end of a round. */
 interface FinalMetrics {
@@ -48,11 +56,14 @@ export interface Debrief {
   decisions: readonly NodeDecision[]
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
-  /** The root causes of the cluster's violations, in the order of `compareCauses`. */
-  causes: readonly RootCause[]
-  /** The first cause that cost a star, unless it is a decision of this student. */
-  causeByOthers: RootCause | null
-  /** The student's mistakes, the most costly first. Without a mistake it is one good decision, if there was any. */
+  /** The best incident that cost the cluster a star, if none of the student's own did. */
+  incidentOfOthers: Incident | null
+  /** The best incident that followed from a broken assumption. */
+  brokenAssumption: Incident | null
+  /** The best few of the cluster's notable incidents that have no review, and the number of all of them. */
+  unreviewed: { best: readonly Incident[]; count: number }
+  isolations: readonly Isolation[]
+  /** The student's incidents, in rank order. Without a mistake it is one good decision, if there was any. */
   reviews: readonly Review[]
   bets: readonly SettledBet[]
   metrics: FinalMetrics
@@ -94,18 +105,15 @@ function watchFinalMetrics(
 /** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
 export function watchRound(mission: Mission, round: RoundStart, node: NodeId, getSim: () => Simulation) {
   const results = watchResult(mission, round, getSim)
-  const history = watchSeatHistory(mission, node)
   const metrics = watchFinalMetrics(mission, round, node)
   const illustratedFacts: Fact[] = []
   return {
     illustratedFacts,
     results,
-    history,
     metrics,
     getSim,
     onFact(fact: Fact): void {
       results.onFact(fact)
-      history.onFact(fact)
       metrics.onFact(fact)
       if (mission.play.illustrate !== undefined) illustratedFacts.push(fact)
     },
@@ -131,9 +139,14 @@ function* evaluateInSteps(
   return evaluation
 }
 
+const costsStar = ({ violation }: IncidentOutline): boolean => violation !== null && isUnsafe(violation)
+
+const isExcused = ({ node, violation }: IncidentOutline): boolean =>
+  node === null && violation !== null && brokenAssumptionOf(violation) !== undefined
+
 /** As much of a debrief as its first screen needs. */
 interface DebriefOpening {
-  /** It has only the first review. */
+  /** It has only the first review, and no unreviewed incidents. */
   debrief: Debrief
   /** Computes the whole debrief. */
   remainingSteps: Generator<void, Debrief, void>
@@ -153,26 +166,16 @@ export function* openDebriefInSteps(
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
   const bets = watchBets(mission, inputsOf(recording), seat)
-  const { results, history, metrics, getSim, illustratedFacts } =
+  const { results, metrics, getSim, illustratedFacts } =
     liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
   const level = getSim().world.nodes[seat]?.level ?? header.settings.level
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
-  const causes = results.causes()
-  const ownCauses = causes.filter(history.isOwnCause)
-  const firstUnsafe = causes.find(({ effect }) => isUnsafe(effect))
-  const brokenAssumption = mission.play.reviewsBrokenAssumptions
-    ? causes.find(({ decision }) => decision.kind === 'assumption')?.effect
-    : undefined
-  const excusedMistakes = results.quality.excusedMistakes()
-  const reviews = watchReviews(mission, {
-    seat,
-    level,
-    decisions,
-    excusedMistakes,
-    ownCauses,
-    brokenAssumption,
-    history,
-  })
+  const { incidents } = results
+  const ownMistakes = findOwnMistakes(results, node)
+  const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && costsStar(outline))
+  const brokenAssumption = incidents.best(isExcused)
+  const isolations = findIsolations(mission, results.trace, node)
+  const reviews = watchReviews(mission, { seat, level, results, decisions, ownMistakes, brokenAssumption, isolations })
   const replay = replayWithObservers(mission, recording, [reviews])
   while (!reviews.isFirstFinal() && replay.next().done !== true) yield
   const debrief: Debrief = {
@@ -182,8 +185,10 @@ export function* openDebriefInSteps(
     moves: countMoves(decisions),
     decisions,
     score: results.studentScore(seat),
-    causes,
-    causeByOthers: firstUnsafe === undefined || ownCauses.includes(firstUnsafe) ? null : firstUnsafe,
+    incidentOfOthers: isBlamed ? null : incidents.best(costsStar),
+    brokenAssumption,
+    unreviewed: { best: [], count: 0 },
+    isolations,
     reviews: reviews.result().slice(0, 1),
     bets: bets.result(),
     metrics: metrics.result(endMs),
@@ -192,7 +197,16 @@ export function* openDebriefInSteps(
   }
   function* finish(): Generator<void, Debrief, void> {
     while (!reviews.isDone() && replay.next().done !== true) yield
-    return { ...debrief, reviews: reviews.result() }
+    const reviewed = new Set(reviews.result().map(({ incident }) => incident?.id))
+    const isListed = (outline: IncidentOutline): boolean => isNotable(mission, outline) && !reviewed.has(outline.id)
+    const best: Incident[] = []
+    for (const incident of incidents.ranked(isListed)) {
+      best.push(incident)
+      if (best.length === OTHER_INCIDENTS_MAX) break
+      yield
+    }
+    const unreviewed = { best, count: incidents.outlines().filter(isListed).length }
+    return { ...debrief, reviews: reviews.result(), unreviewed }
   }
   return { debrief, remainingSteps: finish() }
 }

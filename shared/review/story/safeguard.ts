@@ -1,20 +1,25 @@
-// Finds what a safe round's story is about: its worst fault, and a rule that a node followed because of it.
+// Finds what the story of a correct decision is about: the round's worst fault, and a rule that a node followed during it.
 
-import { exposureAtNode, exposureOfMessage } from '../../analysis/incidents/exposure.ts'
+import { exposureAtNode, findDuplication, findObstacle } from '../../analysis/incidents/exposure.ts'
 import {
   actsOnNodes,
   contextAt,
+  evidenceOf,
+  fitToDiagram,
   intervalAround,
   involvementOf,
   isSevereFault,
+  subjectOf,
 } from '../../analysis/incidents/involvement.ts'
+import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import type { RoundTrace, TracedFault } from '../../analysis/round-trace.ts'
 import { watchReplayInSteps } from '../../analysis/watch-replay.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
-import type { FactNo, NodeId, Self } from '../../sim/model/types.ts'
+import type { NodeId, Self } from '../../sim/model/types.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
+import { isSameSubject } from '../../sim/model/incident.ts'
 import type { Exposure, IncidentContext } from '../../sim/model/incident.ts'
 import { isCardNote } from '../../sim/model/wait.ts'
 import type { Simulation } from '../../sim/simulation.ts'
@@ -24,6 +29,8 @@ import type { Steps, TracedRun } from './diagram.ts'
 const CANDIDATES_MAX = 40
 /** How long after its end a fault can still provoke a rule, as a partition does the merges that follow it. */
 const AFTERMATH_MS = 30_000
+/** How long before a card appeared its diagram starts. */
+const CARD_LEAD_IN_MS = 6_000
 /** How much a disturbed message, and a node that was hit, count towards the rank of a fault. */
 const FAULT_WEIGHTS = { lost: 3, delayed: 1, duplicated: 1, node: 4 }
 
@@ -60,14 +67,34 @@ export function stateAtDecision(sim: Simulation, trace: RoundTrace, node: NodeId
   return { ...self, requests: [request, ...self.requests] }
 }
 
-function* listCandidates({ mission, recording, trace }: TracedRun, mistakes: ReadonlySet<FactNo>): Steps<Candidate[]> {
+/**
+ * Returns what the diagram of a right answer to a card shows. If the mission selects no message, as for many a Wait,
+ * those are the node's own since just before the card appeared.
+ */
+export function evidenceOfCard({ mission, trace }: TracedRun, context: IncidentContext, openForMs: number): Evidence {
+  const { node, decision, subject } = context
+  const evidence = evidenceOf(mission, trace, context, null)
+  if (evidence.messages.length > 0) return evidence
+  const messages = trace.messages
+    .filter(({ sent }) => sent.n < decision.n && sent.atMs >= decision.atMs - openForMs - CARD_LEAD_IN_MS)
+    .filter(
+      ({ sent }) => (sent.node === node || sent.to === node) && isSameSubject(subject, subjectOf(mission, trace, sent)),
+    )
+  const drawn = fitToDiagram(mission, trace, evidence, { messages: messages.toReversed(), requests: [] })
+  return { ...evidence, ...drawn, ...intervalAround(drawn, [decision.atMs]) }
+}
+
+function* listCandidates(
+  { mission, recording, trace }: TracedRun,
+  isEligible: (decision: Fact) => boolean,
+): Steps<Candidate[]> {
   const { facts } = trace
   const candidates: Candidate[] = []
   yield* watchReplayInSteps(recording, mission, recordingEndMs(recording), getSim => ({
     onFact({ n }: Fact) {
       const decision = facts[n]
       if ((decision?.kind !== 'acted' && decision?.kind !== 'expired') || decision.node === null) return
-      if (mistakes.has(n) || (decision.kind === 'acted' && isCardNote(decision.action))) return
+      if (!isEligible(decision) || (decision.kind === 'acted' && isCardNote(decision.action))) return
       const self = stateAtDecision(getSim(), trace, decision.node, decision)
       const safeguard = isAdversary(mission, self) ? null : mission.story.safeguardOf(self, decision)
       if (safeguard === null) return
@@ -80,7 +107,10 @@ function* listCandidates({ mission, recording, trace }: TracedRun, mistakes: Rea
   return candidates
 }
 
-/** Returns what a fault had done to a decision's messages, or else to its node or to the sender of its message. */
+/**
+ * Returns the message that a fault kept from arriving before a decision or duplicated, or else what it did to the
+ * deciding node or to the sender of its message.
+ */
 function findEffect(
   { mission, trace }: TracedRun,
   { incident }: Candidate,
@@ -88,11 +118,10 @@ function findEffect(
 ): Exposure | null {
   const { node, decision } = incident
   const { messages, requests } = involvementOf(mission, trace, incident)
-  const [disturbance] = messages
-    .flatMap(({ disturbances }) => disturbances)
-    .filter(other => other.fault === fault && other.fact.n < decision.n)
-    .toSorted((a, b) => FAULT_WEIGHTS[b.kind] - FAULT_WEIGHTS[a.kind])
-  if (disturbance !== undefined) return exposureOfMessage(trace, disturbance, decision)
+  const search = { trace, incident, harm: decision }
+  const effects = [...messages.map(message => findObstacle(search, message, decision)), findDuplication(search)]
+  const effect = effects.find(other => other?.start === (fault?.start ?? null))
+  if (effect) return effect
   if (fault === null || !actsOnNodes(fault)) return null
   const hit = fault.start.nodes.find(id => id === node || id === trace.messageOf(decision)?.sent.node)
   const { fromMs } = intervalAround({ messages, requests }, [decision.atMs])
@@ -101,16 +130,14 @@ function findEffect(
 
 /**
  * Returns a rule that the worst fault provoked, or else one that the next worst did, or else any. Returns null if no
- * node had occasion to follow one. A moment of `ownNode` is preferred, and the facts in `mistakes` are skipped.
+ * node had occasion to follow one. Only eligible decisions count.
  */
 export function* findSafeguardInSteps(
   run: TracedRun,
-  mistakes: ReadonlySet<FactNo>,
-  ownNode: NodeId | undefined,
+  isEligible: (decision: Fact) => boolean,
 ): Steps<(Candidate & { exposure: Exposure | null }) | null> {
-  const isOwn = ({ incident }: Candidate): number => Number(incident.node === ownNode)
-  const candidates = (yield* listCandidates(run, mistakes)).toSorted(
-    (a, b) => isOwn(b) - isOwn(a) || (b.safeguard.priority ?? 0) - (a.safeguard.priority ?? 0),
+  const candidates = (yield* listCandidates(run, isEligible)).toSorted(
+    (a, b) => (b.safeguard.priority ?? 0) - (a.safeguard.priority ?? 0),
   )
   for (const fault of rankFaults(run.trace)) {
     const isInTime = ({ incident: { decision } }: Candidate): boolean =>

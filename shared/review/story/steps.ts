@@ -4,7 +4,7 @@ import { texts as t } from '#text/story'
 import { actsOnNodes, itemsOf } from '../../analysis/incidents/involvement.ts'
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import type { TracedFault } from '../../analysis/round-trace.ts'
-import { describeExposure } from '../../describe/incident.ts'
+import { describeExposure, describeRelated } from '../../describe/incident.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
 import type { LaneMark } from '../../sim/model/view/sequence.ts'
@@ -58,18 +58,15 @@ export const draftContext = ({ decision }: IncidentContext, { context }: Evidenc
     return { kind: 'context', heading, sentence: text, atMs, facts }
   })
 
-/** Gives the nearest related mistake a sentence. Its values may not be drawn, so its headline is preferred. */
+/** Gives the nearest related mistake a sentence. */
 export const draftRelated = ({ mission }: TracedRun, related: readonly RelatedMistake[]): Draft[] =>
-  related.slice(0, 1).map(({ node, mistake, atMs }) => {
-    const { headline, sentence } = mission.view.describeMistake(node, mistake)
-    return {
-      kind: 'related',
-      heading: t.headings.related({ atMs }),
-      sentence: headline === undefined ? sentence : `${headline}.`,
-      atMs,
-      facts: [],
-    }
-  })
+  related.slice(0, 1).map(nearest => ({
+    kind: 'related',
+    heading: t.headings.related(nearest),
+    sentence: describeRelated(nearest, mission),
+    atMs: nearest.atMs,
+    facts: [],
+  }))
 
 /** Returns what the diagram of some steps shows: the evidence, the steps' marks, and one for each related mistake. */
 export function sceneOf(

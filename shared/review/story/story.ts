@@ -5,7 +5,8 @@
 // has its worst fault, and a rule that kept the cluster safe.
 
 import { texts as t } from '#text/story'
-import { contextAt, contextOf, evidenceOf } from '../../analysis/incidents/involvement.ts'
+import type { NodeDecision } from '../../analysis/decisions/decision.ts'
+import { contextAt, contextOf, evidenceOf, subjectOf } from '../../analysis/incidents/involvement.ts'
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
@@ -19,13 +20,14 @@ import { harmOf } from '../../sim/model/incident.ts'
 import type { Incident, IncidentContext, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
-import type { NodeId, Self } from '../../sim/model/types.ts'
+import type { FactNo, NodeId, Self } from '../../sim/model/types.ts'
 import type { StoryStep } from '../../sim/model/view/story.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { cloneJson } from '../../util/json.ts'
 import { replayWithObservers } from '../debrief/observed-replay.ts'
+import { choiceOf } from '../debrief/reviews.ts'
 import type { Steps, TracedRun } from './diagram.ts'
-import { findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
+import { evidenceOfCard, findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftKnowledge, draftRelated, illustrateInSteps, sceneOf } from './steps.ts'
 import type { Draft } from './steps.ts'
 import { createVote } from './vote.ts'
@@ -51,20 +53,25 @@ export interface StoryOptions {
   results?: ResultWatcher | undefined
   /** Null asks for the story of a correct decision. Default: the round's best incident, if any is notable. */
   incident?: Incident | null | undefined
-  /** The node whose correct decisions are preferred. */
+  /** The node that must have made the correct decision. */
   ownNode?: NodeId | undefined
+  /** The student's press that must be the correct decision. It is ignored unless it was a right one. */
+  correctPress?: FactNo | undefined
 }
 
-/** Replays a round up to a fact, and returns a node's state then. */
-function* stateAt({ mission, recording, trace }: TracedRun, node: NodeId, { n }: Fact): Steps<Self> {
-  const states: Self[] = []
+/** Replays a round up to a fact, and returns a copy of what `read` finds then. */
+function* readAt<T>({ mission, recording }: TracedRun, { n }: Fact, read: (sim: Simulation) => T): Steps<T> {
+  const values: T[] = []
   const onFact = (fact: Fact, sim: Simulation): void => {
-    if (fact.n === n) states.push(cloneJson(stateAtDecision(sim, trace, node, fact)))
+    if (fact.n === n) values.push(cloneJson(read(sim)))
   }
   const replay = replayWithObservers(mission, recording, [{ onFact }])
-  while (states.length === 0 && replay.next().done !== true) yield
-  return states[0] ?? fail(`the round has no fact ${n}`)
+  while (values.length === 0 && replay.next().done !== true) yield
+  return values[0] ?? fail(`the round has no fact ${n}`)
 }
+
+const stateAt = (run: TracedRun, node: NodeId, fact: Fact): Steps<Self> =>
+  readAt(run, fact, sim => stateAtDecision(sim, run.trace, node, fact))
 
 /** Returns the steps that tell the harm. A violation that a client noticed only later gets a step of its own. */
 function draftHarm({ mission }: TracedRun, incident: Incident, account: IncidentAccount, evidence: Evidence): Draft[] {
@@ -152,14 +159,12 @@ function verdictOf({ safety }: RoundResult): string | null {
 }
 
 /** Drafts the story of a round that exercised no rule. It shows the worst fault and the first request. */
-function draftUneventful({ mission, trace }: TracedRun, last: Fact, verdict: string | null) {
+function draftUneventful({ mission, trace }: TracedRun, last: Fact, sentence: string, verdict: string | null) {
   const fault = rankFaults(trace).find(other => other !== null)
   const decision = trace.facts.slice(fault?.start.n).find(({ kind }) => kind === 'requested') ?? last
   const context = { ...contextAt(mission, trace, decision), node: null }
   const moment = { atMs: decision.atMs, facts: [decision] }
-  const drafts: Draft[] = [
-    { ...moment, kind: 'result', heading: t.headings.result, sentence: t.noSafeguard, note: verdict },
-  ]
+  const drafts: Draft[] = [{ ...moment, kind: 'result', heading: t.headings.result, sentence, note: verdict }]
   if (fault !== undefined)
     drafts.unshift({
       ...moment,
@@ -171,14 +176,33 @@ function draftUneventful({ mission, trace }: TracedRun, last: Fact, verdict: str
   return { context, evidence: evidenceOf(mission, trace, context, null), drafts }
 }
 
-function* draftSafeguard(
-  run: TracedRun,
-  { quality }: ResultWatcher,
-  verdict: string | null,
-  ownNode: NodeId | undefined,
-) {
-  const mistakes = [...quality.decisions(), ...quality.excusedMistakes()].filter(({ mistake }) => mistake !== null)
-  const found = yield* findSafeguardInSteps(run, new Set(mistakes.map(({ fact }) => fact)), ownNode)
+/** Drafts the story of a right press for which the mission has no safeguard, such as a Wait, from its card. */
+function* draftPress(run: TracedRun, press: NodeDecision) {
+  const { mission, trace } = run
+  const { node, label, request = null } = press
+  const decision = trace.facts[press.fact] ?? fail(`the round has no fact ${press.fact}`)
+  const { self, situation } = yield* readAt(run, decision, sim => choiceOf(mission, sim, press, decision))
+  if (situation === null) return null
+  const subject = subjectOf(mission, trace, decision, null, request)
+  const context = { ...contextAt(mission, trace, decision), request, subject }
+  const moment = { atMs: decision.atMs, facts: [decision] }
+  const mark = { kind: 'correct', node, label: t.labels.correct } as const
+  const drafts: Draft[] = [
+    { ...moment, kind: 'knowledge', heading: t.headings.card({ node }), sentence: situation.facts },
+    {
+      ...moment,
+      kind: 'rule',
+      heading: t.headings.rule,
+      sentence: t.rightPress({ node, label }),
+      note: situation.rule,
+      mark,
+    },
+  ]
+  return { context, evidence: evidenceOfCard(run, context, self.clockMs - situation.sinceMs), drafts }
+}
+
+function* draftSafeguard(run: TracedRun, verdict: string | null, isEligible: (decision: Fact) => boolean) {
+  const found = yield* findSafeguardInSteps(run, isEligible)
   if (found === null) return null
   const { incident: context, exposure, safeguard } = found
   const { node, decision } = context
@@ -195,14 +219,27 @@ function* draftSafeguard(
   return { context, evidence, drafts }
 }
 
-function* safeStory(run: TracedRun, results: ResultWatcher, last: Fact, ownNode: NodeId | undefined): Steps<Story> {
+/** Returns the title of a story without an incident. One rule did not keep a cluster safe in which others broke it. */
+function safeTitleOf(node: NodeId | null, verdict: string | null, isOwn: boolean): string {
+  if (node === null) return verdict === null ? t.titles.noDecision : t.titles.noViolation
+  if (isOwn || verdict === null || verdict === t.lucky) return t.titles.correct({ node })
+  return verdict === t.safe ? t.titles.safe : t.titles.noViolation
+}
+
+function* safeStory(run: TracedRun, results: ResultWatcher, last: Fact, options: StoryOptions): Steps<Story> {
+  const { ownNode, correctPress } = options
   const verdict = verdictOf(results.result())
-  const found = yield* draftSafeguard(run, results, verdict, ownNode)
-  const { context, evidence, drafts } = found ?? draftUneventful(run, last, verdict)
+  const decisions = [...results.quality.decisions(), ...results.quality.excusedMistakes()]
+  const mistakes = new Set(decisions.flatMap(({ fact, mistake }) => (mistake === null ? [] : fact)))
+  const press = decisions.find(({ fact, mistake }) => fact === correctPress && mistake === null)
+  const isEligible = ({ n, node }: Fact): boolean =>
+    press ? n === press.fact : !mistakes.has(n) && node === (ownNode ?? node)
+  const found = (yield* draftSafeguard(run, verdict, isEligible)) ?? (press && (yield* draftPress(run, press)))
+  const nothing = ownNode === undefined ? t.noSafeguard : t.noOwnSafeguard({ node: ownNode })
+  const { context, evidence, drafts } = found ?? draftUneventful(run, last, nothing, verdict)
   const scene = sceneOf(run, context, evidence, drafts, results.incidents.findRelated(context, evidence))
   const steps = yield* illustrateInSteps(run, context, drafts, scene)
-  const isTested = found !== null && verdict !== t.tooShort
-  const title = verdict === null ? t.titles.correct : isTested ? t.titles.safe : t.titles.noViolation
+  const title = safeTitleOf(context.node, verdict, ownNode !== undefined)
   return { title, decision: context.decision, incident: null, account: null, steps, vote: null }
 }
 
@@ -220,7 +257,5 @@ export function* buildStoryInSteps(
   const last = run.trace.facts.at(-1)
   if (last === undefined) return null
   const { incident = results.incidents.best() } = options
-  return yield* incident === null
-    ? safeStory(run, results, last, options.ownNode)
-    : incidentStory(run, results, incident)
+  return yield* incident === null ? safeStory(run, results, last, options) : incidentStory(run, results, incident)
 }

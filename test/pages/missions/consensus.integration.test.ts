@@ -4,15 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { texts as soloText } from '#text/solo'
 import { texts as debriefText } from '#text/student-debrief'
 import { openClass, setAdvanced } from '../instructor/steps.ts'
-import {
-  BOARD_SUMMARY,
-  chooseOption,
-  expectBriefedAs,
-  reviewRank,
-  skipCoach,
-  SOUND_RANK,
-  waitForBoard,
-} from '../student/steps.ts'
+import { BOARD_SUMMARY, chooseOption, expectBriefedAs, reviewKind, skipCoach, waitForBoard } from '../student/steps.ts'
 import { setUpStories } from '../student/story.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 
@@ -46,8 +38,8 @@ describe('paxos', () => {
     await story.play(acceptor, 'accept', 'accept 2.')
     await story.runToFact('violated', ({ invariant }) => invariant === 'agreement')
     await story.end()
-    expect(await reviewRank(proposer)).toBe('safety-violation')
-    expect(await reviewRank(acceptor)).not.toBe('safety-violation')
+    expect(await reviewKind(proposer)).toBe('safety-violation')
+    expect(await reviewKind(acceptor)).not.toBe('safety-violation')
   })
 })
 
@@ -101,7 +93,7 @@ describe('replicated-log', () => {
     await waitForBoard(leader, 'commit index is 1')
     await story.end()
     expect(story.facts('violated')).toEqual([])
-    expect(await reviewRank(leader)).toMatch(SOUND_RANK)
+    expect(await reviewKind(leader)).toBe('sound')
   })
 })
 
@@ -127,9 +119,9 @@ describe('byzantine', () => {
     await runUntil('the split', () => story.facts('violated').some(({ invariant }) => invariant === 'agreement'))
     await story.end()
 
-    expect(await reviewRank(loyal)).toBe('safety-violation')
+    expect(await reviewKind(loyal)).toBe('safety-violation')
     expect(loyal.texts('[data-panel="truth"] p').join()).toBe('In battle 1, the commander B (Bo) was the traitor.')
-    expect(await reviewRank(traitor)).toBeNull()
+    expect(await reviewKind(traitor)).toBeNull()
     await loyal.click('button', debriefText.continue)
     await loyal.find('h1, h2, h3', 'Best traitor: Bo, with 1 win.')
     for (const name of [/three generals/, /both lie/, /Byzantine agreement/]) {
@@ -176,9 +168,9 @@ describe('truetime', () => {
     await story.runToFact('violated', ({ invariant }) => invariant === 'external-consistency')
 
     await story.end()
-    expect(await reviewRank(a)).toBe('safety-violation')
+    expect(await reviewKind(a)).toBe('safety-violation')
     expect(a.texts('.debrief-headline').join()).toContain('you chose timestamp 89')
-    expect(await reviewRank(b)).not.toBe('safety-violation')
+    expect(await reviewKind(b)).not.toBe('safety-violation')
   })
 })
 
@@ -204,9 +196,9 @@ describe('lease', () => {
     await story.play(worker, 'write')
     await story.runToFact('delivered', ({ node, body }) => node === 'B' && body.kind === 'write-ack')
     await story.end()
-    expect(await reviewRank(worker)).toMatch(/^(unsound|safety-violation)$/)
+    expect(await reviewKind(worker)).toMatch(/^(mistake|safety-violation)$/)
     // The free lock was granted automatically, so its student has no decision to review.
-    expect(await reviewRank(lock)).toBeNull()
+    expect(await reviewKind(lock)).toBeNull()
   })
 
   test("rejects the old holder's fencing token after the lock is granted twice", async () => {
@@ -222,6 +214,6 @@ describe('lease', () => {
     expect(rejection.body).toMatchObject({ token: 1, fence: 2 })
     await story.end()
     expect(story.facts('violated').map(({ invariant }) => invariant)).toContain('one-holder')
-    expect(await reviewRank(lock)).toBe('safety-violation')
+    expect(await reviewKind(lock)).toBe('safety-violation')
   })
 })

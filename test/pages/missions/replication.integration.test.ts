@@ -9,9 +9,8 @@ import {
   BOARD_SUMMARY,
   cardKeyOf,
   chooseOption,
-  reviewRank,
+  reviewKind,
   skipCoach,
-  SOUND_RANK,
   waitForBoard,
   waitForDebrief,
 } from '../student/steps.ts'
@@ -43,7 +42,7 @@ describe('cap', () => {
     await a.find('.tally-line.is-declined[data-count="1"]')
     await story.end()
     // A refused without trying to borrow, although it could not know yet that it was partitioned.
-    expect(await reviewRank(a)).not.toMatch(SOUND_RANK)
+    expect(await reviewKind(a)).not.toBe('sound')
 
     // The debrief survives a reload, even after the next mission has been selected.
     const headline = a.texts('.debrief-headline').join()
@@ -79,9 +78,9 @@ describe('crdt', () => {
     await story.play(a, 'drop', 'tag milk')
     await story.runToFact('violated', ({ invariant }) => invariant === 'add-wins')
     await story.end()
-    expect(await reviewRank(a)).toBe('safety-violation')
+    expect(await reviewKind(a)).toBe('safety-violation')
     expect(a.texts('.debrief-headline').join()).toContain('you dropped milk with tag A2')
-    await b.find('.debrief-note', 'a wrong move by Ada (A)')
+    await b.find('.debrief-note', 'Somebody else’s mistake caused a violation')
     await a.findControl('link', 'Your worksheet')
   })
 
@@ -102,9 +101,9 @@ describe('crdt', () => {
     await story.end()
 
     const assumption = 'Broken assumption: each replica can decide alone.'
-    expect(await reviewRank(a)).toBe('broken-assumption')
+    expect(await reviewKind(a)).toBe('broken-assumption')
     await a.find('.debrief-headline', 'A and C both sold the last seat')
-    for (const tab of [a, b]) await tab.find('.debrief-assumption', `Nobody is at fault. ${assumption}`)
+    for (const tab of [a, b]) await tab.find('.debrief-assumption', assumption)
     const instructorView = await story.openView()
     await instructorView.user.click(await instructorView.find('.result-safety', 'Broken assumption'))
     await instructorView.find('.cluster-summary', assumption)

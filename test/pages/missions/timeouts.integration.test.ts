@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { texts as debriefText } from '#text/student-debrief'
-import { BOARD_SUMMARY, cardKeyOf, expectBriefedAs, reviewRank, SOUND_RANK, waitForBoard } from '../student/steps.ts'
+import { BOARD_SUMMARY, cardKeyOf, expectBriefedAs, reviewKind, waitForBoard } from '../student/steps.ts'
 import { setUpStories } from '../student/story.ts'
 
 const { briefStory } = setUpStories()
@@ -20,7 +20,7 @@ describe('heartbeat', () => {
     await story.play(a, 'trust')
     await a.waitForNone(BOARD_SUMMARY, 'You suspect')
     await story.end()
-    expect(await reviewRank(a)).not.toMatch(SOUND_RANK)
+    expect(await reviewKind(a)).not.toBe('sound')
     await a.click('button', debriefText.details.link)
     await a.find('.debrief-details .policy-metrics')
   })
@@ -66,8 +66,8 @@ describe('exactly-once', () => {
     while (!bookedKeys.has(newKey)) await processCharge()
     await story.runToFact('violated', ({ invariant }) => invariant === 'no-double-charge')
     await story.end()
-    expect(await reviewRank(till)).toBe('safety-violation')
-    expect(await reviewRank(bank)).toMatch(SOUND_RANK)
+    expect(await reviewKind(till)).toBe('safety-violation')
+    expect(await reviewKind(bank)).toBe('sound')
 
     await command({ kind: 'brief' })
     await expectBriefedAs(till, missionId, 'bank')

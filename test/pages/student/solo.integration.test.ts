@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
-import { texts as replayText } from '#text/replay'
 import { texts as soloText } from '#text/solo'
 import { texts as debriefText } from '#text/student-debrief'
 import { setUpSite } from '../harness/site.ts'
@@ -160,18 +158,32 @@ describe('the debrief', () => {
     while (tab.all('.debrief-closing').length === 0) await tab.click('button', debriefText.continue)
   }
 
-  test('opens the replay just before the mistake', async () => {
-    const tab = await openDebrief('heartbeat', 4)
-    await waitForDebrief(tab)
-    expect(tab.all('.debrief-panel')).toHaveLength(3)
-    const [, minutes, seconds] = /^(\d+):(\d+) into/.exec(tab.texts('.debrief-headline').join())!
-    await tab.click('button', debriefText.replay)
-    const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('decision')))
-    const startMs = Number(/^#decision=A\.(\d+)$/.exec(replay.url.hash)?.[1])
-    expect(Math.abs(60 * Number(minutes) + Number(seconds) - startMs / 1_000)).toBeLessThan(1)
+  async function findReplay(tab: Tab): Promise<Tab> {
+    const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
     await replay.find('.replay-story[aria-busy="false"]')
-    await replay.click('radio', replayText.tabs.allMessages)
-    await replay.find('.playback time', formatClock(startMs))
+    return replay
+  }
+
+  test('opens the replay on the mistake that is on screen', async () => {
+    const tab = await openDebrief('quorum-store', 30)
+    await waitForDebrief(tab)
+    await tab.user.click(await tab.find('.debrief-other'))
+    await waitForDebrief(tab)
+    await tab.click('button', debriefText.replay)
+    const replay = await findReplay(tab)
+    await tab.click('button', debriefText.details.link)
+    expect(replay.texts('.replay-toolbar h2')).toEqual([tab.texts('.debrief-incidents > li > b')[1]])
+  })
+
+  test('tells a faultless leader, also in the replay, who was elected while it was cut off', async () => {
+    const recording = playDecisionCards(missions['election']!, { seed: 1, isSolo: true, stage: 'guided' })
+    const tab = await resumeSoloRound(site.newProfile(), recording, recording.header.settings.durationMs)
+    const { textContent: note } = await tab.find('.debrief-notes', 'node E became the leader')
+    await tab.click('button', debriefText.replay)
+    expect((await findReplay(tab)).texts('.replay-toolbar h2, .replay-isolation')).toEqual([
+      'A correct decision by node A',
+      note,
+    ])
   })
 
   test('compares a second round with the first, also after a reload', async () => {

@@ -84,12 +84,11 @@ export async function waitForDebrief(tab: Tab): Promise<void> {
   if (tab.all('.debrief-offer').length > 0) await tab.click('button', debriefText.offer.showAnswer)
 }
 
-/** Returns why the debrief shows its decision, such as `safety-violation`, or null if it shows none. */
-export const reviewRank = async (tab: Tab): Promise<string | null> =>
-  (await tab.find('.debrief-headline')).getAttribute('data-rank')
-
-/** Matches the ranks of a decision that was right. */
-export const SOUND_RANK = /^(move|restraint)/
+/** Returns the kind of the debrief's review, `safety-violation` for a mistake that caused one, or null without any. */
+export async function reviewKind(tab: Tab): Promise<string | null> {
+  const { kind = null, violation = 'liveness' } = (await tab.find('.debrief-headline')).dataset
+  return kind === 'mistake' && violation !== 'liveness' ? 'safety-violation' : kind
+}
 
 /** Skips the coach, and waits for the briefing of a role. */
 export async function expectBriefedAs(tab: Tab, missionId: string, role: string): Promise<void> {

@@ -100,14 +100,21 @@ describe('findReplayStart', () => {
     [`#violation=${violation!.n}`, { id }],
     [`#cause=${violation!.n}`, { id }],
     [`#node=${node}`, { id, ownNode: node }],
-    ['#incident=none', { id: undefined }],
+    ['#incident=none&correct=7', { id: undefined, correctPress: 7 }],
     [`#incident=${decision.n + 1}`, { isUnknown: true }],
     ['#violation=0&node=Z', { isUnknown: true }],
     ['#t=999999999', { atMs: messy.endMs }],
     ['#move=1', { atMs: 1, opensAllMessages: true }],
     ['#above', { showsCluster: true }],
   ])('reads "%s"', (fragment, expected) => {
-    const defaults = { isUnknown: false, ownNode: null, atMs: null, showsCluster: false, opensAllMessages: false }
+    const defaults = {
+      isUnknown: false,
+      ownNode: null,
+      correctPress: null,
+      atMs: null,
+      showsCluster: false,
+      opensAllMessages: false,
+    }
     const { incident, ...start } = findReplayStart(messy, fragment)
     expect({ ...start, id: incident?.id }).toEqual({ ...defaults, id: best.id, ...expected })
   })

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -33,11 +34,21 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
     expect(outcomes.filter(isHit => !isHit).length).toBeLessThanOrEqual(1)
   })
 
+  const faultless = (seed: number) => rounds.loneStudent('faultless', seed).recording
+  const soundReviewsOf = memoize(
+    (seed: number) => runToCompletion(buildDebriefInSteps(mission, faultless(seed), 0)).reviews,
+  )
+
   test.each(sampleCases([1, 2], 1))('does not blame a student who plays correctly (seed %i)', seed => {
-    const { reviews } = runToCompletion(
-      buildDebriefInSteps(mission, rounds.loneStudent('faultless', seed).recording, 0),
+    expect(soundReviewsOf(seed).filter(({ decision }) => decision.mistake !== null)).toEqual([])
+  })
+
+  test("tells the story of the decision in a faultless student's debrief", () => {
+    const { fact, incident } = soundReviewsOf(1)[0]!
+    const story = runToCompletion(
+      buildStoryInSteps(mission, faultless(1), { incident, ownNode: 'A', correctPress: fact.n }),
     )
-    expect(reviews.filter(({ decision }) => decision.mistake !== null)).toEqual([])
+    expect(story?.decision).toEqual(fact)
   })
 
   test('keeps its first review while the others are computed', () => {

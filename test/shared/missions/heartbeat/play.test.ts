@@ -225,7 +225,11 @@ test(
       return runToCompletion(buildDebriefInSteps(mission, recording, 0)).reviews[0]!
     }
     const reviews = [2, 3, 4].map(reviewOf)
-    expect(reviews.map(({ rank }) => rank)).toEqual(['costly', 'costly', 'costly'])
+    expect(reviews.map(({ kind, decision }) => kind === 'sound' && mission.play.costOf!(decision) > 0)).toEqual([
+      true,
+      true,
+      true,
+    ])
     expect(reviews.map(({ decision }) => mission.play!.explain(decision, {}).consequence)).toContainEqual(
       expect.stringMatching(/^Your timeout allowed that/),
     )

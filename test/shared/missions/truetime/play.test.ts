@@ -88,13 +88,13 @@ describe('the debrief of truetime', () => {
   test('opens on the bad clock if its student was only late', tierOf(mission), () => {
     const setup = { seed: 1, seats: [1], position: 'bad-clock', durationMs: 180_000, reactionS: [8, 14] } as const
     const { reviews } = debriefOf(playWithStudents(mission, setup).recording)
-    expect(reviews.slice(0, 2).map(({ rank }) => rank)).toEqual(['broken-assumption', expect.stringMatching(/^delay/)])
+    expect(reviews.slice(0, 2).map(({ kind }) => kind)).toEqual(['broken-assumption', 'delay'])
   })
 
   test.each([1, 2, 3])('opens on the bad clock if its student made no mistake (seed %i)', tierOf(mission), seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [1], position: 'bad-clock', durationMs: 180_000 })
     const { reviews } = debriefOf(recording)
-    expect(reviews.map(({ rank }) => rank)).toEqual(['broken-assumption'])
+    expect(reviews.map(({ kind }) => kind)).toEqual(['broken-assumption'])
     const { decision } = reviews[0]!
     const { writeTimestamp, timestamp } = decision.violation!.values
     expect(play.explain(decision, {})).toMatchObject({

@@ -6,11 +6,13 @@ import type { Json } from '#shared/util/json.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
+import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { describeIsolation } from '#shared/review/debrief/isolation.ts'
+import { playDecisionCards } from '../../missions/card-students.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { describeEachMission, levelsOf, thresholds } from '../../../missions.ts'
@@ -103,6 +105,33 @@ describe('bets', () => {
   })
 })
 
+describe('a node that was cut off', () => {
+  const isolationsOf = (...inputs: Input[]) => debriefOf(heartbeat, 60_000, ...inputs).isolations
+
+  test('learns when, from whom, and how many requests that side served', () => {
+    const split = fault(10_000, 'partition', { side: ['A', 'B'] })
+    const served = replay(recorded(heartbeat, 40_000, split)).facts.filter(
+      fact => fact.kind === 'replied' && fact.atMs >= 10_000 && 'CDE'.includes(fact.node),
+    )
+    expect(describeIsolation(heartbeat, isolationsOf(split))).toBe(
+      `From 0:10 to 0:40, node A was cut off from C, D and E. Meanwhile, that side served ${served.length} requests.`,
+    )
+  })
+
+  test.each([
+    ['with the majority', fault(10_000, 'partition', { side: ['D', 'E'] })],
+    ['beside crashed peers', fault(10_000, 'crash', { nodes: ['B', 'C', 'D'] })],
+    ['in a brief partition', fault(10_000, 'partition', { side: ['A'] }, 5_000)],
+  ])('is not one %s', (_, input) => expect(isolationsOf(input)).toEqual([]))
+
+  test('learns who became the leader behind a split that the adversary made', () => {
+    const recording = playDecisionCards(election, { seed: 1, isSolo: true, stage: 'guided', untilMs: 78_000 })
+    const { isolations } = runToCompletion(buildDebriefInSteps(election, recording, 0))
+    expect(inputsOf(recording)).not.toContainEqual(expect.objectContaining({ type: 'partition' }))
+    expect(describeIsolation(election, isolations)).toMatch(/from B, C and E. Meanwhile, node E became the leader/)
+  })
+})
+
 describe('debrief', () => {
   test('rebuilds the state just before a wrong move, and links it to its violation', () => {
     const { atMs, decision } = debriefOf(
@@ -129,11 +158,26 @@ describe('debrief', () => {
     expect([reviews, bets]).toEqual([[], []])
   })
 
+  test("mentions a classmate's incident, but does not review it", () => {
+    const recording = recorded(
+      heartbeat,
+      30_000,
+      { kind: 'seat', atMs: 25_000, seat: 2, playedBy: 'student' },
+      suspectB(26_000),
+    )
+    expect(runToCompletion(buildDebriefInSteps(heartbeat, recording, 2))).toMatchObject({
+      reviews: [],
+      incidentOfOthers: { node: 'A' },
+      unreviewed: { best: [{ node: 'A' }] },
+    })
+  })
+
   test("gives the cluster's result, the student's moves, and the student's move as the cause", () => {
     expect(debriefOf(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       result: { safety: { causes: 1, violations: 1 } },
       moves: { wrong: 1 },
-      causes: [{ decision: { kind: 'wrong-move', node: 'A', atMs: 26_000 } }],
+      reviews: [{ incident: { node: 'A', decision: { atMs: 26_000 } } }],
+      incidentOfOthers: null,
     })
   })
 })
@@ -158,10 +202,9 @@ describeEachMission(mission => {
       mistakePercent: thresholds.mistakePercent(id),
     })
     const spanish = spanishMissions[id]!
-    const { reviews, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
-    const isBlamed = causes.some(({ decision }) => 'node' in decision && decision.node === node)
+    const { reviews, result, bets } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
     expect(reviews[0]?.decision.mistake).toHaveProperty('code')
-    expect(reviews[0]?.decision.violation !== null).toBe(isBlamed)
+    expect(result.safety.causes === 0 || reviews.some(({ decision }) => decision.violation !== null)).toBe(true)
     const explanations = reviews.map(({ decision }) => spanish.play.explain(decision, {}))
     expect(JSON.stringify([bets, explanations])).not.toMatch(/undefined|NaN/)
   })

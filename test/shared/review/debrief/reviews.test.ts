@@ -9,7 +9,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { texts } from '#text/student-debrief'
-import { memoize } from '../../../memoize.ts'
+import { playMessyRound } from '../story/messy-round.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../../missions/card-students.ts'
 import type { Strategy } from '../../missions/card-students.ts'
 import { withTestPlan } from '../../missions/test-rounds.ts'
@@ -17,13 +17,12 @@ import { playWithPlantedMistake } from './planted-mistake.ts'
 
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
-const play = (strategy: Strategy, seed = 1, seats = [0], paceMs?: number): Recording =>
+const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
   playDecisionCards(withTestPlan(quorumStore), {
     seed,
     seats,
     durationMs: 180_000,
     strategy,
-    ...(paceMs && { paceMs }),
   })
 
 test('the debrief of an idle student keeps its first review while the others are computed', () => {
@@ -42,58 +41,29 @@ describe('the reviewed decision', () => {
     expect(debriefOf(play(answerCorrectly)).reviews).toMatchObject([{ decision: { action: 'nothing', mistake: null } }])
   })
 
-  test('is the first unanswered card of an idle student, whose client was lost', () => {
-    const { decision, rank } = debriefOf(play(() => null)).reviews[0]!
-    expect([rank, decision.action, decision.mistake?.code]).toEqual(['delay-lost-client', 'nothing', 'delay'])
+  test('is an unanswered card of an idle student', () => {
+    const { decision, kind } = debriefOf(play(() => null)).reviews[0]!
+    expect([kind, decision.action, decision.mistake?.code]).toEqual(['delay', 'nothing', 'delay'])
     expect(quorumStore.protocol.judge(decision.self, decision.situation!.event, 'nothing') === null).toBe(false)
   })
 
-  test(
-    'is the root cause for the student who is to blame, and the others are told who that was',
-    { tags: 'slow' },
-    () => {
-      const playCarelessly = (seed: number): Recording => play(answerCarelessly(80), seed, [0, 1, 2, 3, 4])
-      const recording = playCarelessly([1, 2, 3, 4, 5].find(seed => debriefOf(playCarelessly(seed)).causes.length > 0)!)
-      const debriefs = [0, 1, 2, 3, 4].map(seat => debriefOf(recording, seat))
-      const cause = debriefs[0]!.causes[0]!
-      const blamed = debriefs.find(({ node }) => 'node' in cause.decision && cause.decision.node === node)!
-      expect(blamed.reviews[0]).toMatchObject({ atMs: cause.atMs, decision: { violation: cause.effect } })
-      expect(debriefs.map(({ causeByOthers }) => causeByOthers)).toEqual(
-        debriefs.map(debrief => (debrief === blamed ? null : cause)),
-      )
-    },
-  )
+  test("is the student's best incident, followed by the best of other mistakes", { tags: 'slow' }, () => {
+    const { recording, results } = playMessyRound(quorumStore, 2)
+    const own = [...results.incidents.ranked(({ node }) => node === 'B')]
+    const lessons = own.filter(one => one === own.find(({ mistake }) => mistake?.code === one.mistake?.code))
+    expect(debriefOf(recording, 1).reviews).toMatchObject(
+      lessons.slice(0, 3).map(({ id, subject, violation, complaint }) => ({
+        incident: { id },
+        decision: { subject, violation, complaint },
+      })),
+    )
+  })
 
   test('is the wait that hid a card, to which the violation is traced', () => {
     const mission = missions['latency-budget']!
     const round = playWithPlantedMistake(mission, 4)!
-    const { causes, reviews } = runToCompletion(buildDebriefInSteps(mission, round.recording, round.seat))
-    expect(causes[0]!.atMs).toBe(round.mistake.atMs)
-    expect(reviews).toMatchObject([
-      { atMs: round.mistake.atMs, rank: 'liveness-violation', decision: { violation: causes[0]!.effect } },
-    ])
-  })
-
-  const blindClass = memoize(() =>
-    playDecisionCards(quorumStore, { seed: 2, stage: 'guided', blindStrategy: () => ['1'], untilMs: 120_000 }),
-  )
-  const reviewWithComplaint = memoize((seat: number) =>
-    debriefOf(blindClass(), seat).reviews.find(({ complaint }) => complaint !== undefined),
-  )
-  const seatWithComplaint = (): number => [0, 1, 2].find(seat => reviewWithComplaint(seat))!
-
-  test('comes with the complaint that it led to', { tags: 'slow' }, () => {
-    const { complaint, atMs } = reviewWithComplaint(seatWithComplaint())!
-    expect(complaint?.atMs).toBeGreaterThanOrEqual(atMs)
-  })
-
-  test('comes without a complaint that its mistake cannot cause', { tags: 'slow' }, () => {
-    const mission = {
-      ...quorumStore,
-      play: { ...quorumStore.play, complaintCauses: { writeMissed: [], readUndone: [] } },
-    }
-    const { reviews } = runToCompletion(buildDebriefInSteps(mission, blindClass(), seatWithComplaint()))
-    expect(reviews.flatMap(({ complaint }) => complaint ?? [])).toEqual([])
+    const { reviews } = runToCompletion(buildDebriefInSteps(mission, round.recording, round.seat))
+    expect(reviews).toMatchObject([{ atMs: round.mistake.atMs, decision: { violation: { severity: 'liveness' } } }])
   })
 
   test('is a harmless wrong action rather than an earlier delay that lost a client', () => {
@@ -106,25 +76,7 @@ describe('the reviewed decision', () => {
           : right
       }),
     )
-    expect(reviews.slice(0, 2).map(({ rank }) => rank)).toEqual(['unsound', 'delay-lost-client'])
-  })
-
-  test('is a lost client rather than an earlier harmless mistake, which stays available', () => {
-    const { reviews } = debriefOf(
-      play(
-        turn => {
-          const right = answerCorrectly(turn)
-          const [rightKind, wrongKind] = turn.atMs < 120_000 ? ['reply-value', 'write-back'] : ['store', 'reply-fail']
-          const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === wrongKind)
-          return right?.kind === rightKind ? (mistake ?? right) : right
-        },
-        1,
-        [0],
-        8_000,
-      ),
-    )
-    expect(reviews.slice(0, 2)).toMatchObject([{ rank: 'lost-client' }, { rank: 'unsound' }])
-    expect(reviews[1]!.atMs).toBeLessThan(reviews[0]!.atMs)
+    expect(reviews.slice(0, 2).map(({ kind }) => kind)).toEqual(['mistake', 'delay'])
   })
 })
 
