@@ -1,23 +1,25 @@
 // Arranges the history of a class for its home.
 
 import type { LessonSummary } from '#shared/classroom/history.ts'
+import type { PastVote } from '#shared/classroom/questions/past-votes.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { ClassHistory, PastRound } from '#shared/wire/rounds.ts'
 
-/** A lesson or, without `lesson`, the consecutive rounds of one day that belong to none. */
+/** A lesson or, without `lesson`, the consecutive rounds and the votes of one day that belong to none. */
 export interface PastLesson {
   lesson: LessonSummary | undefined
   /** Unix ms. Undefined for rounds that version 1.0 recorded. */
   atMs: number | undefined
   /** Oldest first. */
   rounds: PastRound[]
+  votes: PastVote[]
 }
 
 const dayOf = (atMs: number | undefined): string => (atMs === undefined ? '' : new Date(atMs).toDateString())
 
-/** Groups rounds into lessons, latest first. Days are those of the browser's time zone. */
-export function pastLessonsOf({ lessons, rounds }: ClassHistory): PastLesson[] {
-  const groups = lessons.map((lesson): PastLesson => ({ lesson, atMs: lesson.beganMs, rounds: [] }))
+/** Groups rounds and votes into lessons, latest first. Days are those of the browser's time zone. */
+export function pastLessonsOf({ lessons, rounds, votes = [] }: ClassHistory): PastLesson[] {
+  const groups = lessons.map((lesson): PastLesson => ({ lesson, atMs: lesson.beganMs, rounds: [], votes: [] }))
   for (const played of rounds) {
     const { round } = played
     const atMs = played.startedAtMs
@@ -26,12 +28,25 @@ export function pastLessonsOf({ lessons, rounds }: ClassHistory): PastLesson[] {
         ? day.rounds.at(-1)?.round === round - 1 && dayOf(day.atMs) === dayOf(atMs)
         : round > lesson.earlierRounds && round <= lesson.earlierRounds + lesson.roundCount,
     )
-    if (group === undefined) groups.push({ lesson: undefined, atMs, rounds: [played] })
+    if (group === undefined) groups.push({ lesson: undefined, atMs, rounds: [played], votes: [] })
     else group.rounds.push(played)
   }
-  const earlierRoundsOf = (group: PastLesson): number =>
-    group.lesson?.earlierRounds ?? (group.rounds[0]?.round ?? 1) - 1
-  return groups.toSorted((a, b) => earlierRoundsOf(a) - earlierRoundsOf(b)).toReversed()
+  for (const vote of votes) {
+    const { lessonMs, atMs } = vote
+    const group =
+      groups.find(({ lesson }) => lesson?.beganMs === lessonMs) ??
+      groups.find(
+        ({ rounds: played }) => vote.topic.kind === 'story' && played.some(({ round }) => round === vote.round),
+      ) ??
+      groups.find(day => day.lesson === undefined && dayOf(day.atMs) === dayOf(atMs))
+    if (group === undefined) groups.push({ lesson: undefined, atMs, rounds: [], votes: [vote] })
+    else group.votes.push(vote)
+  }
+  const earlierRoundsOf = ({ lesson, rounds: [first], votes: [vote] }: PastLesson): number =>
+    lesson?.earlierRounds ?? (first === undefined ? (vote?.round ?? 0) : first.round - 1)
+  return groups
+    .toSorted((a, b) => earlierRoundsOf(a) - earlierRoundsOf(b) || (a.atMs ?? 0) - (b.atMs ?? 0))
+    .toReversed()
 }
 
 /**

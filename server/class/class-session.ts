@@ -132,7 +132,7 @@ export class ClassSession implements CommandContext {
       config.record,
       why => this.stopServing(why),
       config.wallMs,
-      record => withoutRemovedVoters(this.record, record),
+      record => this.questions.withResult(withoutRemovedVoters(this.record, record)),
     )
     this.quota = new DiskQuota(config.disk, {
       low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),

@@ -1,4 +1,5 @@
 import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
+import { pastVotesOf } from '#shared/classroom/questions/past-votes.ts'
 import {
   answerWithoutSeat,
   openQuestion,
@@ -39,8 +40,8 @@ type Viewer = { role: 'instructor' } | { role: 'projector' } | { role: 'student'
  */
 export class Questions {
   readonly #context: ClassContext
-  /** Answers to the current in-round question, keyed by `cluster.seat`. */
-  readonly #answers = new Map<string, Answer>()
+  /** The answers from the seats of a round to the vote `n`, keyed by `cluster.seat`. */
+  #fromSeats = { n: 0, answers: new Map<string, Answer>() }
   #tallyTimer: NodeJS.Timeout | null = null
   /**
    * Queued answers by student id. A later answer replaces the queued one, so that one student cannot flood the write
@@ -70,9 +71,7 @@ export class Questions {
 
   /** Applies a change that opens a question, and sends the question to all pages. */
   async open(commandId: CommandOrigin, update: (record: ClassRecord) => ClassChange): Promise<ServerError | null> {
-    return this.#broadcastUnlessRefused(
-      await applyChange(this.#context, commandId, update, () => this.#answers.clear()),
-    )
+    return this.#broadcastUnlessRefused(await applyChange(this.#context, commandId, update))
   }
 
   /** Closes the vote. `nextDisclosure` sets how much of the result the class sees. */
@@ -84,13 +83,8 @@ export class Questions {
 
   /** Reopens the question for a second vote. */
   async voteAgain(commandId: CommandOrigin): Promise<ServerError | null> {
-    const refusal = await applyChangeSilently(
-      this.#context,
-      commandId,
-      record => voteAgain(record, Object.fromEntries(this.#answers)),
-      () => {
-        this.#answers.clear()
-      },
+    const refusal = await applyChangeSilently(this.#context, commandId, record =>
+      voteAgain(record, this.#answersTo(record.question)),
     )
     return this.#broadcastUnlessRefused(refusal)
   }
@@ -158,10 +152,35 @@ export class Questions {
       requestId,
     )
     if (context.record.question?.n !== question.n) return null
-    this.#answers.set(`${place.cluster}.${place.seat}`, { option: response.option, confidence: response.confidence })
+    this.#addFromSeat(question.n, `${place.cluster}.${place.seat}`, {
+      option: response.option,
+      confidence: response.confidence,
+    })
     this.sendToStudent(id)
     this.scheduleTallyUpdate()
     return null
+  }
+
+  #addFromSeat(n: number, seat: string, answer: Answer): void {
+    if (this.#fromSeats.n !== n) this.#fromSeats = { n, answers: new Map() }
+    this.#fromSeats.answers.set(seat, answer)
+  }
+
+  /** Returns all answers to a question's latest vote. */
+  #answersTo(question: Question | undefined): Answers {
+    const { n, answers } = this.#fromSeats
+    return { ...(n === question?.n && Object.fromEntries(answers)), ...question?.answers }
+  }
+
+  /**
+   * Adds the question's result to a record that is about to be written. Answers from seats cause no such write, so a
+   * question that the change removes is counted once more.
+   */
+  withResult(changed: ClassRecord): ClassRecord {
+    const { record, recordStore } = this.#context
+    const asked = changed.question?.n === record.question?.n ? changed : record
+    const pastVotes = pastVotesOf(asked, this.#answersTo(asked.question), recordStore.wallMs())
+    return pastVotes === undefined ? changed : { ...changed, pastVotes }
   }
 
   /** Stores an answer in the class record. */
@@ -191,7 +210,7 @@ export class Questions {
 
   /** Restores the answers to the current question from the log when a round is reloaded. */
   restoreAnswers(logged: readonly ClusterLog[]): void {
-    this.#answers.clear()
+    this.#fromSeats.answers.clear()
     const { question } = this.#context.record
     if (question === undefined) return
     const { options } = questionWithoutNotes(question)
@@ -199,7 +218,10 @@ export class Questions {
       for (const entry of entries) {
         if (entry.t !== 'input' || entry.input.kind !== 'prediction' || entry.input.n !== question.n) continue
         const { seat, answer, confidence } = entry.input
-        this.#answers.set(`${cluster}.${seat}`, { option: options.indexOf(withoutNotes(answer)), confidence })
+        this.#addFromSeat(question.n, `${cluster}.${seat}`, {
+          option: options.indexOf(withoutNotes(answer)),
+          confidence,
+        })
       }
     }
   }
@@ -220,7 +242,7 @@ export class Questions {
     const { n, open, first, puzzle, story } = question
     const forClass = questionWithoutNotes(question)
     const nextDisclosure = disclosureOf(question)
-    const current = { ...Object.fromEntries(this.#answers), ...question.answers }
+    const current = this.#answersTo(question)
     const answered = Object.keys(current).length
     const tallies = { current: votesOf(current, question.options), first: votesOf(first ?? {}, question.options) }
     return viewer => {

@@ -54,11 +54,12 @@ export function roundsFor(
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)
 }
 
-/** Returns the lessons and finished rounds of a class, for its instructors. */
+/** Returns the lessons, votes and finished rounds of a class, for its instructors. */
 export function historyOf(recordings: readonly NewRecording[], record: ClassRecord | null): ClassHistory {
   const summaries = summariesByRound(record)
   return {
     lessons: record === null ? [] : lessonsOf(record),
+    votes: record?.pastVotes,
     rounds: roundsFor(recordings, record, { role: 'instructor' })
       .toReversed()
       .map(played => ({ ...played, summary: summaries.get(played.round) })),

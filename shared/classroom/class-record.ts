@@ -8,6 +8,7 @@ import type { RunningSession } from './session/plan.ts'
 import type { ActiveSlide } from './session/slides.ts'
 import type { StoredResults } from './stored-results.ts'
 import type { Phase } from './phase.ts'
+import type { PastVote } from './questions/past-votes.ts'
 import type { Question } from './questions/question.ts'
 import type { ServerError } from './errors.ts'
 
@@ -62,6 +63,8 @@ export interface ClassRecord {
   questions?: number
   /** The current question to the class. */
   question?: Question
+  /** The results of the class's votes, oldest first. */
+  pastVotes?: readonly PastVote[]
   /** Who has broken the latest puzzle of the running lesson. It is no part of any grade. */
   puzzleWins?: PuzzleWins
   /** The anonymous survey totals of versions up to 1.1. Nothing reads them, but every write must preserve them. */

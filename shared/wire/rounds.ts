@@ -1,5 +1,6 @@
 import type { RoundMetrics } from '../analysis/stored-metrics.ts'
 import type { LessonSummary, RoundSummary } from '../classroom/history.ts'
+import type { PastVote } from '../classroom/questions/past-votes.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { Stage } from '../sim/model/types.ts'
 
@@ -58,8 +59,10 @@ export interface PastRound extends PlayedRound {
   summary?: RoundSummary | undefined
 }
 
-/** The response to `GET /api/classes/CODE/history`, which requires an instructor's key. Both lists are oldest first. */
+/** The response to `GET /api/classes/CODE/history`, which requires an instructor's key. All lists are oldest first. */
 export interface ClassHistory {
   lessons: readonly LessonSummary[]
   rounds: readonly PastRound[]
+  /** Absent if the class has never voted. */
+  votes?: readonly PastVote[] | undefined
 }

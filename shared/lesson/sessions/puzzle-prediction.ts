@@ -52,7 +52,7 @@ export async function createPrediction({ original, patched }: Rematch, codes?: r
 }
 
 /** Returns the question with sentences in the page's language in place of its codes. */
-export function describePrediction(question: QuestionView): QuestionView {
+export function describePrediction<Q extends Pick<QuestionView, 'text' | 'options' | 'puzzle'>>(question: Q): Q {
   const patched = findRematch(question.puzzle?.id ?? '')?.patched
   const conditions = patched?.setup.conditions.map(({ text }) => formatPuzzleText(patched, text)) ?? []
   const count = conditions.length

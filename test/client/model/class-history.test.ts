@@ -26,6 +26,25 @@ describe('pastLessonsOf', () => {
     const past = pastLessonsOf({ lessons: [lesson(0, 4, 2)], rounds: roundsOn(undefined, 1, 1, 2, 2, 3, 3) })
     expect(past.map(({ rounds }) => rounds.map(({ round }) => round))).toEqual([[7], [5, 6], [4], [2, 3], [1]])
   })
+
+  test('puts a vote into its lesson, or else into its day, even one without a round', () => {
+    const topic = { kind: 'text', text: '', options: [] } as const
+    const votes = [1, 2, 3].map(n => ({
+      n,
+      atMs: new Date(2030, 0, n).getTime(),
+      lessonMs: n === 1 ? 0 : null,
+      round: 1,
+      topic,
+      right: null,
+      counts: [],
+    }))
+    const past = pastLessonsOf({ lessons: [lesson(0, 0, 1)], rounds: roundsOn(1, 3), votes })
+    expect(past.map(group => [group.rounds[0]?.round, group.votes[0]?.n])).toEqual([
+      [2, 3],
+      [undefined, 2],
+      [1, 1],
+    ])
+  })
 })
 
 describe('nextInCourse', () => {

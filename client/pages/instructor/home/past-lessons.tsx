@@ -16,6 +16,7 @@ import { rankClusters } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { missionName, planName } from '../session/names.ts'
+import { VoteRow } from './vote-row.tsx'
 
 /** Earlier lessons are listed on request. Each downloads its mission, for the names of its invariants. */
 const RECENT_LESSONS_MAX = 3
@@ -35,8 +36,8 @@ export function PastLessons({ lessons, ...props }: ClassProps & { lessons: reado
     <section class="past-lessons">
       <h2>{texts.past}</h2>
       {lessons.length === 0 && <p class="quiet">{texts.noLessons}</p>}
-      {lessons.slice(0, showsAll ? undefined : RECENT_LESSONS_MAX).map(({ lesson, atMs, rounds }) => (
-        <article key={lesson?.beganMs ?? rounds[0]?.round}>
+      {lessons.slice(0, showsAll ? undefined : RECENT_LESSONS_MAX).map(({ lesson, atMs, rounds, votes }) => (
+        <article key={`${atMs} ${rounds[0]?.round}`}>
           <h3>
             {lesson === undefined
               ? [...new Set(rounds.map(({ mission }) => missionName(mission)))].join(', ')
@@ -45,6 +46,9 @@ export function PastLessons({ lessons, ...props }: ClassProps & { lessons: reado
           </h3>
           {rounds.map(played => (
             <RoundRow key={played.round} played={played} {...props} />
+          ))}
+          {votes.map(vote => (
+            <VoteRow key={`vote ${vote.n}`} vote={vote} rounds={rounds} />
           ))}
         </article>
       ))}

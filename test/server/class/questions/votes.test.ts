@@ -18,6 +18,22 @@ async function withQuestion(phase: 'lobby' | 'round') {
   return { ...room, counts }
 }
 
+describe('a vote on a story', () => {
+  const story = { index: 2, nodes: ['A'], source: { cluster: 0, incident: '7' } }
+  async function voteOnStory() {
+    const room = await openSmallClass('lobby')
+    await room.run({ ...ASK, story })
+    await room.ada.vote(1, 0)
+    return room
+  }
+
+  test('tells students nothing of it but its index', async () =>
+    expect(viewOf((await voteOnStory()).ada)?.story).toBe(2))
+
+  test('is remembered without its words', async () =>
+    expect((await voteOnStory()).session.record.pastVotes?.[0]?.topic).toEqual({ kind: 'story', ...story }))
+})
+
 describe.each(['lobby', 'round'] as const)('a vote in the %s', phase => {
   test("counts each student's latest answer, also after they have left", async () => {
     const { session, ada, ben, counts } = await withQuestion(phase)
@@ -54,6 +70,24 @@ describe.each(['lobby', 'round'] as const)('a vote in the %s', phase => {
     holdNext(store, phase === 'round' ? 'append' : 'updateBody').release(OVERLOADED)
     await ada.vote(1, 0)
     expect(counts()).toEqual([0, 0])
+  })
+
+  test('leaves the counts of both votes in the record once it is dismissed', async () => {
+    const { ada, ben, run, restart } = await withQuestion(phase)
+    await ada.vote(1, 0)
+    await run({ kind: 'vote-again' })
+    for (const page of [ada, ben]) await page.vote(2, 1)
+    await run({ kind: 'dismiss' }, ASK, { kind: 'dismiss' })
+    expect((await restart()).record.pastVotes).toMatchObject([
+      {
+        topic: { text: ASK.text },
+        right: 1,
+        counts: [
+          [1, 0],
+          [0, 2],
+        ],
+      },
+    ])
   })
 
   test('starts empty for a new question', async () => {
