@@ -33,6 +33,7 @@ const CROSS = 'M-6-6 6 6M-6 6 6-6'
 const PERSON = 'M-5 6a5 5.5 0 0 1 10 0zM0-6.5a3 3 0 1 0 .01 0z'
 const MARK_ICONS: Record<LaneMark['kind'], string> = {
   mistake: 'M0-7V1M0 6.5V7',
+  related: 'M0-5V0M0 4.5V5',
   correct: 'M-6 0-2 5 6-5',
   goal: 'M-6 0-2 5 6-5',
   violation: 'M3-10-3-3 3 2-3 10',
@@ -362,7 +363,7 @@ export function SequenceDrawing({ layout, view, ownNode }: SequenceDrawingProps)
           <g key={mark.id} class={`seq-label seq-${mark.kind} ${emphasisOf(mark.id)}`}>
             <Tag label={label} text={mark.label} />
             <g transform={moveTo(centerOf(box))}>
-              <circle class="seq-badge" r={MARK_RADIUS} />
+              <circle class="seq-badge" r={mark.kind === 'related' ? MARK_RADIUS - 2 : MARK_RADIUS} />
               <path class="seq-icon" d={MARK_ICONS[mark.kind]} />
             </g>
           </g>

@@ -32,9 +32,9 @@ export const spansOf = (diagram: SequenceDiagram, { states }: Lane): (LaneState 
     .map((state, index) => ({ ...state, toMs: states[index + 1]?.fromMs ?? endOfInstant(diagram.toMs) }))
     .filter(({ fromMs, toMs }) => toMs > fromMs)
 
-function keepApart(instantsMs: readonly SimMs[]): Demand[] {
+function keepApart(instantsMs: readonly SimMs[], width = PITCH): Demand[] {
   const [firstMs = 0, ...later] = [...new Set(instantsMs)].sort((a, b) => a - b)
-  return later.map((toMs, index) => ({ fromMs: later[index - 1] ?? firstMs, toMs, width: PITCH }))
+  return later.map((toMs, index) => ({ fromMs: later[index - 1] ?? firstMs, toMs, width }))
 }
 
 /** Lists the demands. The labels of `crowded` messages found no good place before, so their arrows get more room. */
@@ -60,6 +60,15 @@ export function listDemands(
       ...marks.filter(mark => mark.node === node).map(({ atMs }) => atMs),
     ]),
   )
+  // Without this room, other mistakes would push a story's own marks away from their instants.
+  const badges = [...groupBy(marks, ({ node }) => node).values()]
+    .filter(row => row.some(({ kind }) => kind === 'related'))
+    .flatMap(row =>
+      keepApart(
+        row.map(({ atMs }) => atMs),
+        2 * MARK_RADIUS,
+      ),
+    )
   const states = lanes.flatMap(lane =>
     spansOf(diagram, lane).map(({ fromMs, toMs, label, tone }) => {
       const marked = marks.filter(({ node, atMs }) => node === lane.node && atMs >= fromMs && atMs <= toMs)
@@ -85,6 +94,7 @@ export function listDemands(
       }),
       ...messages.map(message => arrow(message, crowded.has(message.id) ? 0.8 : 0)),
       ...crosses,
+      ...badges,
       ...faults.map(fault => ({ fromMs: fault.fromMs, toMs: endOfInstant(fault.toMs), width: FAULT_WIDTH_MIN })),
       ...marks.map(({ atMs }) => ({ fromMs: atMs, toMs: endMs, width: 3 * MARK_RADIUS })),
       ...states.filter(({ isRequired }) => isRequired),

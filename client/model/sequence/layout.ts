@@ -227,6 +227,11 @@ function placeMarkIcons(marks: readonly LaneMark[], rows: Rows, axis: TimeAxis):
   return placed
 }
 
+/** Only the earliest related mistake of a lane has a label. The others have the same badge. */
+const repeatsLabel = (placed: readonly Pick<PlacedMark, 'mark'>[], mark: LaneMark): boolean =>
+  mark.kind === 'related' &&
+  placed.find(other => other.mark.kind === 'related' && other.mark.node === mark.node)?.mark !== mark
+
 /** Ticks are at events, the most important first, because the time between two of them cannot be read off. */
 function placeTicks({ marks, faults, requests }: SequenceDiagram, axis: TimeAxis, axisY: number): TextBox[] {
   const ticks: TextBox[] = []
@@ -299,10 +304,12 @@ function placeItems(diagram: SequenceDiagram, rows: Rows, axis: TimeAxis, scale:
     const state = lanes.find(({ lane }) => lane.node === node)?.states.findLast(({ fromMs }) => fromMs <= atMs)
     return kind === 'goal' && state !== undefined && state.labelBox !== null && state.label.includes(label)
   }
-  const marks = icons.map(icon => ({
-    ...icon,
-    label: isSaidInBar(icon.mark) ? null : placeInGap(space, paddedWidth(icon.mark.label), [centerOf(icon.box)]),
-  }))
+  const marks = icons
+    .toSorted((a, b) => Number(a.mark.kind === 'related') - Number(b.mark.kind === 'related'))
+    .map(({ mark, box }) => {
+      const isSaid = isSaidInBar(mark) || repeatsLabel(icons, mark)
+      return { mark, box, label: isSaid ? null : placeInGap(space, paddedWidth(mark.label), [centerOf(box)]) }
+    })
   // Short arrows go first, because they have the fewest positions to choose from.
   const heightOf = (group: readonly PlacedArrow[]): number =>
     Math.max(...group.map(({ line: [start, end] }) => Math.abs(end[1] - start[1])))
@@ -419,7 +426,9 @@ export const cursorAt = ({ axis }: SequenceLayout, untilMs: SimMs): number => xA
 export const findUnlabelled = ({ broadcasts, faults, marks }: SequenceLayout): string[] => [
   ...broadcasts.flatMap(({ arrows, label }) => (label === null ? arrows.map(({ message }) => message.id) : [])),
   ...faults.flatMap(({ fault, boxes, label }) => (label === null && boxes.length > 0 ? fault.id : [])),
-  ...marks.flatMap(({ mark, label }) => (label === null && mark.kind !== 'goal' ? mark.id : [])),
+  ...marks.flatMap(({ mark, label }) =>
+    label === null && mark.kind !== 'goal' && !repeatsLabel(marks, mark) ? mark.id : [],
+  ),
 ]
 
 /** Lists every text of the uncovered figure with the box that it takes, apart from the names of the lanes. */

@@ -81,7 +81,7 @@ export function sceneOf(
     .filter(({ atMs }) => atMs >= fromMs)
     .map(({ fact, node, atMs }): LaneMark => ({
       id: `related ${fact}`,
-      kind: 'mistake',
+      kind: 'related',
       node,
       atMs,
       label: t.labels.related,

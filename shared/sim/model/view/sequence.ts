@@ -95,7 +95,8 @@ export interface FaultSpan {
 /** An instant on a lane. */
 export interface LaneMark {
   id: string
-  kind: 'mistake' | 'correct' | 'violation' | 'goal'
+  /** `related` is a mistake other than the one that a story is about. `violation` also marks a client's complaint. */
+  kind: 'mistake' | 'related' | 'correct' | 'violation' | 'goal'
   node: NodeId
   atMs: SimMs
   /** At most 28 characters. */

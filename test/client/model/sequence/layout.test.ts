@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { centerOf } from '#client/model/sequence/geometry.ts'
 import { findUnlabelled, layoutSequence, listLabels } from '#client/model/sequence/layout.ts'
 import { xAt } from '#client/model/sequence/time-axis.ts'
+import { questionViewOf } from '#shared/review/story/vote.ts'
 import { STALE_READ, findOverlaps, message } from './examples.ts'
 
 describe('layoutSequence', () => {
@@ -79,6 +80,28 @@ describe('layoutSequence', () => {
     }))
     const busy = layoutSequence({ ...STALE_READ, lanes: STALE_READ.lanes.with(0, { node: 'A', role: null, states }) })
     expect(listLabels(busy).map(({ text }) => text)).toContain('term 68')
+  })
+
+  describe('with several other mistakes just before its own', () => {
+    const others = [49_997, 49_998, 49_999].map(
+      atMs => ({ id: `${atMs}`, kind: 'related', node: 'A', atMs, label: 'other mistake' }) as const,
+    )
+    const messy = layoutSequence({ ...STALE_READ, marks: [...STALE_READ.marks, ...others] })
+
+    test('keeps the mistake at its instant', () =>
+      expect(centerOf(messy.marks.find(({ mark }) => mark.id === 'mistake')!.box)[0]).toBeCloseTo(
+        xAt(messy.axis, 50_000),
+      ))
+
+    test('labels the others once, and misses no label', () => {
+      expect(listLabels(messy).filter(({ text }) => text === 'other mistake')).toHaveLength(1)
+      expect(findUnlabelled(messy)).toEqual([])
+    })
+  })
+
+  test('lays out a vote alike wherever the mistake is', () => {
+    const moved = { ...STALE_READ, marks: STALE_READ.marks.map(mark => ({ ...mark, node: 'E', atMs: 20_000 })) }
+    expect(layoutSequence(questionViewOf(moved).diagram)).toEqual(layoutSequence(questionViewOf(STALE_READ).diagram))
   })
 
   test('reports the labels without room, rather than overlap them', { tags: 'slow' }, () => {

@@ -115,7 +115,7 @@ function checkReplies(checked: CheckedStory): string[] {
 function checkMarks(checked: CheckedStory): string[] {
   const { story, results } = checked
   const { diagram, trace, messages } = picturesOf(checked)[0]!
-  const marks = diagram.marks.filter(({ kind }) => kind === 'mistake')
+  const marks = diagram.marks.filter(({ kind }) => kind === 'mistake' || kind === 'related')
   const unmarked = wrongPressesIn(results, diagram)
     .filter(({ node, atMs }) => !marks.some(mark => mark.node === node && mark.atMs === atMs))
     .filter(
