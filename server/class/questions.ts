@@ -179,7 +179,13 @@ export class Questions {
   withResult(changed: ClassRecord): ClassRecord {
     const { record, recordStore } = this.#context
     const asked = changed.question?.n === record.question?.n ? changed : record
-    const pastVotes = pastVotesOf(asked, this.#answersTo(asked.question), recordStore.wallMs())
+    if (asked.question === undefined) return changed
+    const question = {
+      ...asked.question,
+      ...questionWithoutNotes(asked.question),
+      answers: this.#answersTo(asked.question),
+    }
+    const pastVotes = pastVotesOf(asked, question, recordStore.wallMs())
     return pastVotes === undefined ? changed : { ...changed, pastVotes }
   }
 

@@ -217,10 +217,10 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await pressUntil(student, '.debrief-buttons > :last-child', '.debrief-closing')
       await expectOk(control.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } }))
       await nextButton(instructor).getByText(accent(sessionText.next.vote)).click()
-      const option = await projector.locator('.cause-ballot span').first().innerText()
+      const option = await projector.locator('.ballot span').first().innerText()
       await student.getByRole('button', { name: option }).click()
       await instructor.getByRole('button', { name: accent(sessionText.next.answer) }).click()
-      await projector.locator('.projector-cause.is-answer').waitFor()
+      await projector.locator('.projector-vote.is-answer').waitFor()
       await expectNoEnglish()
 
       await nextButton(instructor).getByText(accent(sessionText.results.story)).click()

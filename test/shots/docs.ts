@@ -162,9 +162,9 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
 
 async function reviewRound({ instructor, projector }: Classroom, recording: string): Promise<void> {
   await pressSpaceFor(instructor, 'Who caused it?')
-  await instructor.locator('.preview .projector-cause').waitFor()
+  await instructor.locator('.preview .projector-vote').waitFor()
   await capture('debrief', instructor)
-  await projector.locator('.projector-cause').waitFor()
+  await projector.locator('.projector-vote').waitFor()
   await capture('cause', projector)
   for (const label of ['Start the vote', 'Show the answer']) await pressSpaceFor(instructor, label)
   await stepThroughStory(instructor, projector, 'What if')

@@ -243,7 +243,7 @@ function probeLayout(options: ProbeOptions): string[] {
     .flatMap(element => linesOf(element, cache))
     .filter(({ containers }) => !containers.some(it => it.shortensText))
   const controls = matching('button, a[href], select, textarea, input:not([type=file])')
-  const boards = matching('.live-board-frame, .board-picture:not(.live-board *, .projector-cause *)')
+  const boards = matching('.live-board-frame, .board-picture:not(.live-board *)')
   // A board's handles are enlarged for a finger, also beyond the board's edge.
   const bounded = [...lines, ...controls, ...boards].filter(
     ({ element }) => !element.matches('.board-handle, .board-target'),

@@ -18,9 +18,9 @@ type Projector = Awaited<ReturnType<typeof openProjector>>
 
 /** Shows the question about a violation, its answer, and the middle and the end of its story. */
 async function tourCause({ show }: Projector, capture: (name: string) => Promise<void>): Promise<void> {
-  await show(showing({ kind: 'result', part: 'cause' }), '.is-question, .projector-no-cause')
+  await show(showing({ kind: 'result', part: 'cause' }), '.is-question, .projector-no-vote')
   await capture('question')
-  await show(showing({ kind: 'result', part: 'answer' }), '.is-answer, .projector-no-cause')
+  await show(showing({ kind: 'result', part: 'answer' }), '.is-answer, .projector-no-vote')
   await capture('answer')
   await show(showing({ kind: 'result', part: 'story', frame: 2 }), '.projector-story')
   await capture('story')
@@ -50,7 +50,7 @@ export async function tourProjector(tour: TourContext): Promise<void> {
   const question: QuestionView = {
     n: 2,
     text: await page.locator('footer > h2').innerText(),
-    options: await page.locator('.cause-ballot span').allInnerTexts(),
+    options: await page.locator('.ballot span').allInnerTexts(),
     open: true,
     disclosure: 'nothing',
     tally: null,
@@ -60,11 +60,11 @@ export async function tourProjector(tour: TourContext): Promise<void> {
     firstVote: { tally: null, ownAnswer: null },
     correctAnswer: null,
   }
-  await show({ question }, 'footer [role=status]')
+  await show({ question: { ...question, story: 0 } }, '.ballot-legend [role=status]')
   await capture('vote')
   const firstVote = { tally: votes(17, 14, 8), ownAnswer: null }
   const closed = { ...question, open: false, disclosure: 'votes' as const, tally: votes(29, 6, 3), firstVote }
-  await show({ question: closed }, '.cause-ballot small')
+  await show({ question: { ...closed, story: 0 } }, '.ballot small')
   await capture('votes')
   await show(
     { question: { ...question, text: 'Could anybody have known?', options: ['Yes', 'No'] } },

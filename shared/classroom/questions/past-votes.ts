@@ -1,9 +1,8 @@
 // What a class remembers of its votes: how many chose each option, and never who did.
 
-import { questionWithoutNotes } from '../../lesson/markup/notes.ts'
 import type { ClassRecord } from '../class-record.ts'
 import { roundNumberOf } from '../practice.ts'
-import type { Answers, Question, ShownAttack, VotedStory } from './question.ts'
+import type { Question, ShownAttack, VotedStory } from './question.ts'
 
 /** About a term's votes. They are part of the class record, which is rewritten on each change. */
 const PAST_VOTES_MAX = 100
@@ -30,21 +29,21 @@ export interface PastVote {
   counts: readonly (readonly number[])[]
 }
 
-function topicOf(question: Question): VoteTopic {
-  const { story, puzzle } = question
+function topicOf({ story, puzzle, text, options }: Question): VoteTopic {
   if (story !== undefined) return { kind: 'story', ...story }
-  const { text, options } = questionWithoutNotes(question)
   return puzzle === undefined ? { kind: 'text', text, options } : { kind: 'prediction', puzzle, options }
 }
 
 /**
- * Returns the past votes with the present result of the record's question, whose latest vote has `answers`. A vote that
- * nobody answered leaves no trace.
+ * Returns the past votes with the present result of a question, whose `answers` must include those from the seats of
+ * a round. A vote that nobody answered leaves no trace.
  */
-export function pastVotesOf(record: ClassRecord, answers: Answers, nowMs: number): ClassRecord['pastVotes'] {
-  const { question, pastVotes = [] } = record
-  const votes = [question?.first ?? {}, answers].map(vote => Object.values(vote)).filter(({ length }) => length > 0)
-  if (question === undefined || votes.length === 0) return record.pastVotes
+export function pastVotesOf(record: ClassRecord, question: Question, nowMs: number): ClassRecord['pastVotes'] {
+  const { pastVotes = [] } = record
+  const votes = [question.first, question.answers]
+    .map(vote => Object.values(vote ?? {}))
+    .filter(({ length }) => length > 0)
+  if (votes.length === 0) return record.pastVotes
   const n = question.first === undefined ? question.n : question.n - 1
   const vote: PastVote = {
     n,

@@ -172,7 +172,7 @@ async function playClass(
   )
   const [chartMs, causeMs, studentMs, downloadsMs] = await Promise.all([
     timeOf(chart),
-    timeOf(chart.then(() => show('cause')).then(() => appears(projector, '.projector-cause'))),
+    timeOf(chart.then(() => show('cause')).then(() => appears(projector, '.projector-vote'))),
     timeOf(appears(student, '.debrief-screen[data-step]')),
     timeOf(downloads),
   ])

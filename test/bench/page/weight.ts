@@ -85,7 +85,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   const studentFiles = await student.close()
   await projector.page.locator('.projector-chart').waitFor()
   await expectOk(instructor.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } }))
-  await projector.page.locator('.projector-cause, .projector-no-cause').waitFor()
+  await projector.page.locator('.projector-vote, .projector-no-vote').waitFor()
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   const replay = await open(browser, `${url}/replay/${id}`)

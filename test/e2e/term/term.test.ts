@@ -124,7 +124,7 @@ async function debrief({ instructor, projector, ana }: Term): Promise<void> {
   await projector.locator('.projector-chart').waitFor()
   await waitForDebrief(ana)
   await pressSpaceFor(instructor, sessionTexts.results.cause)
-  await projector.locator('.projector-cause').waitFor()
+  await projector.locator('.projector-vote').waitFor()
   for (const label of [sessionTexts.next.vote, sessionTexts.next.answer]) await pressSpaceFor(instructor, label)
   await stepThroughStory(instructor, projector)
 }

@@ -78,9 +78,10 @@ describe('the projector view', () => {
       await student.findByRole('list', { name: new RegExp(stars) })
 
       await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })
-      await projector.waitForText(projectorText.cause.sources.bots)
-      const options = projector.texts('.cause-ballot span')
-      await command({ kind: 'ask', text: 'Who?', options, right: { option: 0, why: 'Too early.' } })
+      await projector.waitForText(projectorText.story.example)
+      const options = projector.texts('.ballot span')
+      const story = { index: 0, nodes: [], source: null }
+      await command({ kind: 'ask', text: 'Who?', options, story, right: { option: 0, why: 'Too early.' } })
       await student.click('button', options[0]!)
       await projector.waitForText(projectorText.answeredOf({ answered: 1, total: 1 }))
       await student.click('button', debriefText.inClass.showDebrief)
@@ -88,15 +89,18 @@ describe('the projector view', () => {
       await student.click('button', debriefText.inClass.showQuestion)
 
       await command({ kind: 'close-question' })
-      await projector.waitForText(projectorText.cause.votes({ count: 1 }))
+      await projector.waitForText(projectorText.ballot.votes({ count: 1 }))
       await student.find('.vote')
       expect(student.text()).not.toContain('Too early.')
-      expect(projector.text()).not.toContain('✗')
+      await projector.find('.is-question .seq-message')
+      expect(projector.all('.seq-badge, .seq-wrong, .is-focus, .is-right')).toEqual([])
+      expect(projector.text()).not.toMatch(/mistake|wrong/i)
 
       await command({ kind: 'close-question', disclosure: 'answer' })
-      await projector.waitForText('✗')
+      await projector.find('.is-answer .seq-mistake')
+      await projector.find('.is-answer', projectorText.story.example)
       await command({ kind: 'show', slide: { kind: 'result', part: 'story' } })
-      await projector.find('.projector-story', projectorText.cause.sources.bots)
+      await projector.find('.projector-story', projectorText.story.example)
     })
 
     test('fetches only the shortlisted recordings, and another when its story is asked for', async () => {

@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Cue } from '#shared/classroom/session/plan.ts'
+import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import { missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts } from '#text/session'
-import { texts as storyText } from '#text/story'
+import { texts as homeText } from '#text/class-home'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as projectorText } from '#text/projector'
 import { expectOk, startRound } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -31,16 +34,15 @@ describe('the story on the projector', () => {
     return created
   }
 
-  test('leads from the end of a round through the vote and the story to its what-if, with Space alone', async () => {
+  test('leads from the end of a round through the vote and the story to the example, with Space alone', async () => {
     const { openView, openProjector } = await endRoundWithViolation()
     const [view, projector] = [await openView(), await openProjector()]
     await projector.find('.projector-chart')
     await vote(view)
-    const { textContent: answer } = await projector.find('.is-answer h1')
+    await projector.find('.is-answer', projectorText.story.fromClass)
     const kinds = await stepThroughStory(view, projector, texts.next.round)
-    expect(kinds.join(' ')).toMatch(/knowledge decision .*harm what-if$/)
-    expect(projector.texts('h1')).toEqual([answer])
-    await projector.find('.story-step-sentence', /^Had A /)
+    expect(kinds.join(' ')).toMatch(/knowledge decision .*harm what-if .*harm what-if$/)
+    await projector.find('.projector-story', projectorText.story.example)
     await view.find('.frame-bottom', betweenText.say.storySteps['what-if'])
     expect(projector.text()).not.toMatch(/Student 1|Heron/)
 
@@ -50,16 +52,49 @@ describe('the story on the projector', () => {
     await projector.find('.projector-briefing')
   })
 
-  test("offers another cluster's story only after the vote", async () => {
+  test('is previewed beside the chart, except on one screen', async () => {
     const view = await (await endRoundWithViolation()).openView()
-    await view.user.click(await view.find('.cluster-row', 'Plover'))
-    await view.user.click(await view.find('.cluster-summary'))
-    expect(view.all('button', texts.next.clusterStory)).toEqual([])
+    await view.find('.story-preview .seq-mistake')
+    await view.find('.story-account', betweenText.story.from({ cluster: 'Heron' }))
+    await view.press('w')
+    await view.find('.one-screen .projector-chart')
+    expect(view.all('.sequence-figure, .story-account')).toEqual([])
+  })
+
+  test('stays chosen over a reload and another slide, and can be exchanged once it is told', async () => {
+    const results = RESULT_PARTS.map((part): Cue => ({ kind: 'result', part }))
+    const view = await (await endRoundWithViolation(results.toSpliced(1, 0, { kind: 'terms' }))).openView()
+    await view.click('button', texts.next.otherStory)
+    await view.find('.story-account', betweenText.story.example)
+    await view.reload()
+    await pressSpaceFor(view, texts.cues.terms)
     await vote(view)
-    await view.click('button', texts.next.clusterStory)
-    await view.find('.projector-story h1', storyText.titles.noViolation)
-    await pressSpaceFor(view, storyText.headings.rule)
-    await waitForStep(view, 'rule')
+    await pressSpaceFor(view, texts.results.story)
+    await view.find('.projector-story', projectorText.story.example)
+    await view.click('button', texts.next.chooseStory)
+    await vote(view)
+    await view.find('.is-answer', projectorText.story.fromClass)
+  })
+
+  test('does not take a question with the same options for its vote', async () => {
+    const { command, openProjector } = await endRoundWithViolation()
+    await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })
+    const projector = await openProjector()
+    await projector.find('.ballot')
+    await command({ kind: 'ask', text: 'Who leads?', options: projector.texts('.ballot span') })
+    await projector.find('.projector-asking', 'Who leads?')
+  })
+
+  test('leaves its vote on the class home', async () => {
+    const { instructor, students, command, openView } = await endRoundWithViolation()
+    const view = await openView()
+    await pressSpaceFor(view, texts.results.cause, texts.next.vote)
+    const { question } = await instructor.first('question', message => message.question !== null)
+    students[1]!.room.send('answer', { seq: 1, question: question?.n, option: 0, confidence: null })
+    await view.waitForText(betweenText.areRight({ right: 1, total: 1 }))
+    await command({ kind: 'brief' })
+    await view.click('button', frameText.home)
+    await view.find('.past-vote:has(a[href*="#incident="])', homeText.votes.right({ right: 1, total: 1 }))
   })
 
   test('goes on with the lesson and back into the story, on one screen', async () => {

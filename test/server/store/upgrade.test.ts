@@ -166,3 +166,8 @@ describe('ids that the missions renamed', () => {
     expect(upgradeFaultPlan(planWith('logs-mended'))).toEqual(planWith('logs-repaired'))
   })
 })
+
+test('drops the subject by which version 1.1 named the projected story', () => {
+  const slide = { kind: 'result', part: 'story', frame: 2 }
+  expect(upgradeResultSlides({ shown: { slide: { ...slide, subject: 5 } } })).toEqual({ shown: { slide } })
+})

@@ -66,7 +66,7 @@ export function ReadAloud({ lobby, played }: ProjectedProps) {
   const closing = isQuestionProjected(lobby) ? played?.position?.closing : undefined
   const answer = closing?.answer ?? votedStory({ lobby, played })?.account?.decision?.sentence
   const text = card === null ? (answer ?? sentenceOf(played?.frame)) : getConceptCard(card).speakerNotes
-  if (text === undefined || played?.previewed !== undefined) return null
+  if (text === undefined) return null
   return (
     <div class="read-aloud" tabIndex={0}>
       <h2 class="frame-label">{answer === undefined ? texts.readAloud : texts.answerAloud}</h2>

@@ -75,12 +75,16 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           ) : (
             <ErrorBoundary>
               <preview.ProjectorPreview session={session} />
-              {played && <preview.StoryPreview {...props} played={played} />}
             </ErrorBoundary>
           )}
           {notes && (
             <ErrorBoundary>
               <notes.ReadAloud lobby={lobby} played={played} />
+            </ErrorBoundary>
+          )}
+          {preview && played && (
+            <ErrorBoundary>
+              <preview.StoryPreview {...props} played={played} />
             </ErrorBoundary>
           )}
         </section>
