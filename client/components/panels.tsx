@@ -60,7 +60,7 @@ export interface InvariantStatusProps {
   /** The invariant's name. */
   invariant: string
   /** The status as text, for readers who do not know the icon. */
-  note: string
+  note: ComponentChildren
 }
 
 /** Shows an invariant's status. The icon is lit only if the invariant was exercised and held. */

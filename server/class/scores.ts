@@ -40,7 +40,7 @@ class ClusterResults {
   }
 
   result(): RoundResult {
-    return this.#cluster.summary().result
+    return this.#cluster.result()
   }
 
   /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
@@ -231,7 +231,7 @@ export class Scores {
   /** Returns the clusters that the debrief analyses, to be stored when the round ends. Null without a round. */
   shortlist(): number[] | null {
     const clusters = this.#context.round?.clusters ?? []
-    const finished = clusters.map(cluster => ({ results: cluster.results, result: cluster.summary().result }))
+    const finished = clusters.map(cluster => ({ results: cluster.results, result: cluster.result() }))
     return clusters[0] === undefined ? null : shortlistClusters(clusters[0].mission, finished)
   }
 

@@ -1,11 +1,13 @@
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } from '#shared/wire/messages.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
+import { LiveIncidents } from './live-incidents.ts'
 import type { Page } from './page.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
@@ -73,10 +75,20 @@ export class InstructorFeed {
   readonly #due = new Set<Cluster>()
   /** The timer for the next update of each background cluster that has one. */
   readonly #timers = new Map<Cluster, CancelTimer>()
-  /** The summary of each running cluster, which is reused until the next tick to bound its cost. */
-  readonly #summaries = new Map<Cluster, ClusterSummary>()
+  /** The result of each running cluster, which is reused until the next tick to bound its cost. */
+  readonly #results = new Map<Cluster, RoundResult>()
+  /** By cluster index. */
+  readonly #incidents: readonly LiveIncidents[]
 
   constructor(clusters: readonly Cluster[], share: LoopShare, clock: Clock, round: RoundInfo) {
+    this.#incidents = clusters.map(
+      cluster =>
+        new LiveIncidents(cluster, share, () => {
+          // An incident must not appear beside an older result that says "safe".
+          this.#results.delete(cluster)
+          this.scheduleUpdate(cluster)
+        }),
+    )
     this.#clock = clock
     this.#cursors = clusters.map(() => new Set())
     this.#share = share
@@ -84,8 +96,9 @@ export class InstructorFeed {
     this.#round = round
   }
 
-  /** Whether a page has yet to be sent some facts. */
+  /** Whether a page has yet to be sent some facts, or their incidents. */
   get hasUnsentFacts(): boolean {
+    if (this.#incidents.some(({ isSearching }) => isSearching)) return true
     return this.#clusters.some(({ index, facts }) =>
       [...(this.#cursors[index] ?? [])].some(({ next }) => next < facts.length),
     )
@@ -158,9 +171,9 @@ export class InstructorFeed {
   #summaryOf(cluster: Cluster): ClusterSummary {
     // No tick follows while the cluster is paused or after it has ended.
     const isReusable = cluster.pace.running && !cluster.ended
-    const summary = (isReusable ? this.#summaries.get(cluster) : undefined) ?? cluster.summary()
-    this.#summaries.set(cluster, summary)
-    return summary
+    const result = (isReusable ? this.#results.get(cluster) : undefined) ?? cluster.result()
+    this.#results.set(cluster, result)
+    return { result, incidents: this.#incidents[cluster.index]?.current ?? [] }
   }
 
   #isInBackground({ index }: Cluster): boolean {
@@ -213,7 +226,10 @@ export class InstructorFeed {
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
       const isSamePosition =
-        other.next === cursor.next && other.plans === cursor.plans && other.summary === cursor.summary
+        other.next === cursor.next &&
+        other.plans === cursor.plans &&
+        other.summary.result === cursor.summary.result &&
+        other.summary.incidents === cursor.summary.incidents
       if (other === cursor || !isSamePosition) continue
       for (const page of other.pages) cursor.pages.add(page)
       cursors.delete(other)
@@ -229,9 +245,10 @@ export class InstructorFeed {
       cursor.plans = cluster.plans
       send('plans', { cluster: cluster.index, plans: cluster.plans })
     }
+    this.#incidents[cluster.index]?.update()
     const summary = this.#summaryOf(cluster)
-    const { result, causes } = summary
-    if (causes !== cursor.summary.causes) send('clusterResult', { cluster: cluster.index, result, causes })
+    const { result, incidents } = summary
+    if (incidents !== cursor.summary.incidents) send('clusterResult', { cluster: cluster.index, result, incidents })
     else if (result !== cursor.summary.result) send('clusterResult', { cluster: cluster.index, result })
     cursor.summary = summary
     const facts = cluster.facts.slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)
@@ -254,7 +271,7 @@ export class InstructorFeed {
 
   /** Sends the pending updates, the changed results and the current time of every cluster. */
   tick(wallMs: number): void {
-    this.#summaries.clear()
+    this.#results.clear()
     for (const cluster of this.#clusters) {
       if (this.#waitsForTick(cluster))
         this.#flushAfter(cluster, (cluster.index / this.#clusters.length) * TICK_INTERVAL_MS)

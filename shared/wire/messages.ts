@@ -4,7 +4,7 @@
 // safe.
 
 import type { RoundResult } from '../sim/model/results.ts'
-import type { CauseSummary } from '../analysis/root-cause.ts'
+import type { Highlight } from '../sim/model/incident.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'
@@ -220,10 +220,10 @@ export interface MessagesToClient extends SeatMessages {
   /** To instructors: the fault plans running in a cluster. Sent when a plan starts or the plans are cancelled. */
   plans: { cluster: number; plans: readonly ActivePlan[] }
   /**
-   * To instructors, on change and at most twice a second while the round runs: a cluster's result so far. `causes` is
-   * absent if it has not changed.
+   * To instructors, on change: a cluster's result so far, about twice a second while the round runs, and its
+   * incidents, which are absent if they have not changed.
    */
-  clusterResult: { cluster: number; result: RoundResult; causes?: readonly CauseSummary[] }
+  clusterResult: { cluster: number; result: RoundResult; incidents?: readonly Highlight[] }
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
   /** To instructors, twice a second while the round runs: the simulated time of each cluster. */
@@ -270,10 +270,14 @@ export interface IdleSeat {
   hasStandIn: boolean
 }
 
-/** A cluster's result so far, and the root causes of its violations in the order of `compareCauses`. */
+/** How a cluster has done so far. */
 export interface ClusterSummary {
   result: RoundResult
-  causes: readonly CauseSummary[]
+  /**
+   * The best incident that did harm, and then the best for each violated invariant that it leaves out. Each has only the
+   * nearest of its related mistakes.
+   */
+  incidents: readonly Highlight[]
 }
 
 export interface InstructorCluster extends ClusterSummary {

@@ -204,7 +204,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       )
       await clock.advance(100)
       await pressUntil(student, '[data-option="grant-vote"]', '.is-warned')
-      await instructor.locator('.first-cause').waitFor()
+      await instructor.locator('.live-incident').waitFor()
       await expectOk(control.command({ kind: 'pause' }))
       await Promise.all([student, instructor].map(waitForCanvasText))
       await Promise.all([student, instructor].map(openOverlays))

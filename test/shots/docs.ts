@@ -149,7 +149,7 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
   await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
   await student.waitForTimeout(RIVAL_DELAY_MS)
   await expectOk(rivalPage.act({ kind: 'become-leader' }))
-  await instructor.getByText('Replay from').first().waitFor()
+  await instructor.locator('.live-incident').waitFor()
   await capture('instructor', instructor)
   await capture('projector', projector)
   await addClip(instructor, 4_500)

@@ -119,9 +119,6 @@ async function tourRound(tour: ClassTour): Promise<void> {
 
 /** Tours what the instructor can open during a round, apart from the overlays that a stop finds by itself. */
 async function tourControls({ view, stop, captureLayout }: ClassTour): Promise<void> {
-  await view.locator('.first-cause .link').click()
-  await stop('instructor', 'witness', '.witness-panel', [])
-  await view.keyboard.press('Escape')
   await view.keyboard.press('e')
   await stop('instructor', 'see-as', '.eyes-screen .decision-card', [])
   await view.keyboard.press('Escape')

@@ -1,5 +1,5 @@
-import { firstViolationOf, isUnsafe } from '#shared/analysis/root-cause.ts'
-import type { CauseSummary } from '#shared/analysis/root-cause.ts'
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import type { Incident } from '#shared/sim/model/incident.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
@@ -32,8 +32,8 @@ export type AttentionItem = {
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
-  /** The cluster's first violation, which happened `forMs` ago. */
-  | { kind: 'violation'; cause: CauseSummary; forMs: SimMs }
+  /** The cluster's first violation happened `forMs` ago. */
+  | { kind: 'violation'; incident: Incident; forMs: SimMs }
 )
 
 const PRIORITY_ORDER: readonly AttentionItem['kind'][] = [
@@ -50,23 +50,13 @@ const longestIdleMs = (seats: readonly IdleSeat[]): number => Math.max(0, ...sea
 const weightOf = (item: AttentionItem): number =>
   'forMs' in item ? item.forMs : longestIdleMs(item.idle) + item.idle.length
 
-const firstViolationMs = (cause: CauseSummary): SimMs => firstViolationOf(cause).atMs
-const byTime = (a: CauseSummary, b: CauseSummary): number => firstViolationMs(a) - firstViolationMs(b)
-
-/** Returns the cause of each cluster's first violation, unless it closely follows another that is returned. */
-function findReportedCauses(clusters: readonly ObservedCluster[]): Set<CauseSummary> {
-  const firstCauses = clusters.flatMap(({ causes }) =>
-    causes
-      .filter(({ effect }) => isUnsafe(effect))
-      .toSorted(byTime)
-      .slice(0, 1),
-  )
-  const reported: CauseSummary[] = []
-  for (const cause of firstCauses.toSorted(byTime)) {
-    const previous = reported.at(-1)
-    if (previous === undefined || byTime(cause, previous) >= VIOLATION_GAP_MS_MIN) reported.push(cause)
-  }
-  return new Set(reported)
+/** Returns the time of each cluster's first violation, unless it closely follows another that is returned. */
+function findReportedTimes(clusters: readonly ObservedCluster[]): Map<number, SimMs> {
+  const firsts = clusters.flatMap(({ cluster, firstUnsafeMs: atMs }) => (atMs === null ? [] : { cluster, atMs }))
+  const reported: [number, SimMs][] = []
+  for (const { cluster, atMs } of firsts.toSorted((a, b) => a.atMs - b.atMs))
+    if (atMs - (reported.at(-1)?.[1] ?? -Infinity) >= VIOLATION_GAP_MS_MIN) reported.push([cluster, atMs])
+  return new Map(reported)
 }
 
 /**
@@ -84,7 +74,7 @@ export function findAttentionItems(
   position?: StartPosition,
 ): AttentionItem[] {
   const electionDeadlineMs = mission.faults.leaderTracker?.expectedRecoveryMs(mission.setup.timings(level)) ?? Infinity
-  const reportedCauses = findReportedCauses(clusters)
+  const reportedTimes = findReportedTimes(clusters)
   const idleByCluster = groupBy(idle, ({ cluster }) => cluster)
   return clusters
     .flatMap((cluster): AttentionItem[] => {
@@ -100,9 +90,12 @@ export function findAttentionItems(
       }
       if (cluster.ended) return []
       const milestone = position === undefined ? null : cluster.awaitedMilestone(position, atMs)
-      const cause = cluster.causes.find(candidate => reportedCauses.has(candidate))
-      if (cause !== undefined && atMs - firstViolationMs(cause) < FIRST_VIOLATION_MS)
-        return [{ ...base, kind: 'violation', cause, forMs: atMs - firstViolationMs(cause) }]
+      const violatedForMs = atMs - (reportedTimes.get(cluster.cluster) ?? -Infinity)
+      const incident = [cluster.shownIncident, ...cluster.incidents].find(
+        other => other?.violation && isUnsafe(other.violation),
+      )
+      if (incident && violatedForMs < FIRST_VIOLATION_MS)
+        return [{ ...base, kind: 'violation', incident, forMs: violatedForMs }]
       if (milestone !== null && base.idle.length > 0) return [{ ...base, kind: 'held-up', milestone }]
       if (milestone !== null) return [{ ...base, kind: 'awaits', milestone }]
       if (

@@ -1,16 +1,6 @@
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
-import type { RootCause, RoundResult } from '#shared/sim/model/results.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '#text/common'
-
-/** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
-export const isSafetyExercisedInAnyCluster = (clusters: readonly { result: RoundResult }[]): boolean =>
-  clusters.some(cluster => cluster.result.safety.isExercised)
-
-/** Returns whether an invariant was violated only after another violation with the same root cause. */
-export function isViolatedAsResult(invariant: string, causes: readonly Pick<RootCause, 'violations'>[]): boolean {
-  return causes.length > 0 && causes.every(({ violations }) => violations[0]?.invariant !== invariant)
-}
 
 /** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
 export function formatInvariantStatus(status: InvariantOutcome, nowMs: number): string {

@@ -1,8 +1,6 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
-import { watchLeaderless } from '#shared/chaos/leaderless.ts'
-import type { LeaderlessInterval } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
 import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/metrics.ts'
@@ -10,8 +8,9 @@ import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { compareCauses } from '#shared/analysis/root-cause.ts'
-import type { CauseSummary } from '#shared/analysis/root-cause.ts'
+import { isNotable, rankIncidents } from '#shared/analysis/incidents/ranking.ts'
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import type { Highlight } from '#shared/sim/model/incident.ts'
 import { isServed } from '#shared/analysis/served.ts'
 import { createHistogram, percentileMs, recordDuration } from '#shared/sim/model/histogram.ts'
 import { isListed, watchCoverage } from '#shared/analysis/invariant-coverage.ts'
@@ -25,15 +24,15 @@ import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import { createClusterObserver } from './observer.ts'
 import type { ClusterObserver } from './observer.ts'
+import { badgesOfSubject } from './subject-badges.ts'
 import { createClusterClock } from './cluster-clock.ts'
 import type { ClusterClock } from './cluster-clock.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
 const PACKET_RETENTION_MS = 60_000
-/**
- * Facts retained per cluster, about 15 minutes of a busy one, so that the instructor can step through a violation's
- * witness (the facts that demonstrate it).
- */
+/** How long an incident is shown before a better one replaces it, in simulated ms. A pause therefore holds it. */
+export const INCIDENT_HOLD_MS = 30_000
+/** Facts retained per cluster, so that the instructor can drop a message that was sent long ago. */
 const RECENT_FACTS_MAX = 4_096
 /** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
 export const PANEL_REFRESH_MS = 100
@@ -51,12 +50,6 @@ export interface MetricReading {
   value: number | null
   objective: Metric['objective']
 }
-/** A root cause and its cluster, for the class-wide feed. */
-export interface FeedItem {
-  cluster: number
-  clusterName: string
-  cause: CauseSummary
-}
 
 /** The instructor's view of one cluster, computed incrementally from its facts. */
 export interface ObservedCluster {
@@ -64,15 +57,13 @@ export interface ObservedCluster {
   readonly name: string
   readonly nodes: readonly NodeId[]
   readonly observer: ClusterObserver
-  /** Indexed by seat. The array is replaced whenever a badge changes. */
+  /** Indexed by seat. They show the subject of `shownIncident`. The array is replaced whenever a badge changes. */
   readonly badges: readonly NodeBadge[]
   readonly clock: ClusterClock
   readonly ended: boolean
   readonly hasLeaderRole: boolean
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
-  /** Returns the longest period without a leader up to `nowMs`, or null if there was none. */
-  leaderless(nowMs: SimMs): LeaderlessInterval | null
   /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
   /** The ids of the faults that started while nobody led. Empty in a mission without leaders. */
@@ -88,8 +79,12 @@ export interface ObservedCluster {
   awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
   /** The result so far. The server computes it, because that needs the state of every node. */
   readonly result: RoundResult
-  /** The root causes of the violations, in the order of `compareCauses`. */
-  readonly causes: readonly CauseSummary[]
+  /** The best incident that did harm, and then the best for each violated invariant that it leaves out. */
+  readonly incidents: readonly Highlight[]
+  /** The incident that the instructor is reading. It follows the best one after `INCIDENT_HOLD_MS`. */
+  readonly shownIncident: Highlight | null
+  /** The time of the first violation that costs a star, if any. */
+  readonly firstUnsafeMs: SimMs | null
   /** Returns the 99th percentile of the served requests' latency, or null if none was served. */
   p99Ms(): SimMs | null
   invariantStatuses(nowMs: SimMs): InvariantStatusView[]
@@ -117,9 +112,11 @@ export interface InstructorModel {
   applyResult(message: MessagesToClient['clusterResult']): void
   applyTimes(message: MessagesToClient['times'], wallMs: number): void
   setSpeed(speed: number, wallMs: number): void
-  /** Returns up to `limit` root causes from all clusters, in the order of `compareCauses`. */
-  feed(limit: number): FeedItem[]
-  /** Returns the number of violations in all clusters, including those that cost no star. */
+  /** Returns the cluster with the best incident of the class, if any has one. */
+  bestCluster(): number | undefined
+  /** Makes one of a cluster's incidents its `shownIncident`. */
+  showIncident(cluster: number, incident: Highlight): void
+  /** Returns the number of violations that cost a star, in all clusters. */
   violationCount(): number
   /** Cancels the pending refresh. */
   close(): void
@@ -131,7 +128,14 @@ interface MutableCluster extends ObservedCluster {
   ended: boolean
   plans: readonly ActivePlan[]
   result: RoundResult
-  causes: readonly CauseSummary[]
+  incidents: readonly Highlight[]
+  shownIncident: Highlight | null
+  firstUnsafeMs: SimMs | null
+  /** The latest simulated time that the server has reported. */
+  reportedMs: SimMs
+  /** Updates `shownIncident`, or sets it to the one that the instructor has chosen. */
+  updateShownIncident(chosen?: Highlight): void
+  applyBadges(changed: MessagesToClient['facts']['badges']): void
   applyFacts(facts: readonly PackedFact[]): boolean
 }
 
@@ -163,8 +167,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
     applyFacts(message, wallMs) {
       const cluster = clusters.find(item => item.cluster === message.cluster)
       if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
-      if (Object.keys(message.badges).length > 0)
-        cluster.badges = cluster.badges.map((badge, seat) => message.badges[cluster.nodes[seat] ?? ''] ?? badge)
+      if (Object.keys(message.badges).length > 0) cluster.applyBadges(message.badges)
       cluster.clock.sync(message.nowMs, wallMs)
       scheduleRefresh()
       return 'taken'
@@ -178,24 +181,31 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       const cluster = clusters.find(item => item.cluster === message.cluster)
       if (cluster === undefined) return
       cluster.result = message.result
-      cluster.causes = message.causes ?? cluster.causes
+      cluster.incidents = message.incidents ?? cluster.incidents
+      cluster.updateShownIncident()
       scheduleRefresh()
     },
     applyTimes(message, wallMs) {
-      message.nowMs.forEach((nowMs, index) => clusters[index]?.clock.sync(nowMs, wallMs))
+      for (const cluster of clusters) {
+        cluster.reportedMs = message.nowMs[cluster.cluster] ?? cluster.reportedMs
+        cluster.clock.sync(cluster.reportedMs, wallMs)
+        cluster.updateShownIncident()
+      }
     },
     setSpeed(next, wallMs) {
       speed = next
       for (const item of clusters) item.clock.setSpeed(next, wallMs)
       scheduleRefresh()
     },
-    feed: limit =>
-      clusters
-        .flatMap(({ cluster, name, causes }) => causes.map(cause => ({ cluster, clusterName: name, cause })))
-        .toSorted((a, b) => compareCauses(a.cause, b.cause))
-        .slice(0, limit),
-    violationCount: () =>
-      clusters.flatMap(({ causes }) => causes).reduce((sum, cause) => sum + cause.violationCount, 0),
+    bestCluster() {
+      const all = clusters.flatMap(({ cluster, incidents }) => incidents.map(incident => ({ ...incident, cluster })))
+      return rankIncidents(mission, all)[0]?.cluster
+    },
+    showIncident(cluster, incident) {
+      clusters[cluster]?.updateShownIncident(incident)
+      version.value++
+    },
+    violationCount: () => clusters.reduce((sum, { result }) => sum + result.safety.violations, 0),
     close() {
       if (timer !== null) clearTimeout(timer)
     },
@@ -210,7 +220,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   const missionMetrics = createMetricFolds(mission, round)
   const metrics = createMetricsState(nodes)
   const leaders = watchLeaders(mission)
-  const leaderless = watchLeaderless(mission)
   const lastActionByNode = new Map<NodeId, SimMs>()
   /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
   const disks: MissionTypes['disk'][] = []
@@ -220,6 +229,8 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   const recentFacts: Fact[] = []
   const packer = new FactPacker()
   let nextFactNo = start.facts[0]?.n ?? 0
+  let sentBadges = start.badges
+  let heldUntilMs = 0
   const observed: MutableCluster = {
     cluster: start.cluster,
     name: start.name,
@@ -229,11 +240,27 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     awaitedMilestone: ({ milestones }, nowMs) =>
       awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     result: start.result,
-    causes: start.causes,
+    incidents: start.incidents,
+    shownIncident: null,
+    firstUnsafeMs: null,
+    reportedMs: start.nowMs,
+    updateShownIncident(chosen) {
+      const { incidents, shownIncident: shown, reportedMs } = observed
+      const held = reportedMs < heldUntilMs ? (incidents.find(({ id }) => id === shown?.id) ?? shown) : null
+      const next = chosen ?? held ?? incidents[0] ?? null
+      // Mere slowness gives way to real harm at once.
+      if (chosen !== undefined || (next !== null && next.id !== shown?.id && isNotable(mission, next)))
+        heldUntilMs = reportedMs + INCIDENT_HOLD_MS
+      observed.shownIncident = next
+      if (next?.subject !== shown?.subject) observed.applyBadges({})
+    },
+    applyBadges(changed) {
+      sentBadges = sentBadges.map((badge, seat) => changed[nodes[seat] ?? ''] ?? badge)
+      observed.badges = badgesOfSubject(mission, sentBadges, disks, observed.shownIncident?.subject ?? null)
+    },
     ended: false,
     hasLeaderRole: mission.faults.leaderTracker !== undefined,
     leaders: () => leaders.current(),
-    leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
     leaderlessFaults,
     lastActionMs: node => lastActionByNode.get(node) ?? null,
@@ -252,7 +279,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         if (fact.kind === 'fault-started' && observed.hasLeaderRole && previousLeaderCount === 0)
           leaderlessFaults.add(fact.fault)
         leaders.onFact(fact)
-        leaderless.observe(fact)
         const leaderCount = Math.min(2, leaders.current().length)
         if (leaderCount !== previousLeaderCount) observed.leadersSinceMs = fact.atMs
         previousLeaderCount = leaderCount
@@ -263,6 +289,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         foldMetrics(metrics, fact, mission)
         recentFacts[fact.n % RECENT_FACTS_MAX] = fact
         foldMissionMetrics(missionMetrics, fact)
+        if (fact.kind === 'violated' && isUnsafe(fact)) observed.firstUnsafeMs ??= fact.atMs
         if (fact.kind === 'ended') observed.ended = true
       }
       return true
@@ -292,5 +319,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       })),
   }
   observed.applyFacts(start.facts)
+  observed.updateShownIncident()
   return observed
 }

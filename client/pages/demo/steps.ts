@@ -21,7 +21,7 @@ export const SCENES: { readonly [M in Moment]: Scene } = {
   request: { step: 0, largeView: 'student', next: 'healthy' },
   healthy: { step: 1, largeView: 'instructor', next: 'split', highlight: '.quick-fault' },
   split: { step: 1, largeView: 'instructor', next: 'violation' },
-  violation: { step: 2, largeView: 'instructor', next: 'vote', highlight: '.first-cause' },
+  violation: { step: 2, largeView: 'instructor', next: 'vote', highlight: '.live-incident' },
   vote: { step: 3, largeView: 'projector', next: 'answer' },
   answer: { step: 3, largeView: 'projector', next: 'story' },
   story: { step: 3, largeView: 'projector', next: 'whatIf' },

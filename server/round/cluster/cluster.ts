@@ -4,8 +4,7 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
 import type { LeaderWatcher } from '#shared/chaos/leaders.ts'
 import type { ClusterSituation } from '#shared/chaos/counterparts.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
-import { summarizeCause } from '#shared/analysis/root-cause.ts'
-import type { RootCause } from '#shared/sim/model/results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { roundMetricsOf } from '#shared/analysis/stored-metrics.ts'
@@ -19,7 +18,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { ActivePlan, ClusterSummary } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { InitialFaultPlan } from './cluster-plans.ts'
 import { LoggedDigests } from './digests.ts'
 import { HeapFootprint } from './footprint.ts'
@@ -90,10 +89,10 @@ export class Cluster {
   readonly #planned: PlannedInputs
   /** Tracks the current leaders, which fault plans can target. */
   readonly #leaders: LeaderWatcher
-  /** The result, the root causes and the students' decisions, updated with each fact. */
+  /** The result, the incidents and the students' decisions, updated with each fact. */
   readonly results: ResultWatcher
-  /** The last value of `summary`, and what it was computed from. */
-  #summarized: { factCount: number; causes: readonly RootCause[]; summary: ClusterSummary } | null = null
+  /** The last value of `result`, and the number of facts that it was computed from. */
+  #cached: { factCount: number; result: RoundResult } | null = null
   /** The number of student actions, by seat. */
   readonly #actionCounts: number[]
   /** The inputs by which students and bots took over seats, in order. */
@@ -202,21 +201,14 @@ export class Cluster {
     return { ...planContextOf(this.sim, this.#leaders), leaders, faults: this.sim.world.faults }
   }
 
-  /**
-   * Returns the result so far and its root causes. It is computed at most once per fact, and a part that has not
-   * changed keeps its identity.
-   */
-  summary(): ClusterSummary {
-    const before = this.#summarized
-    if (before?.factCount === this.facts.length) return before.summary
-    const result = this.results.result()
-    const causes = this.results.causes()
-    const summary = {
-      result: before !== null && isDeepStrictEqual(result, before.summary.result) ? before.summary.result : result,
-      causes: before?.causes === causes ? before.summary.causes : causes.map(summarizeCause),
-    }
-    this.#summarized = { factCount: this.facts.length, causes, summary }
-    return summary
+  /** Returns the result so far. It is computed at most once per fact, and keeps its identity until it changes. */
+  result(): RoundResult {
+    const before = this.#cached
+    if (before?.factCount === this.facts.length) return before.result
+    const latest = this.results.result()
+    const result = before !== null && isDeepStrictEqual(latest, before.result) ? before.result : latest
+    this.#cached = { factCount: this.facts.length, result }
+    return result
   }
 
   /** Returns the results to store, once the cluster has ended. */

@@ -20,6 +20,10 @@ export function isNotable({ view }: Mission, incident: IncidentOutline): boolean
   return view.describeMistake(node, mistake).headline !== undefined
 }
 
+/** Returns whether an incident is notable or violated anything, including liveness. */
+export const isHarmful = (mission: Mission, incident: IncidentOutline): boolean =>
+  incident.violation !== null || isNotable(mission, incident)
+
 /** Returns a rank in which each criterion that holds outweighs all later ones together. */
 export const rankByCriteria = (criteria: readonly boolean[]): number =>
   criteria.reduce((rank, holds) => 2 * rank + Number(holds), 0)

@@ -59,7 +59,7 @@ async function* measureInstructorView(browser: Browser, url: string): AsyncGener
   await expectOk(students[0]!.act({ kind: 'start-election' }))
   const violationMs = await timeSteps(
     () => expectOk(students[0]!.act({ kind: 'become-leader' })),
-    () => page.waitForFunction(() => document.querySelector('.first-cause') !== null),
+    () => page.waitForFunction(() => document.querySelector('.live-incident') !== null),
   )
   yield { name: 'violation in the instructor view, ms from its cause', value: violationMs, goal: 1_000 }
   const reloadMs = await timeSteps(

@@ -12,7 +12,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { partial } from '../../partial.ts'
-import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
+import { incidentAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 /** Every mission followed by the next, and one followed by itself. */
 const PAIRS = [
@@ -42,7 +42,7 @@ function messagesOf(round: number, missionId: string) {
     badges: sim.ids.map((_, seat) => mission.view.badge(sim.self(seat), sim.self(seat))),
     plans: [],
     result: INITIAL_RESULT,
-    causes: [],
+    incidents: [],
   }
   return {
     self: new SeatView({ header: { round, missionId }, mission, sim }, 0).snapshot(),
@@ -65,7 +65,7 @@ describe('the instructor page', () => {
     const { handlers, round } = tracker
     const { instructorView, recordings, self } = messagesOf(1, missionId)
     handlers.instructorView!(instructorView)
-    handlers.clusterResult!({ cluster: 0, result: INITIAL_RESULT, causes: [causeAt(1_000)] })
+    handlers.clusterResult!({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(1_000)] })
     handlers.looked!({ cluster: 0, seat: 0, snapshot: self })
     handlers.recordings!(recordings)
     round.value!.selectedStep.value = 2
@@ -80,7 +80,7 @@ describe('the instructor page', () => {
     handlers.instructorView!(instructorView)
     const { mission, classView, recordings, inspectedNode, selectedStep } = round.value!
     expect([mission.id, classView.value?.mission.id]).toEqual([second, second])
-    expect(classView.value?.clusters).toMatchObject([{ causes: [], badges: instructorView.clusters[0]!.badges }])
+    expect(classView.value?.clusters).toMatchObject([{ incidents: [], badges: instructorView.clusters[0]!.badges }])
     expect([recordings.value, inspectedNode.value, selectedStep.value]).toEqual([null, null, null])
   })
 

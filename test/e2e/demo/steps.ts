@@ -30,5 +30,5 @@ export async function pressPartition(page: Page): Promise<void> {
 
 export async function waitForViolation(page: Page): Promise<void> {
   await page.getByText('did not wait for a quorum, so').waitFor()
-  await viewOf(page, 'instructor').locator('.first-cause').waitFor()
+  await viewOf(page, 'instructor').locator('.live-incident').waitFor()
 }

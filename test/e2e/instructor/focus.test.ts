@@ -3,10 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { texts as faultText } from '#text/faults'
 import { isMissing } from '../../needs.ts'
 import { TestClock } from '../../server/harness/clock.ts'
-import { leadWithoutMajority } from '../../server/harness/large-class.ts'
 import { setUpApp } from '../browser.ts'
 import { openPausedRound } from './paused-round.ts'
-import { healButton, showSection } from './round-steps.ts'
+import { healButton } from './round-steps.ts'
 
 const focused = (page: Page): Promise<string> => page.evaluate(() => document.activeElement?.textContent ?? '')
 
@@ -57,32 +56,5 @@ describe.skipIf(isMissing('chromium'))('the focus in the instructor view', () =>
     await page.keyboard.press('Enter')
     await healButton(page, faultText.types.duplicate.title).waitFor()
     await expect.poll(() => focused(page)).toBe('More faults')
-  })
-
-  test("opens a violation's witness, steps through it with arrow keys and restores focus", async () => {
-    const { page, students, whileRunning } = await openPausedRound(app, { studentCount: 2 })
-    // Both start an election before hearing from the other, so both lead the same term.
-    await whileRunning(() => Promise.all(students.map(leadWithoutMajority)).then(() => clock.advance(1_000)))
-    await showSection(page, 'invariants')
-    const violation = page.locator('.consequences > div', { hasText: /both acted as the leader of term \d/ })
-    await page.locator('.cause', { has: violation }).locator('summary').press('Enter')
-    const open = violation.getByRole('button', { name: /^Show the witness/ })
-    await open.focus()
-    await page.keyboard.press('Enter')
-    const panel = page.getByRole('region', { name: /^Why .* was violated/ })
-    await panel
-      .getByText(/both acted as the leader of term \d/)
-      .first()
-      .waitFor()
-    await panel.getByText('What would have prevented it').waitFor()
-    const count = await panel.locator('li').count()
-    expect(count).toBeGreaterThan(1)
-    for (let n = 1; n < count; n++) await page.keyboard.press('ArrowDown')
-    expect(await panel.getByRole('status').textContent()).toBe(`Event ${count} of ${count}`)
-    expect(await page.evaluate(() => document.activeElement?.closest('li')?.getAttribute('aria-current'))).toBe('step')
-    await page.keyboard.press('Escape')
-    await panel.waitFor({ state: 'detached' })
-    await expect.poll(() => focused(page)).toContain('Show the witness')
-    await page.getByText('Every node votes for at most one candidate').waitFor()
   })
 })

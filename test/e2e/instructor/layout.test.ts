@@ -75,9 +75,9 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     await expectOk(student.act({ kind: 'store', request, durable: true }))
     await expectOk(student.act({ kind: 'reply-ok', request }))
     await clock.advanceUntil('the violation', () =>
-      instructor.all('clusterResult').some(({ causes }) => causes?.length),
+      instructor.all('clusterResult').some(({ incidents }) => incidents?.length),
     )
-    await page.locator('.first-cause .link').waitFor()
+    await page.locator('.live-incident').waitFor()
     await healButton(page, 'Drop 100%').waitFor()
     // The stage is one tab stop, and counts as one control.
     await expectFewControls(page, 'round', 'the stage')
@@ -155,15 +155,15 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     ).toHaveLength(5)
   })
 
-  test('keeps the first violation, its replay and availability in view on a small screen', async () => {
+  test('keeps the incident and availability in view on a small screen', async () => {
     const { page, students, whileRunning } = await openPausedRound(app, { studentCount: 5 })
     await page.setViewportSize(SMALL_VIEWPORT)
     await whileRunning(() => leadWithoutMajority(students[0]!).then(() => clock.advance(1_000)))
-    await page.getByRole('button', { name: /^Replay from/ }).waitFor()
+    await page.locator('.live-incident').waitFor()
     const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!
-    const link = await boxOf('.first-cause .link')
+    const incident = await boxOf('.live-incident')
     const footer = await boxOf('.safety-footer')
-    expect(link.y + link.height).toBeLessThanOrEqual(footer.y)
+    expect(incident.y + incident.height).toBeLessThanOrEqual(footer.y)
     expect(footer.y + footer.height).toBeLessThanOrEqual((await boxOf('.frame-bottom')).y)
   })
 

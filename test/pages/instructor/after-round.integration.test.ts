@@ -47,7 +47,7 @@ describe('the instructor view after a round', () => {
     const { view } = await openDebrief()
     await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
     await view.find('.cluster-summary', VIOLATION)
-    await view.find('a[href*="#cause="]', betweenText.openReplay)
+    await view.find('a[href*="#incident="]', betweenText.openReplay)
   })
 
   test('leaves the round out of the results, and counts it again from the class home', async () => {
@@ -70,8 +70,8 @@ describe('the instructor view after a round', () => {
 
   test('links to the moment of a violation in the replay', async () => {
     const { view } = await openDebrief()
-    await setAdvanced(view)
-    await view.user.click(await view.find('.debrief-feed a', texts.debrief.replay))
+    await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
+    await view.user.click(await view.find('a[href*="#incident="]', betweenText.openReplay))
     const replay = view.profile.tabs[1]!
     await replay.find('.seq-drawing')
     await replay.press('{End}{ArrowLeft}')

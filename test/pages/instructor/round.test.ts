@@ -163,7 +163,7 @@ describe('the instructor view during a round', () => {
       expect.stringContaining(heartbeatText.invariants['strong-completeness'].name),
       expect.stringContaining(heartbeatText.invariants['accuracy-returns'].name),
     ])
-    expect(rowsOf(viewText.checker.label)).toHaveLength(2)
+    expect(rowsOf(viewText.safety.invariants)).toHaveLength(2)
   })
 
   test('announces a violation, and shows its cluster only when the instructor selects it', async () => {
@@ -177,7 +177,7 @@ describe('the instructor view during a round', () => {
     await view.advance(1_000)
     await view.waitForText(attention.selectToSee({ cluster: 'Plover' }))
     await view.user.click(await view.find('.cluster-row', 'Plover'))
-    await view.find('.first-cause', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
+    await view.find('.live-incident', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
     await view.find('[data-invariant="quorum-to-lead"] .invariant-status-broken')
     await view.findControl('button', new RegExp(`^Plover.*${resultText.safety.violated({ violations: 1 })}`))
   })

@@ -179,7 +179,7 @@ describe('logical-clocks', () => {
       await view.find(
         `.safety-panel [data-invariant="right-answer"] .invariant-status-${isCorrect ? 'kept' : 'broken'}`,
       )
-      await expect.poll(() => view.all('.feed .violation').length).toBe(isCorrect ? 0 : 1)
+      await expect.poll(() => view.all('.live-incident').length).toBe(isCorrect ? 0 : 1)
     }
     await story.end()
   })

@@ -53,7 +53,7 @@ describe('a student in an election', () => {
     await site.clock.advance(100)
     await press(ana, 'become-leader')
     await site.clock.advanceUntil('the violation', () =>
-      instructor.all('clusterResult').some(({ causes }) => causes?.length),
+      instructor.all('clusterResult').some(({ incidents }) => incidents?.length),
     )
     const values = { node: 'A', term: 1, count: 2, nodes: 5, voters: ['A', 'B'], majority: 3 }
     expect(ana.text() + ben.text()).not.toContain(electionText.invariants['quorum-to-lead'].sentence(values))

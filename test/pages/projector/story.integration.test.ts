@@ -28,7 +28,9 @@ describe('the story on the projector', () => {
       await command({ kind: 'session', plan: { ...missionLesson('election'), steps } })
     }
     for (const kind of ['start-election', 'become-leader']) await expectOk(students[0]!.act({ kind }))
-    await site.clock.advanceUntil('the violation', () => instructor.all('clusterResult').some(it => it.causes?.length))
+    await site.clock.advanceUntil('the violation', () =>
+      instructor.all('clusterResult').some(it => it.incidents?.length),
+    )
     await command({ kind: 'pause' }, { kind: 'end' })
     await instructor.first('recordings')
     return created

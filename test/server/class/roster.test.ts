@@ -126,26 +126,22 @@ describe('roster commands', () => {
     expect(students[0]!.all('result')).toEqual([])
   })
 
-  test('sends instructors the result and its causes, throttled and only on change', async () => {
+  test('sends instructors the result and its incidents, throttled and only on change', async () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3, false, { level: 'L2' })
     await server.apply(students[0]!.act({ kind: 'start-election' }))
     await server.apply(students[0]!.act({ kind: 'become-leader' }))
-    const update = await server.clock.advanceUntil('the cause', () =>
-      instructor.all('clusterResult').find(({ causes }) => causes?.length),
+    const update = await server.clock.advanceUntil('the incident', () =>
+      instructor.all('clusterResult').find(({ incidents }) => incidents?.length),
     )
-    expect(update.causes?.[0]?.decision).toMatchObject({
-      kind: 'wrong-move',
-      node: 'A',
-      move: { action: { kind: 'become-leader' } },
-    })
+    expect(update.incidents).toMatchObject([{ node: 'A', decision: { action: { kind: 'become-leader' } } }])
     expect(update.result).toMatchObject({ safety: { causes: 1 }, moves: { wrong: 1 } })
     const timeUpdates = instructor.all('times').length
     await server.clock.advanceUntil('more time updates', () => instructor.all('times').length > timeUpdates + 2)
     const updates = instructor.all('clusterResult')
-    expect(updates.length).toBeLessThanOrEqual(instructor.all('times').length)
+    expect(updates.filter(other => other !== update).length).toBeLessThanOrEqual(instructor.all('times').length)
     expect(new Set(updates.map(item => JSON.stringify(item))).size).toBe(updates.length)
-    expect(updates.filter(({ causes }) => causes !== undefined)).toEqual([update])
+    expect(updates.filter(({ incidents }) => incidents !== undefined)).toEqual([update])
     expect(students[0]!.all('clusterResult')).toEqual([])
   })
 })

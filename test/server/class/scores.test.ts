@@ -55,7 +55,7 @@ describe("a cluster's result", () => {
     const { session, clock, students, run } = await openSmallClass('round', { studentCount: 4 })
     await run(LIVE)
     session.scores.sendLive(clock.now())
-    vi.spyOn(session.round!.clusters[1]!, 'summary').mockReturnValue({ result: INITIAL_RESULT, causes: [] })
+    vi.spyOn(session.round!.clusters[1]!, 'result').mockReturnValue(INITIAL_RESULT)
     const updatedAfter = (ms: number) => {
       session.scores.sendLive(clock.now() + ms)
       return students

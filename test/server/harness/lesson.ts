@@ -25,8 +25,10 @@ export async function pausedLesson(url: string, clock?: TestClock): ReturnType<t
   const id = instructor.lobby.clusters[1]?.seats[2]?.student
   const culprit = students.find(page => page.all('welcome')[0]?.student === id)!
   for (const kind of ['start-election', 'become-leader']) await expectOk(culprit.act({ kind }))
-  await clock?.advanceUntil('the violation', () => instructor.all('clusterResult').some(({ causes }) => causes?.length))
-  await instructor.first('clusterResult', ({ causes }) => Boolean(causes?.length))
+  await clock?.advanceUntil('the violation', () =>
+    instructor.all('clusterResult').some(({ incidents }) => incidents?.length),
+  )
+  await instructor.first('clusterResult', ({ incidents }) => Boolean(incidents?.length))
   await expectOk(instructor.command({ kind: 'pause' }))
   return created
 }

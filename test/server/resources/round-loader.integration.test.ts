@@ -97,7 +97,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   const { session, ana, advance, end } = await startRunningClass()
   await end()
   const projector = buildProjectorView(session).clusters
-  const { result } = session.round!.clusters[0]!.summary()
+  const result = session.round!.clusters[0]!.result()
   const { stars, availability, safety } = result
   expect(projector[0]!.result).toMatchObject({ stars, availability, safety })
   const facts = factsIn(session)

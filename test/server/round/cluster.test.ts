@@ -108,12 +108,11 @@ describe('a cluster', () => {
     expect(cluster.durationMs).toBe(90_000)
   })
 
-  test('keeps the identity of the parts of its summary that have not changed', () => {
+  test('keeps the identity of a result that has not changed', () => {
     const cluster = running(0)
-    const { result, causes } = cluster.summary()
+    const result = cluster.result()
     cluster.sim.submit({ kind: 'level', atMs: 0, seat: 0, level: 'L1' })
-    expect(cluster.summary().result).toBe(result)
-    expect(cluster.summary().causes).toBe(causes)
+    expect(cluster.result()).toBe(result)
   })
 })
 

@@ -6,7 +6,7 @@ import { onTick } from '#server/round/shared-tick.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { partial } from '../../partial.ts'
-import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
+import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from '../class/small-class.ts'
 import { TestClock } from '../harness/clock.ts'
 import { CODE, FakePage } from '../harness/session.ts'
@@ -243,15 +243,14 @@ describe('an instructor view', () => {
     ])
   })
 
-  test('gets changed causes once, at the next tick, also after another view has left', async () => {
+  test('gets a changed result once, at the next tick, also after another view has left', async () => {
     const { session, round, clock, instructor } = await setUp()
     const other = await FakePage.instructor(session, 'phone')
     await clock.advance(100)
     other.leave()
-    const summary = { result: INITIAL_RESULT, causes: [causeAt(5)] }
-    vi.spyOn(round.clusters[0]!, 'summary').mockReturnValue(summary)
+    vi.spyOn(round.clusters[0]!, 'result').mockReturnValue(INITIAL_RESULT)
     await clock.advance(1_100)
-    expect(instructor.received.clusterResult).toEqual([{ cluster: 0, ...summary }])
+    expect(instructor.received.clusterResult).toEqual([{ cluster: 0, result: INITIAL_RESULT }])
   })
 
   test('gets the times twice a second', async () => {

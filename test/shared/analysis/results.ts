@@ -1,8 +1,7 @@
-// Hand-written results and root causes, for tests of the code that shows them.
+// Hand-written results and incidents, for tests of the code that shows them.
 
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { summarizeCause } from '#shared/analysis/root-cause.ts'
-import type { CauseSummary } from '#shared/analysis/root-cause.ts'
+import type { Highlight } from '#shared/sim/model/incident.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
 
 /** The result of a round in which nothing has happened yet. */
@@ -14,9 +13,9 @@ export const INITIAL_RESULT: RoundResult = {
   moves: { right: 0, wrong: 0, late: 0 },
 }
 
-/** Returns a cause with one violation of the election's `one-vote` at `atMs`, and no decision to blame. */
-export function causeAt(atMs: number, severity: Severity = 'severe'): CauseSummary {
-  const effect: FactOf<'violated'> = {
+/** Returns an incident with one violation of the election's `one-vote` at `atMs`, and no decision to blame. */
+export function incidentAt(atMs: number, severity: Severity = 'severe'): Highlight {
+  const violation: FactOf<'violated'> = {
     kind: 'violated',
     n: atMs,
     atMs,
@@ -28,5 +27,21 @@ export function causeAt(atMs: number, severity: Severity = 'severe'): CauseSumma
     severity,
     values: { node: 'B', term: 1, nodes: ['A', 'C'] },
   }
-  return summarizeCause({ atMs, decision: { kind: 'unknown' }, fault: null, effect, violations: [effect] })
+  return {
+    id: String(atMs),
+    node: null,
+    decision: violation,
+    request: null,
+    mistake: null,
+    subject: null,
+    violation,
+    complaint: null,
+    violationCount: 1,
+    spanMs: 0,
+    harmDetail: null,
+    fault: null,
+    related: [],
+    isClean: false,
+    invariants: [violation.invariant],
+  }
 }

@@ -1,4 +1,4 @@
-// The details of a debrief, for the Advanced drawer: a table of results, all violations, and further questions.
+// The details of a debrief, for the Advanced drawer: a table of results, and further questions.
 
 import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -10,21 +10,17 @@ import { ObjectiveVerdict } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import { isSafetyExercisedInAnyCluster } from '../../../model/cluster/format-status.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
 import { texts } from '#text/instructor-view'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { openPoll } from '../lesson/poll/open-poll.ts'
-import { CauseItem } from '../round/cause-item.tsx'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
 
 const t = instructorTexts.debrief
-/** Maximum number of causes listed. The replays have all of them. */
-const CAUSES_MAX = 30
 
 export function ResultDetails({ session, played }: { session: InstructorSession; played: PlayedRound }) {
   subscribeToFacts(session)
@@ -34,7 +30,6 @@ export function ResultDetails({ session, played }: { session: InstructorSession;
       <MetricsTable session={session} />
       {position !== undefined && <LazyPositionSummary mission={mission} position={position} ids={ids} />}
       {mission.play.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
-      <ViolationList session={session} />
     </>
   )
 }
@@ -87,48 +82,6 @@ function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] })
 function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
   const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
   return module && <module.ClassPositionSummary {...props} />
-}
-
-function ViolationList({ session }: { session: InstructorSession }) {
-  const classView = session.classView.value
-  if (classView === null) return null
-  const { mission } = classView
-  const feed = classView.feed(CAUSES_MAX)
-  const violationCount = classView.violationCount()
-  return (
-    <>
-      <h2 class="frame-label">
-        {t.broken} <span class="quiet">{violationCount === 0 ? '' : violationCount}</span>
-      </h2>
-      <div class="debrief-feed">
-        {feed.length === 0 && (
-          <p class="quiet">
-            {isSafetyExercisedInAnyCluster(classView.clusters) ? texts.checker.empty : texts.checker.notExercised}
-          </p>
-        )}
-        {feed.map(item => {
-          const id = recordingIdOf(session, item.cluster)
-          return (
-            <CauseItem
-              key={`${item.cluster} ${item.cause.effect.n}`}
-              item={item}
-              mission={mission}
-              renderLink={({ n, invariant }) => (
-                <p class="quiet">
-                  {n === item.cause.effect.n && mission.scoring.invariants[invariant]?.prevention}{' '}
-                  {id !== undefined && (
-                    <a href={pathTo(`/replay/${id}#cause=${n}`)} target="_blank" rel="noreferrer">
-                      {t.replay}
-                    </a>
-                  )}
-                </p>
-              )}
-            />
-          )
-        })}
-      </div>
-    </>
-  )
 }
 
 function MetricsTable({ session }: { session: InstructorSession }) {

@@ -1,10 +1,10 @@
 // The results of a round as the instructor sees them without Advanced.
 
-import { describeChain } from '#shared/describe/facts.ts'
-import { describeBlame, formatSafety } from '#shared/describe/results.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
+import { formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
-import { CauseChain } from '../../../components/cause.tsx'
+import { IncidentSummary } from '../../../components/incident.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import { InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
@@ -80,21 +80,16 @@ interface ClusterSummaryProps {
   cluster: number
 }
 
-/** Shows a cluster's first violation with its cause, and why it lacks a star. */
+/** Shows a cluster's best incident, and why it lacks a star. */
 export function ClusterSummary({ session, cluster: index }: ClusterSummaryProps) {
   const classView = session.classView.value
   const cluster = classView?.clusters[index]
   if (classView === null || cluster === undefined) return null
-  const [cause] = cluster.causes
+  const [incident] = cluster.incidents
   return (
     <div class="cluster-summary">
       <h2 class="frame-label">{cluster.name}</h2>
-      {cause !== undefined && (
-        <>
-          <b>{describeBlame(cause.decision)}</b>
-          <CauseChain chain={describeChain(cause, classView.mission)} />
-        </>
-      )}
+      {incident && <IncidentSummary account={describeIncident(incident, classView.mission)} />}
       <p>{describeShortfall(cluster.result)}</p>
     </div>
   )
@@ -130,8 +125,10 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
  */
 function replayPath(session: InstructorSession, played: PlayedRound, selected: number | null): string | null {
   const story = played.frame?.story ?? played.discussion?.story
-  const cluster = selected ?? story?.cluster ?? session.classView.value?.feed(1)[0]?.cluster ?? 0
+  const cluster = selected ?? story?.cluster ?? session.classView.value?.bestCluster() ?? 0
   const id = recordingIdOf(session, cluster)
   if (id === undefined) return null
-  return `/replay/${id}${story?.cluster === cluster ? fragmentOf(story.incident) : ''}`
+  const incident =
+    story?.cluster === cluster ? story.incident : session.classView.value?.clusters[cluster]?.incidents[0]
+  return `/replay/${id}${incident === undefined ? '' : fragmentOf(incident)}`
 }

@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks'
-import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { SegmentedControl } from '../../../components/index.ts'
 import { KEY_MAP } from '../../../keys/key-map.ts'
@@ -11,19 +10,13 @@ import { ActiveFaults } from '../faults/active-faults.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { SessionStrip, ShortenControls } from '../session/strip.tsx'
-import { subscribeToFacts } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { CauseItem } from './cause-item.tsx'
 import { MetricsPanel } from './metrics-panel.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
-import { witnessFactNumbers } from './witness.tsx'
-import type { ClusterViolation } from './witness.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
-/** Maximum number of causes shown at once. The debrief lists more. */
-const FEED_ITEMS_MAX = 8
 const SHORTCUTS = [
   [`${frameTexts.space}, ${texts.advanced.pageDown}, →, ↓`, 'next'],
   [`${texts.advanced.pageUp}, ←, ↑`, 'back'],
@@ -42,7 +35,6 @@ interface RoundAdvancedProps extends SessionProps {
   cluster: ObservedCluster
   /** Whether another panel lies on top of this one. */
   isCovered: boolean
-  onReplay: (item: ClusterViolation) => void
 }
 
 /**
@@ -93,7 +85,6 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
       return (
         <>
           <SafetyPanel {...props} />
-          <ViolationFeed {...props} />
           <InvariantStatements mission={props.mission} />
         </>
       )
@@ -112,35 +103,6 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
     case 'shortcuts':
       return <ShortcutList />
   }
-}
-
-/** Lists the root causes of all clusters, the earliest first, each with its violations and their witnesses. */
-function ViolationFeed({ session, mission, onReplay }: RoundAdvancedProps) {
-  subscribeToFacts(session)
-  const feed = session.classView.value?.feed(FEED_ITEMS_MAX) ?? []
-  return (
-    <div class="feed">
-      <h2 class="frame-label">{texts.checker.feed}</h2>
-      {feed.length === 0 && <p class="quiet">{texts.checker.empty}</p>}
-      {feed.map(item => (
-        <CauseItem
-          key={`${item.cluster} ${firstViolationOf(item.cause).n}`}
-          item={item}
-          mission={mission}
-          renderLink={violation => {
-            const factCount = witnessFactNumbers(violation).length
-            return (
-              factCount > 0 && (
-                <button type="button" class="link" onClick={() => onReplay({ cluster: item.cluster, violation })}>
-                  {texts.checker.witness({ count: factCount })}
-                </button>
-              )
-            )
-          }}
-        />
-      ))}
-    </div>
-  )
 }
 
 function InvariantStatements({ mission }: { mission: Mission }) {

@@ -1,11 +1,10 @@
-import { firstViolationOf } from '#shared/analysis/root-cause.ts'
+import { incidentTitle } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { Announcer } from '../../../components/announcer.tsx'
-import { describeCause } from '../../../localized/cause-text.ts'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { texts as all } from '#text/instructor-view'
@@ -54,7 +53,7 @@ export function Headline({ session, lobby }: SessionProps) {
   const mission = session.round.value?.mission ?? null
   if (mission === null) return null
   const [first, ...others] = isWaitingToRun(lobby) ? [] : currentAlerts({ session, lobby })
-  // The safety panel already shows the cause in the selected cluster.
+  // The safety panel already shows the incident in the selected cluster.
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
   const second = inNeed.find(({ cluster }) => cluster === selectedCluster(session)?.cluster) ?? inNeed[0]
@@ -125,7 +124,7 @@ function formatHeadline(alert: AttentionItem, mission: Mission): string {
     case 'violation':
       return texts.violated({
         cluster: alert.name,
-        invariant: invariantName(mission, firstViolationOf(alert.cause).invariant),
+        invariant: invariantName(mission, alert.incident.violation?.invariant ?? ''),
       })
   }
 }
@@ -163,7 +162,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'stood-in') return texts.stoodIn({ nodes: idleNames })
   if (alert.kind === 'leaders') return texts.leadersAdvice({ nodes: alert.leaders })
   if (alert.kind === 'violation')
-    return `${texts.selectToSee({ cluster: name })} ${describeCause(alert.cause, mission)}`
+    return `${incidentTitle(alert.incident, mission)}. ${texts.selectToSee({ cluster: name })}`
   const rule = mission.protocol.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
   if (sum('messages') > 0)

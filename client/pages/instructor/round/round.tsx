@@ -21,8 +21,6 @@ import { RoundVote, useRoundPrompt } from './prompt.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
 import { useKeyActions } from '../../../keys/bindings.ts'
 import { extendRound, stepToNextEvent, TimeControls } from './time-controls.tsx'
-import { WitnessPanel } from './witness.tsx'
-import type { ClusterViolation } from './witness.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 
 /** What the instructor has opened. Only one tool is open at a time, and Escape closes it. */
@@ -30,7 +28,6 @@ type Tool =
   | StageTool
   | { kind: 'more-faults' }
   | { kind: 'fault-form'; type: string }
-  | { kind: 'witness'; item: ClusterViolation }
   | { kind: 'node-view'; node: string }
 
 interface ToolProps extends SessionProps {
@@ -38,7 +35,6 @@ interface ToolProps extends SessionProps {
   cluster: ObservedCluster
   tool: Tool | null
   setTool: (tool: Tool | null) => void
-  onReplay: (item: ClusterViolation) => void
 }
 
 /** The instructor view during a round, whether running or paused. */
@@ -55,10 +51,6 @@ export function RoundView({ session, lobby }: SessionProps) {
     if (tool?.kind !== 'more-faults' && tool?.kind !== 'fault-form') setTool(null)
   }
   const viewNode = (node: string | null): void => setTool(node === null ? null : { kind: 'node-view', node })
-  const onReplay = (item: ClusterViolation): void => {
-    select(item.cluster)
-    setTool({ kind: 'witness', item })
-  }
   useKeyActions({
     step: () => {
       if (lobby.paused) stepToNextEvent(session)
@@ -76,7 +68,7 @@ export function RoundView({ session, lobby }: SessionProps) {
     close: () => setTool(null),
   })
   const hasSide = viewedNode === null || isAdvanced.value
-  const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool, onReplay }
+  const props = mission && cluster && { session, lobby, mission, cluster, tool, setTool }
   return (
     <RoundFrame session={session} lobby={lobby}>
       <main class={hasSide ? 'frame-columns instructor-view' : 'frame-columns instructor-view is-node-view'}>
@@ -176,7 +168,7 @@ function CentreColumn(props: ToolProps) {
   )
 }
 
-/** The safety panel or Advanced, and the panels that cover it because they mark nodes and links on the stage. */
+/** The safety panel or Advanced, and the fault form, which covers it because it marks nodes and links on the stage. */
 function SideColumn({ tool, setTool, ...props }: ToolProps) {
   const { session, mission, cluster } = props
   const close = (): void => setTool(null)
@@ -184,18 +176,8 @@ function SideColumn({ tool, setTool, ...props }: ToolProps) {
   return (
     <div class="round-side">
       <ErrorBoundary resetKey={Panel}>
-        <Panel {...props} isCovered={tool?.kind === 'witness' || tool?.kind === 'fault-form'} />
+        <Panel {...props} isCovered={tool?.kind === 'fault-form'} />
       </ErrorBoundary>
-      {tool?.kind === 'witness' && (
-        <ErrorBoundary>
-          <WitnessPanel
-            key={`${tool.item.cluster} ${tool.item.violation.n}`}
-            session={session}
-            item={tool.item}
-            onClose={close}
-          />
-        </ErrorBoundary>
-      )}
       {tool?.kind === 'fault-form' && (
         <ErrorBoundary>
           <FaultForm

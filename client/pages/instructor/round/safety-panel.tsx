@@ -1,19 +1,17 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
-import type { CauseSummary } from '#shared/analysis/root-cause.ts'
-import { describeChain } from '#shared/describe/facts.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import { formatSafety } from '#shared/describe/results.ts'
-import { capitalize, formatClock } from '#shared/i18n/format.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { CauseChain } from '../../../components/cause.tsx'
+import { IncidentSummary } from '../../../components/incident.tsx'
 import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
-import { formatInvariantStatus, isViolatedAsResult } from '../../../model/cluster/format-status.ts'
+import { formatInvariantStatus } from '../../../model/cluster/format-status.ts'
 import type { InvariantStatusView, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
-import type { ClusterViolation } from './witness.tsx'
 
 const texts = all.safety
 
@@ -33,29 +31,42 @@ interface SafetyPanelProps {
   mission: Mission
   /** Whether another panel lies on top of this one. */
   isCovered: boolean
-  onReplay: (item: ClusterViolation) => void
 }
 
-/** Shows the selected cluster's first violation with its cause, its invariants, its liveness and its availability. */
-export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: SafetyPanelProps) {
+/** Shows the selected cluster's incident, its invariants, its liveness and its availability. */
+export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
   subscribeToTicks(session)
   subscribeToFacts(session)
   const nowMs = cluster.clock.at(performance.now())
-  const [cause] = cluster.causes
+  const { shownIncident, incidents } = cluster
   const statuses = cluster.invariantStatuses(nowMs)
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
     mission.scoring.invariants[invariant]?.severity === 'liveness'
+  /** Returns an invariant's status or, if another incident than the one on show violated it, the way there. */
+  const noteOf = (item: InvariantStatusView) => {
+    const incident = [shownIncident, ...incidents].find(other => other?.invariants.includes(item.invariant))
+    if (!incident) return describeStatus(item, nowMs)
+    // The button stays when its incident is shown, so that it keeps the focus.
+    const isShown = incident === shownIncident
+    return (
+      <button
+        type="button"
+        class="link"
+        aria-pressed={isShown}
+        onClick={() => session.classView.value?.showIncident(cluster.cluster, incident)}
+      >
+        <span class="sr-only">{item.name}: </span>
+        {isShown ? texts.states.violated : texts.states.seeWhy}
+      </button>
+    )
+  }
   const list = (title: string, items: readonly InvariantStatusView[]) =>
     items.length > 0 && (
       <div role="group" aria-label={title}>
         <h3 class="frame-label">{title}</h3>
         {items.map(item => (
           <div key={item.invariant} data-invariant={item.invariant} title={item.description}>
-            <InvariantStatus
-              state={item.status.state}
-              invariant={item.name}
-              note={describeStatus(item, cluster.causes, nowMs)}
-            />
+            <InvariantStatus state={item.status.state} invariant={item.name} note={noteOf(item)} />
           </div>
         ))}
       </div>
@@ -69,15 +80,14 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
     >
       <h2 class="frame-label">{texts.title({ cluster: cluster.name })}</h2>
       <Verdict safety={cluster.result.safety} />
-      {cause !== undefined && (
-        <FirstCause
-          cause={cause}
-          mission={mission}
-          onReplay={() => onReplay({ cluster: cluster.cluster, violation: cause.effect, cause })}
-        />
+      {shownIncident !== null && (
+        <div class="live-incident" data-incident={shownIncident.id}>
+          {shownIncident.violation && !isUnsafe(shownIncident.violation) && <p class="quiet">{texts.costsNoStar}</p>}
+          <IncidentSummary account={describeIncident(shownIncident, mission)} />
+        </div>
       )}
       {list(
-        all.checker.label,
+        texts.invariants,
         statuses.filter(item => !isLiveness(item)),
       )}
       {list(texts.liveness, statuses.filter(isLiveness))}
@@ -109,28 +119,12 @@ function Verdict({ safety }: Pick<RoundResult, 'safety'>) {
   )
 }
 
-function FirstCause({ cause, mission, onReplay }: { cause: CauseSummary; mission: Mission; onReplay: () => void }) {
-  return (
-    <div class="first-cause">
-      {!isUnsafe(cause.effect) && <p class="quiet">{texts.costsNoStar}</p>}
-      <CauseChain chain={describeChain(cause, mission)} />
-      <button type="button" class="link" onClick={onReplay}>
-        {texts.replay({ clock: formatClock(cause.atMs, 'm:ss') })}
-      </button>
-    </div>
-  )
-}
-
-function describeStatus(
-  { invariant, status }: InvariantStatusView,
-  causes: readonly CauseSummary[],
-  nowMs: SimMs,
-): string {
+function describeStatus({ invariant, status }: InvariantStatusView, nowMs: SimMs): string {
   switch (status.state) {
     case 'kept':
       return texts.states.held
     case 'broken':
-      return isViolatedAsResult(invariant, causes) ? texts.states.asResult : texts.states.violated
+      return texts.states.violated
     case 'due':
       return formatInvariantStatus(status, nowMs)
     case 'untried':

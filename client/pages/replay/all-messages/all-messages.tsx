@@ -113,7 +113,12 @@ function Views({ round, start, story: { story, linkedMs, decision }, moments, na
             <PagedDiagram {...props} story={story} ownNode={start.ownNode} showsText={showsText.value} />
           )}
           {view === 'cluster' && (
-            <ClusterStage {...props} badges={state.badges} onPick={id => setNode(id === node ? null : id)} />
+            <ClusterStage
+              {...props}
+              badges={state.badges}
+              subject={story?.incident?.subject ?? null}
+              onPick={id => setNode(id === node ? null : id)}
+            />
           )}
           {view === 'screen' && (
             <StudentScreen

@@ -17,6 +17,12 @@ function badge({ disk }: Pick<Self, 'disk'>, { id }: Self): NodeBadge<Coded<Badg
   return { fill: 'empty', isLeader: false, label: String(share), summary: { code: 'share', share } }
 }
 
+const badgeOfSubject = (
+  { posts = [] }: Partial<Self['disk']>,
+  subject: string,
+): Partial<NodeBadge<Coded<BadgesText>>> =>
+  subject === 'chat' ? { label: String(posts.length), summary: { code: 'posts', count: posts.length } } : {}
+
 function describeFact(fact: Fact<CapTypes>, t: FactsText): string | null {
   if (fact.kind === 'timer') return messageOrOther(t.timerFired, fact.name)(fact)
   if (fact.kind !== 'stored') return describeFactByKind(t, fact)
@@ -52,6 +58,7 @@ export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinit
   describeOperation: operation => formatByKind(t.operation, operation),
   describeFact: fact => describeFact(fact, facts),
   badge,
+  badgeOfSubject,
   invariants: {
     ...invariants,
     'fresh-or-marked': freshnessText(invariants['fresh-or-marked']),

@@ -15,15 +15,18 @@ import type { AcceptorState, Action, Disk, Gate, Message, PaxosTypes, Self } fro
 const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>
   accepted === null ? { code: 'promised', flight, ballot: promisedBallot } : { code: 'accepted', flight, ...accepted }
 
+const badgeOfFlight = (state: AcceptorState | undefined): NodeBadge<Coded<BadgesText>> => ({
+  fill: state === undefined ? 'empty' : state.accepted === null ? 'third' : 'full',
+  isLeader: false,
+  label: state === undefined ? '' : String(state.promisedBallot),
+  summary: state === undefined ? { code: 'noPromise' } : summaryOf(state),
+})
+
 function badge({ acceptorStates }: Disk, self: Self): NodeBadge<Coded<BadgesText>> {
-  const latest = acceptorStates.at(-1)
   // The memory of a crashed node is an empty object.
   const hasMemory = 'instances' in self.memory
   return {
-    fill: latest === undefined ? 'empty' : latest.accepted === null ? 'third' : 'full',
-    isLeader: false,
-    label: latest === undefined ? '' : String(latest.promisedBallot),
-    summary: latest === undefined ? { code: 'noPromise' } : summaryOf(latest),
+    ...badgeOfFlight(acceptorStates.at(-1)),
     quorumSize: majority(self),
     recentItems: acceptorStates
       .slice(-2)
@@ -112,5 +115,7 @@ export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
     t.view.operation({ flight, requested: t.play.gates[requestedValue] }),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge: ({ disk }, self) => badge(disk, self),
+  badgeOfSubject: ({ acceptorStates }, subject) =>
+    badgeOfFlight(acceptorStates?.find(({ flight }) => flight === Number(subject))),
   invariants: invariantText(t),
 })

@@ -20,6 +20,11 @@ function argumentsOf(message: Message) {
   return { ...message, value: message.versionedValue.value, version: message.versionedValue.version[0] }
 }
 
+function badgeOfSubject({ registers }: Partial<Self['disk']>, key: string): { summary: Coded<BadgesText> } {
+  const { value, version } = registers?.[key] ?? UNWRITTEN
+  return { summary: { code: 'holds', key, value, version: version[0] } }
+}
+
 /** Shows the node's version of the key that clients use most, so that a class can compare the replicas. */
 function badge(
   { disk, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> },
@@ -28,13 +33,12 @@ function badge(
   // A crashed node's memory is an empty object.
   const count = Object.keys(memory.coordinations ?? {}).length === 0 ? 0 : activeRequests(self).length
   const [key] = keysInEpoch(currentEpoch(self.timings))
-  const { value, version } = disk.registers[key] ?? UNWRITTEN
   const { readQuorum, writeQuorum } = quorumSizes(self.timings)
   return {
     fill: count === 0 ? 'empty' : 'third',
     isLeader: false,
     label: count === 0 ? '' : String(count),
-    summary: { code: 'holds', key, value, version: version[0] },
+    ...badgeOfSubject(disk, key),
     quorumSize: Math.max(readQuorum, writeQuorum),
   }
 }
@@ -97,6 +101,7 @@ export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<Quo
   describeOperation: operation => formatByKind(t.view.command, operation),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge,
+  badgeOfSubject,
   invariants: {
     ...t.invariants,
     linearizable: linearizabilityText(kit, t.invariants.linearizable),

@@ -3,7 +3,7 @@ import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
-import { causeAt } from '../../../shared/analysis/results.ts'
+import { incidentAt } from '../../../shared/analysis/results.ts'
 
 const election = missions['election']!
 
@@ -22,7 +22,8 @@ function fakeCluster(
     ended: false,
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
-    causes: violationTimesMs.map(atMs => causeAt(atMs)),
+    firstUnsafeMs: violationTimesMs.length === 0 ? null : Math.min(...violationTimesMs),
+    incidents: violationTimesMs.map(atMs => incidentAt(atMs)),
   } as unknown as ObservedCluster
 }
 const idleAt = (cluster: number, seat: number, idleMs: number): IdleSeat => ({
@@ -72,7 +73,7 @@ describe('findAttentionItems', () => {
 
   test("reports only a cluster's first violation", () => {
     const clusters = [fakeCluster(0, ['A'], 0, [20_000, 70_000])]
-    expect(findAttentionItems(election, 'L2', clusters, [], () => 75_000)).toMatchObject([{ cause: { atMs: 20_000 } }])
+    expect(findAttentionItems(election, 'L2', clusters, [], () => 75_000)).toMatchObject([{ forMs: 55_000 }])
     expect(kinds(clusters, [], 85_000)).toEqual([])
   })
 

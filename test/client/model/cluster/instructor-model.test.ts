@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
-import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
+import { createInstructorModel, INCIDENT_HOLD_MS, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { formatInvariantStatus } from '#client/model/cluster/format-status.ts'
 import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
@@ -18,7 +18,7 @@ import type { Json } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { inLanguage } from '../../../in-language.ts'
-import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
+import { incidentAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 import { playTestRound, withPlan } from '../../../shared/missions/test-rounds.ts'
 
 const election = missions['election'] as Mission
@@ -44,12 +44,12 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     badges: ids.map(() => badge),
     plans: [],
     result: INITIAL_RESULT,
-    causes: [],
+    incidents: [],
   })),
 })
 const open: InstructorModel[] = []
-function openModel(facts: Fact[] = [], clusters = 1): InstructorModel {
-  const model = createInstructorModel(election, 'L2')
+function openModel(facts: Fact[] = [], clusters = 1, mission = election): InstructorModel {
+  const model = createInstructorModel(mission, 'L2')
   open.push(model)
   model.applySnapshot(snapshot(facts, clusters), 0)
   return model
@@ -202,30 +202,51 @@ describe('InstructorModel', () => {
     expect(model.clusters.map(({ plans }) => plans)).toEqual([[], []])
   })
 
-  test('keeps the causes when an update has only the result', () => {
+  test('keeps the incidents when an update has only the result', () => {
     const model = openModel([], 2)
-    const causes = [causeAt(5_000)]
-    model.applyResult({ cluster: 1, result: INITIAL_RESULT, causes })
+    const incidents = [incidentAt(5_000)]
+    model.applyResult({ cluster: 1, result: INITIAL_RESULT, incidents })
     model.applyResult({ cluster: 1, result: { ...INITIAL_RESULT, stars: 1 } })
     expect(model.clusters).toMatchObject([
-      { result: { stars: 3 }, causes: [] },
-      { result: { stars: 1 }, causes },
+      { result: { stars: 3 }, incidents: [] },
+      { result: { stars: 1 }, incidents },
     ])
   })
 
-  test('lists the earliest cause of all clusters first and liveness last, within the limit', () => {
-    const model = openModel([], 2)
-    model.applyResult({ cluster: 0, result: INITIAL_RESULT, causes: [causeAt(9_000), causeAt(1_000, 'liveness')] })
-    model.applyResult({
-      cluster: 1,
-      result: INITIAL_RESULT,
-      causes: [{ ...causeAt(5_000, 'minor'), violationCount: 15 }],
+  test('holds an incident while it is being read, and then shows the best', () => {
+    const model = openModel([])
+    for (const atMs of [1, 2]) model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(atMs)] })
+    const shown = [INCIDENT_HOLD_MS - 1, INCIDENT_HOLD_MS].map(nowMs => {
+      model.applyTimes({ nowMs: [nowMs] }, 0)
+      return model.clusters[0]!.shownIncident?.id
     })
-    expect(model.feed(2).map(({ cluster, cause }) => [cluster, cause.atMs])).toEqual([
-      [1, 5_000],
-      [0, 9_000],
-    ])
-    expect(model.violationCount()).toBe(17)
+    expect(shown).toEqual(['1', '2'])
+  })
+
+  test.each([
+    ['quorum-store', 'p', { registers: { p: { value: '7', version: [3, 'A'] } } }, { key: 'p', value: '7' }],
+    [
+      'paxos',
+      '1',
+      { acceptorStates: [1, 2].map(flight => ({ flight, promisedBallot: 11, accepted: null })) },
+      { flight: 1 },
+    ],
+    ['cap', 'chat', { ledgers: {}, posts: [] }, { code: 'posts' }],
+  ])("shows the incident's subject on the badges of %s", (id, subject, disk, summary) => {
+    const model = openModel(
+      [{ kind: 'stored', n: 0, atMs: 0, node: 'B', disk, before: [], because: [] }],
+      1,
+      missions[id],
+    )
+    model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [{ ...incidentAt(1), subject }] })
+    expect(model.clusters[0]!.badges[1]).toMatchObject({ summary })
+  })
+
+  test('replaces a violation of liveness at once', () => {
+    const model = openModel([])
+    for (const incident of [incidentAt(1, 'liveness'), incidentAt(2)])
+      model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incident] })
+    expect(model.clusters[0]!.shownIncident?.id).toBe('2')
   })
 })
 

@@ -21,7 +21,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
     ({
       cluster,
       leaders: () => ['A'],
-      causes: [],
+      incidents: [],
       awaitedMilestone: ({ faultPlan }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: faultPlan }], nowMs, () => isReached),
     }) as unknown as ObservedCluster

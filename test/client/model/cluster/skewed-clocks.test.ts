@@ -64,7 +64,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           badges: nodes.map(() => ({ fill: 'empty', isLeader: false, label: '', summary: null })),
           plans: [],
           result: INITIAL_RESULT,
-          causes: [],
+          incidents: [],
         },
       ],
     },

@@ -39,7 +39,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
           badges: [],
           plans: [],
           result: INITIAL_RESULT,
-          causes: [],
+          incidents: [],
         }
       }),
     },

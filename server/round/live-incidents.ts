@@ -1,0 +1,65 @@
+// Keeps the incidents of a cluster up to date for the instructor views. Building them searches the round, so it is done
+// in short tasks, and no more often than the clock allows, however many mistakes the students make.
+
+import { isDeepStrictEqual, logger } from '#platform'
+import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
+import type { Highlight } from '#shared/sim/model/incident.ts'
+import type { LoopShare } from '../infra/loop-share.ts'
+import type { Cluster } from './cluster/cluster.ts'
+
+/** The simulated time between two searches of a running cluster, unless a new kind of harm appears. */
+export const SEARCH_INTERVAL_MS = 5_000
+
+export class LiveIncidents {
+  /** As in `ClusterSummary`. The array is replaced only after a change. */
+  current: readonly Highlight[] = []
+  isSearching = false
+  readonly #cluster: Cluster
+  readonly #share: LoopShare
+  readonly #onSearched: () => void
+  /** The violated invariants and the codes of the complaints among the first `#factCount` facts. */
+  readonly #harms = new Set<string>()
+  #factCount = 0
+  #searched = { atMs: 0, harmCount: 0, ended: false }
+
+  constructor(cluster: Cluster, share: LoopShare, onSearched: () => void) {
+    this.#cluster = cluster
+    this.#share = share
+    this.#onSearched = onSearched
+  }
+
+  /** Starts a search if one is due. */
+  update(): void {
+    const { facts, nowMs, ended, pace, mission, results } = this.#cluster
+    for (const fact of facts.slice(this.#factCount)) {
+      if (fact.kind === 'violated') this.#harms.add(fact.invariant)
+      if (fact.kind === 'complained') this.#harms.add(fact.complaint.code)
+    }
+    this.#factCount = facts.length
+    const harmCount = this.#harms.size
+    const last = this.#searched
+    const isStale = nowMs > last.atMs + (pace.running ? SEARCH_INTERVAL_MS : 0) || ended !== last.ended
+    if (this.isSearching || harmCount === 0 || (harmCount === last.harmCount && !isStale)) return
+    this.#searched = { atMs: nowMs, harmCount, ended }
+    this.isSearching = true
+    this.#schedule(results.incidents.highlightsInSteps(1, outline => isHarmful(mission, outline)))
+  }
+
+  #schedule(steps: Generator<void, Highlight[], void>): void {
+    setImmediate(() => this.#share.run(() => this.#step(steps)))
+  }
+
+  #step(steps: Generator<void, Highlight[], void>): void {
+    try {
+      const step = steps.next()
+      if (step.done !== true) return this.#schedule(steps)
+      const found = step.value.map(incident => ({ ...incident, related: incident.related.slice(0, 1) }))
+      if (!isDeepStrictEqual(found, this.current)) this.current = found
+    } catch (error) {
+      // The round must go on without its explanation.
+      logger.error({ err: error }, 'The incidents of a cluster could not be built.')
+    }
+    this.isSearching = false
+    this.#onSearched()
+  }
+}

@@ -1,0 +1,60 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import type { LoopShare } from '#server/infra/loop-share.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { LiveIncidents, SEARCH_INTERVAL_MS } from '#server/round/live-incidents.ts'
+import { missions } from '#shared/missions/index.ts'
+import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+
+describe('the live incidents of a restored cluster', () => {
+  const options = { seed: 3, stage: 'unguided', strategy: answerCarelessly(50), untilMs: 90_000 } as const
+  const { header, entries } = playDecisionCards(missions['paxos']!, options)
+  beforeEach(() => void vi.useFakeTimers())
+  afterEach(() => void vi.useRealTimers())
+
+  function restore() {
+    const log = entries.filter(entry => entry.t === 'input' && entry.input.kind !== 'end')
+    const cluster = new Cluster(
+      0,
+      header,
+      log,
+      1,
+      { steps: [], name: '', seed: null },
+      { fact() {}, entry() {}, due() {} },
+    )
+    const onSearched = vi.fn<() => void>()
+    const live = new LiveIncidents(cluster, { run: task => task() } as LoopShare, onSearched)
+    const update = (): void => {
+      live.update()
+      vi.runAllTimers()
+    }
+    update()
+    return { cluster, live, update, onSearched }
+  }
+
+  test('start with the best, and explain every violated invariant', () => {
+    const { cluster, live } = restore()
+    const violated = new Set(cluster.facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))
+    expect(live.current[0]?.id).toBe(cluster.results.incidents.best()?.id)
+    expect(live.current.length).toBeGreaterThan(1)
+    expect(new Set(live.current.flatMap(({ invariants }) => invariants))).toEqual(violated)
+  })
+
+  test('are searched once per interval while it runs', () => {
+    const { cluster, update, onSearched } = restore()
+    cluster.pace.run(0)
+    for (let tick = 0; tick < 15; tick++) {
+      cluster.sim.runUntil(cluster.nowMs + SEARCH_INTERVAL_MS / 10)
+      update()
+    }
+    expect(onSearched).toHaveBeenCalledTimes(2)
+  })
+
+  test('keep their last value if a search fails', () => {
+    const { cluster, live, update } = restore()
+    const { current } = live
+    vi.spyOn(cluster.results.incidents, 'outlines').mockImplementation(() => expect.unreachable())
+    cluster.sim.runUntil(cluster.nowMs + 1)
+    update()
+    expect(live).toMatchObject({ current, isSearching: false })
+  })
+})
