@@ -34,5 +34,6 @@ const id = z.string().regex(/^[\w-]{1,60}$/)
 export const votedStorySchema = z.strictObject({
   index: z.int().min(0).max(STORY_INDEX_MAX),
   nodes: z.array(id).max(OPTIONS_MAX - 1),
+  hasTraitor: z.literal(true).exactOptional(),
   source: z.strictObject({ cluster: z.int().min(0).lt(CLUSTERS_MAX), incident: id }).nullable(),
 })

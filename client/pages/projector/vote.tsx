@@ -63,7 +63,7 @@ export function ProjectorVote({ story: { title, vote, steps, cluster }, question
   const diagram = steps[0]?.diagram
   const view = useMemo(() => diagram && (isAnswered ? answerViewOf : questionViewOf)(diagram), [diagram, isAnswered])
   if (vote === null || view === undefined) return <Screen class="projector-no-vote" title={t.none} />
-  const { text, options } = ballotOf(vote.nodes)
+  const { text, options } = ballotOf(vote)
   return (
     <Screen
       class={isAnswered ? 'projector-vote is-answer' : 'projector-vote is-question'}

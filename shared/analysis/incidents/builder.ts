@@ -72,7 +72,12 @@ export class IncidentBuilder {
   onFact(fact: Fact): void {
     if (fact.kind !== 'complained') return
     const { mission, getWorld } = this.#round
-    const { evidence = [] } = mission.workload.findAnomaly?.(getWorld().clients[fact.client]?.history ?? []) ?? {}
+    // The request is already marked as harmed, and a client does not find the same anomaly twice.
+    const history = (getWorld().clients[fact.client]?.history ?? []).map(({ isHarmed, ...request }) => ({
+      ...request,
+      ...(isHarmed && requestIdOf(fact.client, request.n) !== fact.request && { isHarmed }),
+    }))
+    const { evidence = [] } = mission.workload.findAnomaly?.(history) ?? {}
     this.#complaints.set(fact, [...evidence.map(({ n }) => requestIdOf(fact.client, n)), fact.request])
   }
 
@@ -227,8 +232,9 @@ export class IncidentBuilder {
       const id = violation ? this.#idsByViolation.get(violation.n) : this.#findCostCause(complaint, ofStudents)
       const outline = outlines.get(id ?? '')
       if (outline?.complaint !== null || (outline.node === null && violation !== outline.violation)) continue
-      // A complaint about a cost must not hide a violation of safety, unless both are about the same reply.
-      const hidden = violation === undefined ? outline.violation : null
+      // A complaint about a cost must not hide a violation of safety, unless both are about the same reply. One that
+      // compares several replies is not about a cost.
+      const hidden = violation === undefined && this.#complaints.get(complaint)?.length === 1 ? outline.violation : null
       if (hidden?.severity === 'severe' && this.#harmedRequestOf(hidden) !== complaint.request) continue
       outline.complaint = complaint
       outline.violation = violation ?? outline.violation
@@ -238,6 +244,8 @@ export class IncidentBuilder {
       const [first = decision] = witnessOf(trace.facts, violation)
       outline.spanMs = (harmOf(outline) ?? decision).atMs - Math.min(first.atMs, decision.atMs)
       outline.subject ??= violation && subjectOf(mission, trace, violation)
+      const source = violation && { fact: violation, mistake: null, operation: undefined, message: undefined }
+      if (source !== null && mission.scoring.subjectOf?.(source) === null) outline.subject = null
     }
     return rankIncidents(mission, [...outlines.values()])
   }

@@ -14,9 +14,15 @@ import type { Disturbance, RoundTrace, TracedFault, TracedMessage } from '../rou
 import { actsOnNodes } from './involvement.ts'
 import type { Evidence } from './involvement.ts'
 
-/** Returns what a fault had done to a node by the time of `end`. */
-export function exposureAtNode(trace: RoundTrace, { start, endMs }: TracedFault, node: NodeId, end: Fact): Exposure {
-  const effect = nodeEffectOf(start, node, { ids: trace.nodes, phase: 0 })?.power ?? 'other'
+/** Returns what a fault had done to a node by the time of `end`. Pauses that overlap last until the node resumes. */
+export function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: NodeId, end: Fact): Exposure {
+  const { start } = fault
+  const effectOf = (other: TracedFault) =>
+    nodeEffectOf(other.start, node, { ids: trace.nodes, phase: 0 })?.power ?? 'other'
+  const effect = effectOf(fault)
+  const endMs = trace.faults
+    .filter(other => effect === 'pause' && effectOf(other) === effect)
+    .reduce((untilMs, other) => (other.start.atMs < untilMs ? Math.max(untilMs, other.endMs) : untilMs), fault.endMs)
   return { effect, start, node, atMs: start.atMs, endMs: endMs <= end.atMs ? endMs : null }
 }
 
@@ -118,9 +124,27 @@ function findClockFault(search: Search): Exposure | null {
   return faults.find(fault => fault.start?.type.startsWith('clock-') && isWithinStory(search, fault)) ?? null
 }
 
+/** Returns the fault behind a fact that a mission has found. An adversary keeps within the protocol's deadlines. */
+function findFaultBehind(search: Search, fact: Fact | undefined): Exposure | null {
+  const { trace, harm } = search
+  if (fact === undefined || fact.node === null) return null
+  if (fact.kind === 'delivered') return findDuplication(search)
+  if (fact.kind !== 'sent') {
+    const fault = trace.faultBehind(fact.because[0])
+    return fault === undefined ? null : exposureAtNode(trace, fault, fact.node, harm)
+  }
+  const obstacle = trace
+    .messageOf(fact)
+    ?.disturbances.findLast(
+      other => other.kind !== 'duplicated' && other.fault?.start.type !== 'adversary' && other.fact.n < harm.n,
+    )
+  return obstacle === undefined ? null : exposureOfMessage(trace, obstacle, harm)
+}
+
 function applyRule(search: Search, rule: ExposedBy): Exposure | null {
   const { node, decision } = search.incident
   if (typeof rule === 'object' && 'missed' in rule) return findMissed(search, rule.missed(search.incident))
+  if (typeof rule === 'object' && 'find' in rule) return findFaultBehind(search, rule.find(search.incident))
   if (typeof rule === 'object') return findUndelivered(search, rule.undelivered)
   switch (rule) {
     case 'unheard':

@@ -31,6 +31,8 @@ export interface VotedStory {
   index: number
   /** The nodes on the ballot. */
   nodes: readonly NodeId[]
+  /** Set if the question is about the loyal nodes only. */
+  hasTraitor?: true
   /** Null for the mission's example. Only instructors may see it. */
   source: { cluster: number; incident: IncidentId } | null
 }

@@ -82,3 +82,7 @@ export function arrivalOfRequest<S extends MissionTypes>(
   const request = about !== undefined && 'request' in about ? about.request : null
   return facts.find((fact): fact is FactOf<'requested', S> => fact.kind === 'requested' && fact.request === request)
 }
+
+/** Returns the change of a clock that an incident's witness cites. Its offset may have outlasted the fault. */
+export const findClockChange = ({ witness }: Pick<IncidentContext, 'witness'>): Fact | undefined =>
+  witness.findLast(({ kind }) => kind === 'clock-changed')

@@ -51,10 +51,10 @@ export const draftKnowledge = ({ mission }: TracedRun, incident: IncidentContext
 })
 
 /** Returns the other events that the mission wants the reader to know. */
-export const draftContext = ({ decision }: IncidentContext, { context }: Evidence): Draft[] =>
+export const draftContext = ({ node, decision }: IncidentContext, { context }: Evidence): Draft[] =>
   context.map(({ text, facts }) => {
     const atMs = Math.max(...(facts.length > 0 ? facts : [decision]).map(fact => fact.atMs))
-    const heading = atMs <= decision.atMs ? t.headings.before : t.headings.after
+    const heading = t.headings[node === null ? 'earlier' : atMs <= decision.atMs ? 'before' : 'after']
     return { kind: 'context', heading, sentence: text, atMs, facts }
   })
 

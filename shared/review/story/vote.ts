@@ -5,6 +5,7 @@ import { texts as t } from '#text/story'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import type { Question } from '../../classroom/questions/question.ts'
 import type { Incident } from '../../sim/model/incident.ts'
+import { adversariesAt } from '../../sim/model/secret-roles.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { DiagramView, SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { ClassStory } from './class-stories.ts'
@@ -19,29 +20,40 @@ export interface Vote {
   /** The nodes on the ballot, in alphabetical order. */
   nodes: readonly NodeId[]
   culprit: NodeId
+  /** Set if a traitor took part. It breaks rules by design, so the question is about the loyal nodes. */
+  hasTraitor?: true
 }
 
 /**
  * Returns the vote on a clean incident. The second node on the ballot is the most plausible one that made none of the
- * `wrongPresses` during the diagram. Returns null if every node made one.
+ * `wrongPresses` during the diagram, and is no traitor. Returns null if there is none.
  */
 export function createVote(
-  { mission: { view } }: TracedRun,
-  { node: culprit, mistake, violation, complaint, isClean }: Incident,
+  { mission, trace }: TracedRun,
+  { node: culprit, decision, mistake, violation, complaint, isClean }: Incident,
   { lanes, requests, messages, fromMs, toMs }: SequenceDiagram,
   wrongPresses: readonly NodeDecision[],
 ): Vote | null {
   if (!isClean || culprit === null || mistake === null) return null
+  const { view } = mission
+  const traitors = adversariesAt(mission, trace.facts, decision)
   const symptom = view.symptoms[complaint?.complaint.code ?? ''] ?? view.symptoms[violation?.invariant ?? '']
   const { legend } = view.describeMistake(culprit, mistake)
   const guilty = new Set(wrongPresses.flatMap(({ node, atMs }) => (atMs >= fromMs && atMs <= toMs ? node : [])))
   const [other] = [
+    ...[trace.messageOf(decision) ?? []].flat().map(({ sent }) => sent.node),
     ...requests.toReversed().map(({ node }) => node),
     ...messages.toReversed().map(({ from }) => from),
     ...lanes.map(({ node }) => node),
-  ].filter(node => node !== culprit && !guilty.has(node))
+  ].filter(node => node !== culprit && !guilty.has(node) && !traitors.includes(node))
   if (symptom === undefined || legend === undefined || other === undefined) return null
-  return { symptom, legend, nodes: [culprit, other].toSorted(), culprit }
+  return {
+    symptom,
+    legend,
+    nodes: [culprit, other].toSorted(),
+    culprit,
+    ...(traitors.length > 0 && { hasTraitor: true }),
+  }
 }
 
 /**
@@ -63,10 +75,10 @@ export const answerViewOf = (diagram: SequenceDiagram): DiagramView => ({
   covered: [],
 })
 
-/** Returns the words of a ballot with these nodes. */
-export const ballotOf = (nodes: readonly NodeId[]): Pick<Question, 'text' | 'options'> => ({
-  text: t.vote.question,
-  options: [...nodes.map(node => t.vote.node({ node })), t.vote.noNode],
+/** Returns the words of a ballot. */
+export const ballotOf = ({ nodes, hasTraitor }: Pick<Vote, 'nodes' | 'hasTraitor'>): Pick<Question, 'text' | 'options'> => ({
+  text: hasTraitor ? t.vote.loyalQuestion : t.vote.question,
+  options: [...nodes.map(node => t.vote.node({ node })), hasTraitor ? t.vote.noLoyalNode : t.vote.noNode],
 })
 
 /** Returns the question on the round's story at `index`, or null if that has no vote. */
@@ -75,10 +87,10 @@ export function questionOn(
   index: number,
 ): Pick<Question, 'text' | 'options' | 'right' | 'story'> | null {
   if (vote === null || incident === null) return null
-  const { nodes, culprit } = vote
+  const { nodes, culprit, hasTraitor } = vote
   return {
-    ...ballotOf(nodes),
+    ...ballotOf(vote),
     right: { option: nodes.indexOf(culprit), why: `${title}.` },
-    story: { index, nodes, source: cluster === null ? null : { cluster, incident: incident.id } },
+    story: { index, nodes, ...(hasTraitor && { hasTraitor }), source: cluster === null ? null : { cluster, incident: incident.id } },
   }
 }

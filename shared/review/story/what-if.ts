@@ -1,7 +1,7 @@
 // Asks what would have happened instead, and answers with a real fork of the round.
 
 import { texts as t } from '#text/story'
-import { arrivalTimesOf, fitToDiagram, itemsOf, subjectOf } from '../../analysis/incidents/involvement.ts'
+import { actsOnNodes, arrivalTimesOf, fitToDiagram, itemsOf, subjectOf } from '../../analysis/incidents/involvement.ts'
 import type { Involvement } from '../../analysis/incidents/involvement.ts'
 import { RoundTrace, withoutAttempt } from '../../analysis/round-trace.ts'
 import type { TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
@@ -14,7 +14,8 @@ import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording, RecordingHeader } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { SimMs } from '../../sim/model/types.ts'
+import { adversariesAt } from '../../sim/model/secret-roles.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Statement, StoryStep } from '../../sim/model/view/story.ts'
 import { isSameSubject } from '../../sim/model/incident.ts'
@@ -43,7 +44,11 @@ const SEQUEL_MS = 30_000
 const horizonOf = ({ mission, recording, diagram }: Reality): SimMs =>
   Math.min(recordingEndMs(recording), diagram.toMs + Math.max(SEQUEL_MS, mission.workload.deadlineMs))
 
-const correctSeats = (seats: Iterable<number>): ForkChange[] => Array.from(seats, seat => ({ kind: 'correct', seat }))
+/** Hands every seat but that of `kept` to a correct bot. A traitor repeats its lies, because a bot would tell others. */
+function correctSeats({ mission, trace, incident }: Reality, kept?: NodeId): ForkChange[] {
+  const unchanged = new Set([kept, ...adversariesAt(mission, trace.facts, incident.decision)])
+  return trace.nodes.flatMap((node, seat) => (unchanged.has(node) ? [] : { kind: 'correct', seat }))
+}
 
 /** Returns the last time at which a fork can undo a decision. A paused or slow node acts some time after the press. */
 function timeBefore({ recording, incident: { decision } }: Reality, seat: number): SimMs {
@@ -64,7 +69,7 @@ function questionOf(reality: Reality): WhatIfQuestion | null {
   const untilMs = horizonOf(reality)
   if (node !== null && mistake !== null) {
     const { correction = t.whatIf.followedRules } = mission.view.describeMistake(node, mistake)
-    const plan = { atMs: timeBefore(reality, trace.nodes.indexOf(node)), changes: correctSeats(trace.nodes.keys()) }
+    const plan = { atMs: timeBefore(reality, trace.nodes.indexOf(node)), changes: correctSeats(reality) }
     return { premise: t.whatIf.corrected({ node, correction }), plan, untilMs }
   }
   if (scene.fault === null) return null
@@ -74,11 +79,12 @@ function questionOf(reality: Reality): WhatIfQuestion | null {
   )
   // Moves that were right under a broken assumption would be mistakes without it, so bots take over. Only the node
   // that sent the first message repeats its moves, because a bot might begin another story.
-  const seats = trace.nodes.flatMap((id, seat) => (id === scene.messages[0]?.sent.node ? [] : seat))
-  const atMs = start.type === 'adversary' ? reality.diagram.fromMs : start.atMs
+  const corrections = correctSeats(reality, scene.messages[0]?.sent.node)
+  // Links can heal where the diagram begins. What a fault did to a node or its clock would remain.
+  const atMs = actsOnNodes(scene.fault) ? start.atMs : Math.max(start.atMs, reality.diagram.fromMs)
   return {
     premise: t.whatIf.noFault,
-    plan: { atMs, changes: [{ kind: 'drop-fault', input }, ...correctSeats(seats)] },
+    plan: { atMs, changes: [{ kind: 'drop-fault', input }, ...corrections] },
     untilMs,
   }
 }
@@ -267,6 +273,8 @@ export function* whatIfInSteps(reality: Reality): Steps<StoryStep | null> {
   const firstChanged = sequel.find(isChanged)?.n ?? fork.facts.length
   const { text, facts } =
     mission.story.describeAlternative(incident, fork.facts, firstChanged) ?? describeOutcome(reality, fork)
+  // Without an old fault the round can take another course, in which nothing resembles the story.
+  if (incident.node === null && facts.length === 0 && reality.scene.requests.length > 0) return null
   const diagram = yield* drawInSteps(run, forkSceneOf(reality, fork, plan.atMs, facts))
   return {
     kind: 'what-if',

@@ -107,6 +107,8 @@ export type Exposure =
  * - `duplicated`: the one that duplicated the decision's message.
  * - `forgotten`: the crash of the deciding node between the decision and the harm.
  * - `clock`: the one that disturbed the clock of the deciding node, or else of a node in the witness.
+ * - `find`: the one behind the fact that it returns. That is a node's pause, crash or change of clock, the arrival
+ *   of a duplicate of the decision's message, or the sending of a message that missed a deadline of the protocol.
  */
 export type ExposedBy<S extends MissionTypes = MissionTypes> =
   | 'unheard'
@@ -116,6 +118,7 @@ export type ExposedBy<S extends MissionTypes = MissionTypes> =
   | 'duplicated'
   | 'forgotten'
   | 'clock'
+  | { find(incident: IncidentContext<S>): Fact | undefined }
 
 /** A fact whose subject is wanted, with what it responds to. */
 export interface SubjectSource<S extends MissionTypes = MissionTypes> {

@@ -171,9 +171,10 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
   gravestInvariant?: string
   /**
    * Returns the key, flight or peer that a fact concerns, in constant time. Mistakes on different subjects cannot
-   * affect each other. Undefined, the default, stands for the whole cluster.
+   * affect each other. Undefined, the default, stands for the whole cluster. Null marks a violation that can span
+   * subjects: its incident then concerns the whole cluster.
    */
-  subjectOf?(source: SubjectSource<S>): string | undefined
+  subjectOf?(source: SubjectSource<S>): string | null | undefined
   /**
    * The rules that find the fault which exposed a mistake or broke an assumption, by its code. The first that finds
    * one applies. Without an entry no fault is named, as is right if the node knew enough.

@@ -8,6 +8,7 @@
 //   - the seed.
 // While a round runs, a view that students can see must show none of these for a node other than their own.
 
+import type { Fact } from './facts.ts'
 import type { NodeId, Roles, Self, Stage } from './types.ts'
 
 /** What the roles of one period may depend on. */
@@ -43,3 +44,13 @@ export interface SecretRoles {
 /** Returns whether a node currently has a secret role that plays against the protocol. */
 export const isAdversary = ({ setup }: { setup: { secretRoles?: SecretRoles } }, { secretRole }: Self): boolean =>
   secretRole !== undefined && setup.secretRoles?.adversaries.includes(secretRole) === true
+
+/** Returns the nodes that played against the protocol at the time of one of a round's facts. */
+export function adversariesAt(
+  { setup }: { setup: { secretRoles?: SecretRoles } },
+  facts: readonly Fact[],
+  { n }: Fact,
+): NodeId[] {
+  const { roles = {} } = facts.slice(0, n).findLast(fact => fact.kind === 'secret-roles') ?? {}
+  return Object.keys(roles).filter(node => setup.secretRoles?.adversaries.includes(roles[node] ?? ''))
+}

@@ -8,11 +8,14 @@ import { RoundTrace, withoutAttempt } from '#shared/analysis/round-trace.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
+import { messagesOf } from '#shared/missions/lease/blame.ts'
+import type { LeaseFact } from '#shared/missions/lease/blame.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { isProjectable } from '#shared/review/story/class-stories.ts'
 import type { AnalysedRound } from '#shared/review/story/class-stories.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import { ballotOf } from '#shared/review/story/vote.ts'
 import { createWorld } from '#shared/sim/create-world.ts'
 import { harmOf, isSameSubject } from '#shared/sim/model/incident.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
@@ -105,11 +108,30 @@ function checkReplies(checked: CheckedStory): string[] {
   return picturesOf(checked).flatMap(({ trace, messages, name }) =>
     messages.flatMap(({ sent: reply }) => {
       const isRequest = ({ sent }: (typeof messages)[number]): boolean =>
-        sent.node === reply.to && sent.to === reply.node && sent.n < reply.n && !isReply(sent.body.kind)
+        sent.node === reply.to &&
+        sent.to === reply.node &&
+        sent.n < reply.n &&
+        !isReply(sent.body.kind) &&
+        isSameSubject(subjectOf(checked.mission, trace, sent), subjectOf(checked.mission, trace, reply))
       const lacksRequest = isReply(reply.body.kind) && trace.messages.some(isRequest) && !messages.some(isRequest)
       return unless(!lacksRequest, `${name} draws ${reply.message} without its request`)
     }),
   )
+}
+
+/** A lock that changes hands before its lease has expired looks like a mistake, unless its release is drawn. */
+function checkRegrants(checked: CheckedStory): string[] {
+  if (checked.mission.id !== 'lease') return []
+  return picturesOf(checked).flatMap(({ trace, messages, name }) => {
+    const drawn = messages.map(({ sent }) => sent) as LeaseFact[]
+    const grants = messagesOf(drawn, 'granted')
+    return grants.flatMap(({ atMs, body: { token, leaseMs } }) => {
+      const regrant = grants.find(other => other.body.token > token && other.atMs < atMs + leaseMs)
+      const releases = messagesOf(trace.facts.slice(0, regrant?.n ?? 0) as LeaseFact[], 'release', token)
+      const isExplained = releases.length === 0 || releases.some(release => drawn.includes(release))
+      return unless(isExplained, `${name} regrants the lock without the release of token ${token}`)
+    })
+  })
 }
 
 function checkMarks(checked: CheckedStory): string[] {
@@ -146,7 +168,13 @@ function checkBallot({ story, results, incident }: CheckedStory): string[] {
   const { vote } = story
   if (vote === null) return []
   const others = wrongPressesIn(results, diagramOf(story)).filter(({ node }) => node !== incident.node)
+  const { roles = {} } =
+    results.trace.facts.slice(0, incident.decision.n).findLast(fact => fact.kind === 'secret-roles') ?? {}
+  const isAboutLoyal = ballotOf(vote).text.includes('loyal')
   return [
+    ...Object.keys(roles).flatMap(node =>
+      unless(isAboutLoyal && !vote.nodes.includes(node), `the traitor ${node} is an answer too`),
+    ),
     ...unless(vote.culprit === incident.node && new Set(vote.nodes).size === 2, 'the ballot lacks a node'),
     ...others.flatMap(({ node }) => unless(!vote.nodes.includes(node), `${node} is a wrong option, but erred`)),
     ...unless(!/[Nn]ode\sA\b|\b[B-G]\b/.test(`${vote.symptom} ${vote.legend}`), 'the question names a node'),
@@ -219,7 +247,7 @@ function checkWhatIf({ mission, results, incident, story, fork }: CheckedStory):
     ...unless(violations.length === 0, 'the what-if has a violation on the subject'),
     ...repeated.map(({ mistake }) => `the what-if draws ${mistake?.code}`),
     ...unless(
-      !isProjectable(story) || differs || /lucky this time/.test(whatIf.note ?? ''),
+      !isProjectable(story) || differs || /lucky this time/.test(`${whatIf.sentence} ${whatIf.note}`),
       'the what-if changes nothing',
     ),
   ]
@@ -231,6 +259,7 @@ export const STORY_CHECKS = {
   '2. only the subject is drawn': checkSubject,
   '3. every value, node and client that a sentence mentions is drawn': checkMentions,
   '3. every drawn reply has its request': checkReplies,
+  '3. every early regrant has its release': checkRegrants,
   '4. every drawn wrong move is marked, and a vote has one': checkMarks,
   '4. a projected diagram is legible': checkLegibility,
   '5. no wrong option of the ballot erred, and the question names no node': checkBallot,
