@@ -2,8 +2,9 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import { SCHEDULE } from './state.ts'
 import type { ByzantineFactTypes } from './state.ts'
 
 export type BattleFact = Fact<ByzantineFactTypes>
@@ -17,7 +18,7 @@ function lastBattleIn(history: readonly BattleFact[]) {
 }
 
 /** Returns the relays in which loyal lieutenants misreported the commander's order. */
-export function falseRelaysIn({ facts, traitors }: ReturnType<typeof lastBattleIn>) {
+function falseRelaysIn({ facts, traitors }: ReturnType<typeof lastBattleIn>) {
   const sent = sentIn(facts)
   return facts.flatMap(fact => {
     if (fact.kind !== 'acted' || fact.action.kind !== 'relay' || traitors.includes(fact.node)) return []
@@ -62,6 +63,27 @@ export function couldCause(
   return action.battle === values['battle'] && action.order !== values['order']
 }
 
+/** Returns the battle that a fact concerns. Only a threshold outlasts its battle. */
+export function subjectOf({ fact, operation, message }: SubjectSource<ByzantineFactTypes>): string | undefined {
+  if (fact.kind === 'acted' && fact.action.kind === 'set-threshold') return undefined
+  return String((operation ?? message)?.battle ?? 1 + Math.floor(fact.atMs / SCHEDULE.battleMs))
+}
+
+/** With each of these, the correct decision was the opposite one. An early decision may have guessed it. */
+const OPPOSITE_DECISIONS = new Set(['againstMajority', 'againstSignatures', 'againstOwnOrder'])
+
+/** Returns whether a mistake caused a complaint. A split is surely due to the wrong decision of the army's own general. */
+export function causedComplaint(
+  { node, request, subject, mistake }: BattleIncident,
+  complained: FactOf<'complained'>,
+): boolean {
+  const { code, values } = complained.complaint
+  if (code !== 'split') return request === complained.request
+  return (
+    values['general'] === node && values['battle'] === Number(subject) && OPPOSITE_DECISIONS.has(mistake?.code ?? '')
+  )
+}
+
 /** Returns the battle of an incident: its number, its traitors and its facts so far. */
 export const findBattle = (incident: BattleIncident) => lastBattleIn(historyOf(incident))
 
@@ -77,7 +99,41 @@ export function messagesOf(incident: BattleIncident) {
   return sentIn(findBattle(incident).facts).filter(({ to, body }) => body.kind === 'order' || deciders.includes(to))
 }
 
-/** Narrows an incident to the decision, the witness and `messagesOf`. */
-export function involvedFacts(incident: BattleIncident): BattleFact[] {
-  return [incident.decision, ...incident.witness, ...messagesOf(incident)]
+/** Narrows an incident to the decision, the witness and `messagesOf`. A harmless relay is shown to all its receivers. */
+export function involvedFacts(incident: BattleIncident, defaults: readonly BattleFact[]): BattleFact[] {
+  const { node, decision, witness } = incident
+  const own = decidersOf(incident).length > 0 ? [] : sentIn(defaults).filter(sent => sent.node === node)
+  return [decision, ...witness, ...messagesOf(incident), ...own]
+}
+
+/** Returns the loyal message that missed its deadline or, if it was not sent in time, the stop of its sender. */
+export function findMissedMessage(incident: BattleIncident): BattleFact | undefined {
+  const { battle, traitors, facts } = findBattle(incident)
+  const commander = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'order')?.node
+  const missed = incident.witness.flatMap(fact => {
+    if (fact.kind === 'acted' && fact.action.kind === 'relay') return { from: commander, to: fact.node }
+    const senders = fact.kind === 'replied' && fact.reply.kind === 'decision' ? fact.reply.missed : []
+    return senders.filter(from => !traitors.includes(from)).map(from => ({ from, to: fact.node }))
+  })
+  // A missed vote counts as retreat, so losing one that said retreat changed nothing. Its sender's order may have.
+  const link = [...missed, ...missed.map(({ from }) => ({ from: commander, to: from }))]
+    .map(({ from, to }) => ({ from, sent: sentIn(facts).find(other => other.node === from && other.to === to) }))
+    .find(({ sent }) => sent?.body.order !== 'retreat')
+  if (link === undefined) return undefined
+  const { sent } = link
+  const startMs = (battle - 1) * SCHEDULE.battleMs
+  const dueMs = startMs + (sent?.body.kind === 'order' ? SCHEDULE.sendOrderByMs : SCHEDULE.sendRelayByMs)
+  const change = incident.facts.findLast(
+    ({ kind, node, atMs }) =>
+      node === link.from &&
+      atMs <= Math.min(dueMs, sent?.atMs ?? dueMs) &&
+      ['paused', 'resumed', 'crashed', 'restarted'].includes(kind),
+  )
+  return change?.kind === 'paused' || change?.kind === 'crashed' ? change : sent
+}
+
+/** Returns the crash in which a general of the witness lost its votes. */
+export function findCrash({ facts, witness }: BattleIncident): BattleFact | undefined {
+  const restart = witness.find(({ kind }) => kind === 'restarted')
+  return facts.slice(0, restart?.n).findLast(({ kind, node }) => kind === 'crashed' && node === restart?.node)
 }

@@ -9,7 +9,7 @@ import type { SecretRoles } from '../../sim/model/secret-roles.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, findCrash, findMissedMessage, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -76,6 +76,9 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       invariants,
       metrics,
       couldCause,
+      causedComplaint,
+      subjectOf,
+      exposedBy: { synchrony: [{ find: findMissedMessage }], 'no-restart': [{ find: findCrash }] },
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

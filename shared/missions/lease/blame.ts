@@ -3,8 +3,9 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
+import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import { arrivalOfRequest, replyTo, sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import type { LeaseFactTypes, Message } from './state.ts'
 
 export type LeaseFact = Fact<LeaseFactTypes>
@@ -29,6 +30,9 @@ export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFa
 
 const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
   sent !== undefined && 'token' in sent.body ? sent.body.token : 0
+
+const isGrant = (fact: LeaseFact): boolean =>
+  fact.kind === 'acted' && (fact.action.kind === 'grant' || fact.action.kind === 'grant-next')
 
 /** Returns the reply to a lease's read that the worker handled first. A repeated read can return another count. */
 function usedReadOf(facts: readonly LeaseFact[], token: number | null): Sent<'read-reply'> | undefined {
@@ -70,8 +74,13 @@ export function couldCause(
   switch (invariant) {
     case 'no-lost-update':
       return couldLoseUpdate(move, mistake, incrementsIn(because.map(n => facts[n])), facts)
-    case 'one-holder':
-      return action.kind === 'grant' || action.kind === 'grant-next'
+    case 'one-holder': {
+      const [overlapped] = messagesOf(
+        because.flatMap(n => facts[n] ?? []),
+        'granted',
+      )
+      return isGrant(move) && move.n > (overlapped?.n ?? 0)
+    }
     case 'lease-kept':
       return because.includes(move.n)
     default:
@@ -80,81 +89,111 @@ export function couldCause(
   }
 }
 
-/**
- * Returns whether a fault can expose a move. A reply without the lock needs none, and a duplicate matters only if the
- * file server had already handled the original, in which case no pause does. Nothing that begins after a write was
- * accepted made it stale.
- */
-export function couldExpose(
-  { type, n }: FactOf<'fault-started'>,
-  _violation: unknown,
-  move?: Move,
-  facts: readonly LeaseFact[] = [],
-): boolean {
-  if (move?.action.kind !== 'accept-write') return type !== 'duplicate' && move?.action.kind !== 'reply-without-lock'
-  const isRepeat = facts.slice(0, move.n).some(fact => fact.kind === 'acted' && fact.message === move.message)
-  return n < move.n && type !== (isRepeat ? 'pause' : 'duplicate')
+/** Returns whether a mistake caused a complaint that no violation has explained. */
+export function causedComplaint(incident: LeaseIncident, complained: FactOf<'complained'>): boolean {
+  const { facts, decision, request, mistake } = incident
+  const { code, values } = complained.complaint
+  if (code === 'twoHolders') {
+    const latest = facts.slice(decision.n, complained.n).findLast(isGrant)
+    return latest === decision && mistake?.values['holder'] === values['older']
+  }
+  if (code === 'countFell' && mistake?.code === 'staleWrite') {
+    const wasErased = Number(values['confirmed']) <= Number(mistake.values['countBefore'])
+    return complained.invariant !== null && wasErased && values['count'] === mistake.values['count']
+  }
+  const isAnswer = mistake?.code === 'cacheWithoutLease' || mistake?.code === 'replyWithoutLock'
+  return request === complained.request && (isAnswer || code !== 'countFell')
+}
+
+/** Returns the move that an incident is about: its decision or, after a setting or a miscounted lease, its symptom. */
+function moveOf({ facts, decision, violation, witness }: LeaseIncident): LeaseFact {
+  if (violation?.invariant === 'lease-kept') return witness.at(-1) ?? decision
+  if (violation?.invariant !== 'fencing-monotonic' || sendingOf(facts, decision) !== undefined) return decision
+  const isStale = (fact: LeaseFact): boolean =>
+    fact.kind === 'acted' && fact.action.kind === 'accept-write' && fact.action.token < fact.action.fence
+  return facts.slice(0, violation.n).findLast(isStale) ?? decision
 }
 
 /**
- * Returns the answer from a cache that a violation is about, if any. `missed` is the latest higher count that had been
- * confirmed before the read began.
+ * Returns the answer from a cache that an incident is about, if any. `missed` is the latest higher count that had been
+ * confirmed before the read began, if possible to the same client.
  */
-export function cachedReadOf({ facts, violation }: Pick<LeaseIncident, 'facts' | 'violation'>) {
-  if (violation?.values['isRead'] !== true) return undefined
-  const replied = facts
-    .slice(Math.max(...violation.because))
-    .find(({ kind, node }) => kind === 'replied' && node === violation.values['node'])
-  if (replied?.kind !== 'replied' || replied.reply.kind !== 'count') return undefined
+export function cachedReadOf(incident: LeaseIncident) {
+  const { facts } = incident
+  const move = moveOf(incident)
+  const replied = move.kind === 'acted' && move.action.kind === 'answer-from-cache' ? replyTo(facts, move) : undefined
+  if (replied?.reply.kind !== 'count') return undefined
   const { count } = replied.reply
-  const request = facts.find(fact => fact.kind === 'requested' && fact.request === replied.request)
-  const missed = incrementsIn(facts.slice(0, request?.n ?? 0)).findLast(({ reply }) => reply.count > count)
-  return { request, replied, count, missed }
+  const higher = incrementsIn(facts.slice(0, arrivalOfRequest(facts, move)?.n)).filter(
+    ({ reply }) => reply.count > count,
+  )
+  return { replied, count, missed: higher.findLast(({ client }) => client === replied.client) ?? higher.at(-1) }
 }
 
 /** What an incident is about. A token of 0 stands for none. */
-export interface Subject {
-  /** A stale token at the file server, a grant after another, one worker's lease, or replies to clients. */
-  kind: 'fence' | 'grant' | 'lease' | 'reply'
+interface Topic {
+  /**
+   * A read or write at the file server (`fence`), a write that it had stored before (`duplicate`), the lock's handover
+   * (`grant`), one worker's `lease`, or a `reply` from a worker's memory.
+   */
+  kind: 'fence' | 'duplicate' | 'grant' | 'lease' | 'reply'
   token: number
   /** The token that superseded `token`. */
   newerToken: number
-  /** For `fence`, the stale read or write. */
+  /** The read or write at the file server. */
   access?: FactOf<'sent', LeaseFactTypes>
 }
 
-/** Returns the move that an incident is about: its decision or, after a setting or a bot's move, its own symptom. */
-function moveOf({ facts, decision, violation, witness }: LeaseIncident): Move | undefined {
-  if (decision.kind === 'acted' && decision.action.kind !== 'set-fence-tolerance') return decision
-  if (violation === null || incrementsIn(witness).some(({ reply }) => reply.token === null)) return undefined
-  return facts
-    .slice(0, violation.n)
-    .filter(fact => fact.kind === 'acted')
-    .findLast(({ action }) => action.kind === 'accept-write' && action.token < action.fence)
-}
-
 /** Returns the leases that an incident is about. */
-export function subjectOf(incident: LeaseIncident): Subject {
-  const { facts, violation, witness } = incident
-  if (violation?.invariant === 'lease-kept')
-    return { kind: 'lease', token: Number(violation.values['token']), newerToken: 0 }
+export function topicOf(incident: LeaseIncident): Topic {
+  const { facts, request, mistake, violation, witness } = incident
   const [first, second] = messagesOf(witness, 'granted')
   if (second !== undefined) return { kind: 'grant', token: tokenOf(first), newerToken: tokenOf(second) }
   const move = moveOf(incident)
-  if (move === undefined || move.action.kind === 'reply-without-lock') return { kind: 'reply', token: 0, newerToken: 0 }
-  const highest = sentBefore(facts, move).reduce(
-    (max, sent) => (sent.node === move.node ? Math.max(max, tokenOf(sent)) : max),
-    0,
+  const isRead = facts.some(
+    fact => fact.kind === 'requested' && fact.request === request && fact.operation.kind === 'get-count',
   )
-  if (move.action.kind === 'grant-next') return { kind: 'grant', token: highest, newerToken: highest + 1 }
+  if (isRead || mistake?.code === 'replyWithoutLock' || violation?.invariant === 'no-lost-update')
+    return { kind: 'reply', token: 0, newerToken: 0 }
+  const own = sentBefore(facts, move).filter(({ node }) => node === move.node)
+  const highest = own.reduce((max, sent) => Math.max(max, tokenOf(sent)), 0)
   const access = sendingOf(facts, move)
-  if (access === undefined) return { kind: 'lease', token: highest, newerToken: 0 }
-  return {
-    kind: 'fence',
-    token: tokenOf(access),
-    newerToken: 'fence' in move.action ? move.action.fence : highest,
-    access,
-  }
+  if (isGrant(move) || messagesOf(own, 'granted').length > 0)
+    return { kind: 'grant', token: highest, newerToken: isGrant(move) ? highest + 1 : 0 }
+  const token = tokenOf(access) || highest
+  if (access?.body.kind !== 'read' && access?.body.kind !== 'write') return { kind: 'lease', token, newerToken: 0 }
+  const isDuplicate = acknowledgementsOf(own, access).length > 0
+  return { kind: isDuplicate ? 'duplicate' : 'fence', token, newerToken: highest > token ? highest : 0, access }
+}
+
+/** Returns the acknowledgements of a write and of its retries. */
+export const acknowledgementsOf = (facts: readonly LeaseFact[], { body: write }: FactOf<'sent', LeaseFactTypes>) =>
+  write.kind === 'write'
+    ? messagesOf(facts, 'write-ack', write.token).filter(({ body }) => body.count === write.count)
+    : []
+
+/** Returns the arrival of a write's duplicate. It matters only if the file server had already handled the write. */
+export function findDuplicate(incident: LeaseIncident): LeaseFact | undefined {
+  const { kind, access } = topicOf(incident)
+  const past = incident.facts
+    .slice(0, incident.decision.n)
+    .filter(fact => 'message' in fact && fact.message === access?.message)
+  const wasHandled = kind === 'duplicate' || past.some(fact => fact.kind === 'acted')
+  return wasHandled ? past.findLast(fact => fact.kind === 'delivered') : undefined
+}
+
+/** Returns the pause of a worker without which its write would have left in time, if there is one. */
+export function findPause(incident: LeaseIncident): LeaseFact | undefined {
+  const { facts, decision, mistake } = incident
+  const { kind, token, newerToken, access } = topicOf(incident)
+  const [grant] = messagesOf(facts, 'granted', token)
+  if (grant === undefined || kind === 'duplicate') return undefined
+  const write = access ?? decision
+  const [overtaking] = messagesOf(facts.slice(0, decision.n), 'read').filter(({ body }) => body.token > token)
+  const lateByMs = newerToken > 0 && overtaking ? write.atMs - overtaking.atMs : Number(mistake?.values['lateByMs'])
+  const own = facts.slice(grant.n, write.n).filter(({ node }) => node === grant.to)
+  const resumed = own.findLast(fact => fact.kind === 'resumed' && fact.pausedMs > lateByMs)
+  return resumed && own.findLast(fact => fact.kind === 'paused' && fact.n < resumed.n)
 }
 
 /** Returns the grant of a token, preceded by the attempt at the request from which its lease counts. */
@@ -171,47 +210,42 @@ export function acquisitionOf(facts: readonly LeaseFact[], token: number): Lease
 export const firstMessagesOf = (facts: readonly LeaseFact[], token: number, ...kinds: Message['kind'][]): LeaseFact[] =>
   kinds.flatMap(kind => messagesOf(facts, kind, token).slice(0, 1))
 
-/** Returns each reply of a lost update that was written, with the read and the write of its batch. */
-export const updatesOf = ({ facts, witness }: LeaseIncident) =>
-  incrementsIn(witness).flatMap(replied => {
-    const { token, count } = replied.reply
-    const write = messagesOf(facts, 'write', token).find(({ body }) => body.count >= count)
-    const read = usedReadOf(facts, token)
-    return read === undefined || write === undefined ? [] : { replied, read, write }
-  })
-
-/** Returns the tokens of the leases that an incident's diagram shows. */
-export function tokensOf(incident: LeaseIncident): number[] {
-  const { token, newerToken } = subjectOf(incident)
-  const written = updatesOf(incident).map(({ write }) => write.body.token)
-  return [token, ...(written.length > 0 ? written : [newerToken])]
+/** Returns the acquisition of two leases and, between them, the release of the first, if it was released. */
+export function handoverOf(facts: readonly LeaseFact[], token: number, newerToken: number): LeaseFact[] {
+  const next = acquisitionOf(facts, newerToken)
+  return [...acquisitionOf(facts, token), ...firstMessagesOf(facts.slice(0, next.at(-1)?.n), token, 'release'), ...next]
 }
 
-/** Returns the messages that carried the subject's tokens and counts, and the replies that returned the same count. */
+/** The messages of a move have left after this long, even if they waited for an fsync or for `sendMs`. */
+const SENT_WITHIN_MS = 1_500
+
+/** Returns the facts until an incident's harm, or its decision, has had its immediate effects. */
+export function factsOf(incident: LeaseIncident): LeaseFact[] {
+  const endMs = (incident.violation ?? harmOf(incident) ?? incident.decision).atMs + SENT_WITHIN_MS
+  return incident.facts.filter(({ atMs }) => atMs <= endMs)
+}
+
+/** Returns the messages that carried the topic's tokens, and the replies whose counts conflict. */
 export function involvedFacts(incident: LeaseIncident): LeaseFact[] {
-  const { decision, violation, witness } = incident
-  const facts = incident.facts.slice(0, violation?.n)
-  const past = violation === null ? facts.slice(0, decision.n) : facts
-  const { kind, token, newerToken, access } = subjectOf(incident)
-  if (kind === 'grant')
-    return [
-      ...acquisitionOf(facts, token),
-      ...firstMessagesOf(past, token, 'release'),
-      ...acquisitionOf(facts, newerToken),
-    ]
-  if (kind === 'lease') {
-    const { replied = [], missed = [] } = cachedReadOf(incident) ?? {}
-    return [acquisitionOf(facts, token), firstMessagesOf(facts, token, 'release'), missed, replied].flat()
-  }
-  const replies = incrementsIn(witness)
-  const updates = updatesOf(incident).flatMap(({ read, write }) => [read, write])
-  if (access === undefined) return [decision, ...replies, ...updates]
-  const grants = tokensOf(incident).flatMap(granted => firstMessagesOf(facts, granted, 'granted'))
-  if (updates.length > 0) return [access, ...replies, ...updates, ...grants]
+  const { decision, witness } = incident
+  const facts = factsOf(incident)
+  const { kind, token, newerToken, access } = topicOf(incident)
+  const { replied = [], missed = [] } = cachedReadOf(incident) ?? {}
+  const replies = [decision, incrementsIn(witness), missed, replied].flat()
+  const move = moveOf(incident)
+  const [past, sequel] = [facts.slice(0, move.n), facts.slice(move.n)]
+  const handover = kind === 'duplicate' ? [] : handoverOf(facts, token, newerToken)
+  if (access === undefined)
+    return [...replies, ...handover, ...(kind === 'lease' ? firstMessagesOf(sequel, token, 'write') : [])]
+  const stored = messagesOf(past, 'write-ack')
+    .filter(({ body }) => body.token > token)
+    .at(-1)
+  const overwritten = messagesOf(past, 'write', tokenOf(stored)).filter(({ body }) => body.count === stored?.body.count)
   return [
     access,
-    ...firstMessagesOf(facts.slice(decision.n), token, violation === null ? 'stale-token' : 'write-ack'),
-    ...grants,
-    ...firstMessagesOf(past, newerToken, 'read', 'write'),
+    ...firstMessagesOf(sequel, token, 'stale-token', 'write-ack', 'read-reply'),
+    ...handover,
+    ...overwritten.slice(0, 1),
+    ...(tokenOf(stored) === newerToken ? [] : firstMessagesOf(past, newerToken, 'read')),
   ]
 }

@@ -9,8 +9,9 @@ import type { LockTracker } from '../../sim/model/mission-model.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { findClockChange } from '../kit/incident-messages.ts'
 import { adversary, HOLD_MS_MAX } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, findDuplicate, findPause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -106,10 +107,16 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       lockTracker,
     },
     scoring: {
-      centralMistakes: ['lateWrite', 'cacheWithoutLease', 'staleWrite', 'earlyGrant'],
+      centralMistakes: ['staleWrite', 'lateWrite', 'cacheWithoutLease', 'earlyGrant'],
       invariants,
       metrics,
       couldCause,
+      causedComplaint,
+      exposedBy: {
+        staleWrite: [{ find: findPause }, { find: findDuplicate }],
+        lateWrite: [{ find: findPause }],
+        'bounded-drift': [{ find: findClockChange }],
+      },
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

@@ -2,7 +2,7 @@
 // the causal past of a violation may hold many wrong moves.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
 
@@ -41,18 +41,16 @@ export function couldCause(
   }
 }
 
-/** A reused timestamp may also be below `latest`, and only that can violate real-time order. */
-export const harmfulMistake = (mistake: Mistake, { invariant }: FactOf<'violated'>): Mistake =>
-  mistake.code === 'reusedTimestamp' && invariant !== 'snapshot-read' ? { ...mistake, code: 'lowTimestamp' } : mistake
+/** Returns the key that a fact concerns. Only external consistency compares the requests for different keys. */
+export function subjectOf({ fact, operation, message }: SubjectSource<TrueTimeTypes>): string | null | undefined {
+  if (fact.kind === 'violated' && fact.invariant === 'external-consistency') return null
+  return operation?.key ?? (message && 'key' in message ? message.key : undefined)
+}
 
 /** Narrows a fact to an action with its `extraFactFields`. */
 export const isMove = (fact: Fact<TrueTimeTypes>): fact is FactOf<'acted', TrueTimeFactTypes> => fact.kind === 'acted'
 
-/** Returns whether a move answers a read with another version than the one at the read's timestamp. */
-export const returnsWrongVersion = (move: Fact<TrueTimeTypes>): boolean =>
-  isMove(move) && 'visible' in move.action && move.action.value !== move.action.visible
-
-/** Returns the replies of an incident: those of its witness or, in a safe round, the one that the decision led to. */
+/** Returns the replies of an incident: those of its witness or, without a violation, the one that the decision led to. */
 export function repliesOf({ facts, decision, violation, witness }: IncidentContext<TrueTimeTypes>): ReplyFact[] {
   if (violation !== null || !isMove(decision)) return witness.filter(fact => fact.kind === 'replied')
   const { action, request } = decision
@@ -66,19 +64,19 @@ export function repliesOf({ facts, decision, violation, witness }: IncidentConte
 }
 
 /**
- * Narrows an incident to its reads. If a write's interval matters, it adds the node's last poll before the write
- * arrived, which shows why the interval was as wide as it was.
+ * Narrows an incident to its reads. To a correct commit it adds the node's last poll before the write arrived, which
+ * shows why the wait was as long as it was.
  */
 export function involvedFacts(
   incident: IncidentContext<TrueTimeTypes>,
   defaults: readonly Fact<TrueTimeTypes>[],
 ): readonly Fact<TrueTimeTypes>[] {
-  const { facts, node, decision, violation } = incident
+  const { facts, node, decision, mistake } = incident
   const replies = repliesOf(incident)
   const readIds = new Set(replies.map(reply => `${reply.node}${reply.local}`))
   const reads = defaults.filter(fact => fact.kind === 'sent' && 'readId' in fact.body && readIds.has(fact.body.readId))
   const core = [decision, ...replies, ...reads]
-  if (!isMove(decision) || 'value' in decision.action || violation?.invariant === 'snapshot-read') return core
+  if (!isMove(decision) || 'value' in decision.action || mistake !== null) return core
   const arrival = facts.find(fact => fact.kind === 'requested' && fact.request === decision.request) ?? decision
   const sent = facts
     .slice(0, decision.n)

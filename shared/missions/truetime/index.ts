@@ -9,8 +9,9 @@ import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
 import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { findClockChange } from '../kit/incident-messages.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
@@ -69,6 +70,9 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       metrics,
       involvedFacts,
       couldCause,
+      subjectOf,
+      // Within its bound no clock excuses a mistake: the node's interval already allows for it.
+      exposedBy: { 'bounded-drift': [{ find: findClockChange }], 'true-masters': [{ find: findClockChange }] },
     },
     buttons: createButtons(t),
     lesson: createLesson(t.lesson),

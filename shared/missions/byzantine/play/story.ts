@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { decidersOf, falseRelaysIn, findBattle, messagesOf } from '../blame.ts'
+import { decidersOf, findBattle, messagesOf } from '../blame.ts'
 import type { BattleFact, BattleIncident } from '../blame.ts'
 import {
   battleOf,
@@ -47,19 +47,19 @@ function createLabels(incident: BattleIncident, t: Text): SequenceLabels<Byzanti
   }
 }
 
-function describeKnowledge(self: Self, { decision }: BattleIncident, { knowledge: t, orders }: Text): string {
+function describeKnowledge(self: Self, { decision, request }: BattleIncident, { knowledge: t, orders }: Text): string {
   const values = { node: self.id, commander: commanderOf(self), ...tallyOf(self) }
   const kind = decision.kind === 'acted' ? decision.action.kind : null
   const { sent } = movesOf(self)
   if (kind === 'set-threshold') return t.voteCount(values)
   if (isCommander(self)) return t.commander({ ...values, order: sent && orders[sent] })
-  if (kind === 'relay') return t.order({ ...values, held: heldOrderOf(self) })
+  if (kind === 'relay' || (request === null && sent === null)) return t.order({ ...values, held: heldOrderOf(self) })
   const retreats = votesOf(self).filter(({ status, order }) => status === 'counted' && order === 'retreat').length
   const missing = values.total - values.attacks - values.due - retreats
   return t.votes({ ...values, retreats, missing, isSigned: usesSignatures(self) })
 }
 
-/** Says what each traitor sent to those who matter, who else misled them, and what a loyal commander ordered. */
+/** Says what each traitor sent to those who matter, and what a loyal commander ordered. */
 function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
   const { traitors, facts } = findBattle(incident)
   const moves = facts.filter(fact => fact.kind === 'acted')
@@ -89,34 +89,31 @@ function describeContext(incident: BattleIncident, t: Text): BattleStatement[] {
       ? { text: t.ordered({ node, order: t.orders[action.order] }), facts: messagesFrom(node) }
       : [],
   )
-  const falseRelays = falseRelaysIn(findBattle(incident))
-    .filter(({ node, to }) => node !== incident.node && decidersOf(incident).includes(to))
-    .map(sent => ({ text: t.misrelayed({ node: sent.node, order: t.orders[sent.body.order] }), facts: [sent] }))
-  return [...traitors.map(describeTraitor), ...falseRelays.slice(0, 1), ...orders]
+  return [...traitors.map(describeTraitor), ...orders]
 }
 
 /** Marks the node's own decision as the wrong one, although the other lieutenant may have decided later. */
-function describeHarm({ violation, witness, decision }: BattleIncident, t: Text): BattleStatement | null {
+function findHarm({ violation, witness, decision }: BattleIncident) {
   const own = replyTo(witness, decision)
   if (violation?.invariant !== 'agreement' || own === undefined) return null
-  const text = t.split({
-    attacker: String(violation.values['attacker']),
-    retreater: String(violation.values['retreater']),
-  })
-  return { text, facts: [...witness.filter(fact => fact.kind === 'replied' && fact !== own), own] }
+  return {
+    code: 'split',
+    values: violation.values,
+    facts: [...witness.filter(fact => fact.kind === 'replied' && fact !== own), own],
+  }
 }
 
 /** Says what the generals of the violation decide in a fork, if they all do and agree. */
 function describeAlternative(incident: BattleIncident, fork: readonly BattleFact[], t: Text): BattleStatement | null {
   const { battle } = findBattle(incident)
-  const generals = incident.witness.flatMap(({ kind, node }) =>
-    kind === 'replied' || kind === 'expired' ? (node ?? []) : [],
-  )
+  const endings =
+    incident.violation === null ? [replyTo(incident.facts, incident.decision) ?? []].flat() : incident.witness
+  const generals = endings.flatMap(({ kind, node }) => (kind === 'replied' || kind === 'expired' ? (node ?? []) : []))
   const replies = fork
     .filter(fact => fact.kind === 'replied')
     .filter(({ node, reply }) => generals.includes(node) && reply.kind === 'decision' && reply.battle === battle)
   const order = ORDERS.find(other => replies.every(({ reply }) => reply.order === other))
-  if (order === undefined || replies.length < generals.length) return null
+  if (order === undefined || replies.length === 0 || replies.length < generals.length) return null
   const votes = sentIn(fork).filter(
     ({ n, to, body }) => body.battle === battle && replies.some(reply => reply.node === to && reply.n > n),
   )
@@ -149,7 +146,7 @@ export const createStory = (t: Text): MissionStory<ByzantineFactTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork) => describeAlternative(incident, fork, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

@@ -6,16 +6,18 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
+import { replyTo } from '../../kit/incident-messages.ts'
 import { messageOfAction } from '../../kit/play.ts'
 import {
+  acknowledgementsOf,
   acquisitionOf,
   cachedReadOf,
+  factsOf,
   firstMessagesOf,
+  handoverOf,
   incrementsIn,
   messagesOf,
-  subjectOf,
-  tokensOf,
-  updatesOf,
+  topicOf,
 } from '../blame.ts'
 import type { LeaseFact, LeaseIncident } from '../blame.ts'
 import { activeGrant, blockingGrant, grantExpiresAtMs, isInPhase, isLockFree, leaseRemainingMs } from '../queries.ts'
@@ -23,32 +25,28 @@ import type { LeaseFactTypes, Self } from '../state.ts'
 
 type LeaseStatement = Statement<LeaseFactTypes>
 
-/** A write that waited this long for the file server is drawn visibly apart from the decision. */
-const NOTABLE_WAIT_MS = 2_000
 const BLANK: LaneState = { label: '', tone: 'idle' }
 
-/** Labels the lanes. If the incident is a node's decision, the leases that have no part in it stay blank. */
+/** Labels the lanes. The leases that have no part in an incident stay blank. */
 function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (self: Self) => LaneState {
-  const { kind, token } = subjectOf(incident)
-  const tokens = tokensOf(incident)
-  const replies = incrementsIn(incident.witness)
-  const isShown = (worker: string, held: number | undefined): boolean =>
-    incident.node === null ||
-    (kind === 'reply' ? replies.some(({ node }) => node === worker) : held !== undefined && tokens.includes(held))
+  const { kind, token, newerToken, access } = topicOf(incident)
+  const isUneventful = incident.node === null && incident.violation === null
+  const isShown = (held: number | undefined): boolean => isUneventful || held === token || held === newerToken
+  const increments = incrementsIn([...incident.witness, cachedReadOf(incident)?.missed])
+  const repliers = kind === 'reply' ? [incident, ...increments].map(({ node }) => node) : []
   return self => {
     const { disk, memory } = self
     if (self.role === 'file') {
-      if (kind === 'grant' && incident.node !== null) return BLANK
-      const isNewer = replies[0] ? disk.count >= replies[0].reply.count : kind === 'fence' && disk.fence > token
-      return { label: t.file(disk), tone: isNewer ? 'active' : 'idle' }
+      if (access !== undefined) return { label: t.file(disk), tone: disk.fence > token ? 'active' : 'idle' }
+      return kind === 'grant' ? BLANK : { label: t.count(disk), tone: 'idle' }
     }
     if (self.role === 'lock') {
-      if (disk.grant !== null && !isShown(disk.grant.node, disk.grant.token)) return BLANK
-      const grant = activeGrant(self)
-      if (grant !== null) return { label: t.leased(grant), tone: 'active' }
-      return { label: blockingGrant(self) === null ? t.free : t.driftMargin, tone: 'idle' }
+      if (kind === 'duplicate' || disk.grant === null || !isShown(disk.grant.token)) return BLANK
+      if (activeGrant(self) !== null) return { label: t.leased(disk.grant), tone: 'active' }
+      if (disk.grant.releasedAtMs !== null) return { label: t.free, tone: 'idle' }
+      return { label: kind === 'grant' && blockingGrant(self) !== null ? t.driftMargin : t.expired, tone: 'idle' }
     }
-    if (!isShown(self.id, memory.lease?.token)) return BLANK
+    if (!isShown(memory.lease?.token) && !repliers.includes(self.id)) return BLANK
     if (memory.lease === null) return { label: t.noLease, tone: 'idle' }
     return leaseRemainingMs(self) > 0
       ? { label: t.lease(memory.lease), tone: 'strong' }
@@ -56,102 +54,57 @@ function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (se
   }
 }
 
-/** Spells out the arithmetic of a batch, in which one write serves every client that was waiting. */
-function describeUpdate({ replied, read, write }: ReturnType<typeof updatesOf>[number], t: StoryText): LeaseStatement {
-  const [before, after] = [read.body.count, write.body.count]
-  return {
-    text: t.update({ node: write.node, before, first: before + 1, after, clients: after - before }),
-    facts: [read, write, replied],
-  }
-}
-
 function describeKnowledge(self: Self, incident: LeaseIncident, t: StoryText['knowledge']): string {
   const { id: node, disk, memory, clockMs } = self
-  const { decision } = incident
-  const message = decision.kind === 'acted' ? messageOfAction(self, decision.action) : undefined
+  const { decision, mistake } = incident
   const timeLeft = (ms: number) => ({ isValid: ms > 0, ms: Math.abs(ms) })
   if (self.role === 'file') {
-    if (message === undefined || !('token' in message.body)) return t.onlyTokens({ node })
-    const ms = clockMs - message.atMs
-    return (ms < NOTABLE_WAIT_MS ? t.access : t.waitingAccess)({
-      node,
-      from: message.from,
-      ...message.body,
-      fence: disk.fence,
-      ms,
-    })
+    const { access, token } = topicOf(incident)
+    if (access === undefined || mistake?.code === 'fenceTolerance') return t.onlyTokens({ node })
+    return t.access({ node, from: access.node, kind: access.body.kind, token, fence: disk.fence })
   }
-  if (disk.grant !== null) {
+  if (self.role === 'lock') {
+    if (disk.grant === null) return t.neverGranted({ node })
     const values = { node, holder: disk.grant.node, ...timeLeft(grantExpiresAtMs(disk.grant) - clockMs) }
     return disk.grant.releasedAtMs === null ? t.unreleased(values) : t.released(values)
   }
+  const message = decision.kind === 'acted' ? messageOfAction(self, decision.action) : undefined
   if (message?.body.kind === 'granted')
     return t.grant({ node, ...message.body, ms: message.atMs - message.body.sentAtMs })
-  if (memory.lease === null) return t.noLease({ node, count: memory.lastSeenCount })
-  return t.lease({ node, token: memory.lease.token, ...timeLeft(leaseRemainingMs(self)) })
+  return memory.lease === null ? t.noLease({ node }) : t.lease({ node, ...timeLeft(leaseRemainingMs(self)) })
 }
 
-function describeContext(incident: LeaseIncident, texts: StoryText): LeaseStatement[] {
-  const t = texts.context
-  const { facts, decision, witness, mistake } = incident
-  const { kind, token, access } = subjectOf(incident)
-  const updates = updatesOf(incident)
-  const firstUpdate = updates
-    .filter(({ replied }) => replied.n === incrementsIn(witness)[0]?.n)
-    .map(update => describeUpdate(update, texts))
-    .map(update => ({ ...update, text: t.updated({ update: update.text }) }))
-  const grantOf = (granted: number, text: typeof t.granted): LeaseStatement[] =>
-    messagesOf(facts, 'granted', granted)
-      .slice(0, 1)
-      .map(sent => ({ text: text({ ...sent, ...sent.body }), facts: [sent] }))
+/** Says how the lock changed hands, or what an earlier client or write had achieved. */
+function describeContext(incident: LeaseIncident, t: StoryText['context']): LeaseStatement[] {
+  const facts = factsOf(incident)
+  const { kind, token, newerToken, access } = topicOf(incident)
   if (kind === 'reply') {
-    if (firstUpdate.length > 0) return firstUpdate
-    const [first] = incrementsIn(witness)
-    if (first === undefined || first.atMs === decision.atMs) return []
+    const [first] = incrementsIn([cachedReadOf(incident)?.missed, ...incident.witness])
+    if (first === undefined || first.atMs === incident.decision.atMs) return []
     return [{ text: t.answered({ ...first, ...first.reply, client: first.client + 1 }), facts: [first] }]
   }
-  const [release] = cachedReadOf(incident) ? messagesOf(facts.slice(0, decision.n), 'release', token) : []
-  if (release !== undefined) return [...grantOf(token, t.granted), { text: t.released(release), facts: [release] }]
-  if (access?.body.kind !== 'write') return grantOf(token, t.granted)
-  const { count } = access.body
-  const newerToken = Math.max(...tokensOf(incident))
-  const [newer] = messagesOf(facts, 'granted', newerToken)
-  const isOverlap = facts.some(
-    fact => fact.kind === 'violated' && fact.invariant === 'one-holder' && Math.max(...fact.because) === newer?.n,
-  )
-  const passedOn = grantOf(newerToken, isOverlap ? t.overlapped : t.passedOn)
-  const reread = updates.find(({ read }) => read.n > decision.n && read.body.count === count)?.read
-  if (mistake?.values['lowersCount'] === true && reread !== undefined) {
-    const text = t.rolledBack({ count, before: Number(mistake.values['countBefore']), reader: reread.to })
-    return [...firstUpdate, { text, facts: [decision, reread] }]
-  }
-  if (firstUpdate.length > 0) return [...passedOn, ...firstUpdate]
-  const stored = messagesOf(facts.slice(0, decision.n), 'write-ack', token).find(({ body }) => body.count === count)
-  if (stored === undefined) return [...grantOf(token, t.granted), ...passedOn]
-  return [{ text: t.storedOnce({ ...stored, count }), facts: [access, stored] }, ...passedOn]
+  const [stored] = kind === 'duplicate' && access ? acknowledgementsOf(facts, access) : []
+  if (stored !== undefined) return [{ text: t.storedOnce({ ...stored, ...stored.body }), facts: [stored] }]
+  const handover = handoverOf(facts, token, newerToken)
+  const [grant, next] = messagesOf(handover, 'granted')
+  if (grant === undefined) return []
+  if (kind !== 'fence' || next === undefined) return [{ text: t.granted({ ...grant, ...grant.body }), facts: [grant] }]
+  const hadExpired = next.body.grantedAtMs >= grant.body.grantedAtMs + grant.body.leaseMs
+  const end = messagesOf(handover, 'release').length > 0 ? 'released' : hadExpired ? 'expired' : 'none'
+  return [{ text: t.passedOn({ ...next, ...next.body, holder: grant.to, end }), facts: [next] }]
 }
 
-/** Shows the batch that repeated a count, the count that a stale write erased, a stale read, or a late write. */
-function describeHarm(incident: LeaseIncident, t: StoryText): LeaseStatement | null {
-  const { facts, decision, mistake, violation, witness } = incident
-  const [first, second] = incrementsIn(witness)
-  const repeated = updatesOf(incident).find(({ replied }) => replied.n === second?.n)
-  if (first !== undefined && repeated !== undefined) {
-    const update = describeUpdate(repeated, t)
-    return { ...update, text: t.lostUpdate({ update: update.text, other: first.node, ...first.reply }) }
+/** Finds the count that a stale write erased or that a cached read missed, or the risk of a late write. */
+function findHarm(incident: LeaseIncident) {
+  const { decision, mistake, violation } = incident
+  if (mistake?.values['lowersCount'] === true) return { code: 'erased', values: mistake.values, facts: [decision] }
+  const { replied, missed, count = 0 } = cachedReadOf(incident) ?? {}
+  if (replied !== undefined && missed !== undefined) {
+    const values = { node: replied.node, count, other: missed.node, confirmed: missed.reply.count }
+    return { code: 'staleRead', values, facts: [missed, replied] }
   }
-  const { lowersCount, count, countBefore } = mistake?.values ?? {}
-  if (violation?.invariant === 'fencing-monotonic' && lowersCount === true)
-    return { text: t.erased({ count: Number(count), before: Number(countBefore) }), facts: [decision] }
-  const read = cachedReadOf(incident)
-  if (read?.missed !== undefined) {
-    const { replied, missed } = read
-    const values = { node: replied.node, count: read.count, other: missed.node, confirmed: missed.reply.count }
-    return { text: t.staleRead(values), facts: [missed, replied] }
-  }
-  if (violation?.invariant !== 'lease-kept' || read !== undefined) return null
-  const [write] = messagesOf(facts.slice(violation.n), 'write', violation.values['token'])
-  return write === undefined ? null : { text: t.lateWrite({ node: write.node, ...write.body }), facts: [write] }
+  if (violation === null || mistake?.code !== 'lateWrite') return null
+  return { code: 'lateWrite', values: violation.values, facts: [] }
 }
 
 function describeAlternative(
@@ -160,22 +113,26 @@ function describeAlternative(
   firstChanged: number,
   t: StoryText['alternatives'],
 ): LeaseStatement | null {
-  const { kind, token } = subjectOf(incident)
+  const { kind, token, access } = topicOf(incident)
   const sequel = fork.slice(firstChanged)
   const read = cachedReadOf(incident)
   if (read !== undefined) {
-    const same = sequel.find(fact => fact.kind === 'replied' && fact.request === read.replied.request)
-    if (same?.kind !== 'replied' || same.reply.kind !== 'count' || same.node === read.replied.node) return null
-    return { text: t.readFromFile({ client: same.client + 1, count: same.reply.count }), facts: [same] }
+    const same = replyTo(sequel, read.replied)
+    if (same?.reply.kind !== 'count' || same.node === read.replied.node) return null
+    const { count } = same.reply
+    return { text: t.readFromFile({ client: same.client + 1, count, isSame: count === read.count }), facts: [same] }
   }
   switch (kind) {
-    case 'fence': {
+    case 'fence':
+    case 'duplicate': {
       const [rejection] = messagesOf(sequel, 'stale-token', token)
       const stored = fork
         .slice(0, rejection?.n)
         .findLast(fact => fact.kind === 'stored' && fact.node === rejection?.node)
       if (rejection === undefined || stored?.kind !== 'stored') return null
-      return { text: t.rejected({ worker: rejection.to, token, count: stored.disk.count }), facts: [rejection] }
+      const { count } = stored.disk
+      const isSame = access?.body.kind === 'write' && access.body.count === count
+      return { text: t.rejected({ worker: rejection.to, token, count, isSame }), facts: [rejection] }
     }
     case 'grant': {
       const next = messagesOf(sequel, 'granted').find(({ body }) => !body.isResent && body.token > token)
@@ -185,7 +142,7 @@ function describeAlternative(
       const release = firstMessagesOf(fork.slice(0, next.n), token, 'release')
       return {
         text: t.grantedLater({ to: next.to, holder: first.to, wasReleased: release.length > 0 }),
-        facts: [...release, next],
+        facts: [...release, ...acquisitionOf(fork, next.body.token)],
       }
     }
     case 'lease': {
@@ -193,7 +150,7 @@ function describeAlternative(
       return release === undefined ? null : { text: t.released({ node: release.node, token }), facts: [release] }
     }
     case 'reply': {
-      const own = incrementsIn(incident.witness).find(({ atMs }) => atMs === incident.decision.atMs)
+      const own = incrementsIn(incident.facts.slice(incident.decision.n)).find(({ node }) => node === incident.node)
       const same = incrementsIn(sequel).find(({ request }) => request === own?.request)
       if (own === undefined) return null
       const client = own.client + 1
@@ -239,8 +196,8 @@ export const createStory = (t: StoryText): MissionStory<LeaseFactTypes> => ({
     reply: reply => formatByKind(t.replies, reply),
   }),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
-  describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  describeContext: incident => describeContext(incident, t.context),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) =>
     describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),

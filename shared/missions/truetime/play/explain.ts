@@ -4,7 +4,6 @@
 import type { PlayText } from '#text/missions/truetime'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { harmfulMistake } from '../blame.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { Mistake } from '../protocol.ts'
 import {
@@ -192,6 +191,5 @@ export function explainDecision(decision: Decision, t: PlayText): DecisionPictur
     saw: panelOf(timelineWithChoice(review, t), describeKnowledge(review, t.debrief.saw), t),
     truth: risk ?? truthPanel(review, t),
     advice: advicePanel(review, t),
-    picturedMistake: mistake && violation ? harmfulMistake(mistake, violation) : mistake,
   }
 }

@@ -1,5 +1,5 @@
 // The story of a round of `truetime`: two requests in real time, and the timestamps that they got. An interval changes
-// every second, so the sentences give it and the lanes show versions.
+// every second, so the diagram shows only the bound that the rule needs: latest on arrival, or earliest at the commit.
 
 import type { StoryText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
@@ -7,10 +7,10 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
+import { arrivalOfRequest, replyTo } from '../../kit/incident-messages.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
-import { findNewWrite, intervalNow, versionsOf } from '../queries.ts'
+import { findNewWrite, versionsOf } from '../queries.ts'
 import { isMaster, keyOf } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
 
@@ -20,30 +20,37 @@ type TimeIncident = IncidentContext<TrueTimeTypes>
 /** `timestamp` is that of the request: a read's own, or a write's commit timestamp. */
 const valuesOf = ({ node, client, reply }: ReplyFact) => ({ ...reply.version, ...reply, node, client: client + 1 })
 
-/** Returns the node's versions that an incident is about, in timestamp order. */
-function versionsIn(self: Self, { decision }: TimeIncident, replies: readonly ReplyFact[]) {
-  const key = keyOf(self.id)
-  const values = replies.flatMap(({ reply }) => (reply.key === key ? reply.version.value : []))
-  if (decision.node === self.id && isMove(decision) && 'visible' in decision.action)
-    values.push(decision.action.value, decision.action.visible)
-  return versionsOf(self)
-    .filter(({ value }) => values.includes(value))
-    .slice(-2)
+/** Returns the values of each key that an incident is about. */
+function involvedValuesOf(incident: TimeIncident): { key: string; value: number }[] {
+  const { facts, decision } = incident
+  const operation = arrivalOfRequest(facts, decision)?.operation
+  const answer = isMove(decision) && 'visible' in decision.action ? decision.action : undefined
+  return [
+    ...repliesOf(incident).map(valuesOf),
+    ...(operation?.kind === 'write' ? [operation] : []),
+    ...(answer ? [answer, { key: answer.key, value: answer.visible }] : []),
+  ]
 }
 
 function createLabels(incident: TimeIncident, t: StoryText): SequenceLabels<TrueTimeTypes> {
-  const replies = repliesOf(incident)
+  const step = isMove(incident.decision) ? incident.decision.action.kind : null
+  const involved = involvedValuesOf(incident)
   function state(self: Self): LaneState {
     if (isMaster(self)) return { label: t.states.master, tone: 'idle' }
     const key = keyOf(self.id)
-    const [newest, older] = versionsIn(self, incident, replies).toReversed()
-    if (newest === undefined) return { label: t.states.owner({ key }), tone: 'idle' }
-    if (!newest.isCommitted) return { label: t.states.waiting(newest), tone: 'strong' }
-    const label =
-      older === undefined
-        ? `${key}=${t.states.version(newest)}`
-        : [older, newest].map(version => t.states.version(version)).join(', ')
-    return { label, tone: 'active' }
+    const isInvolved = ({ value }: { value: number }) =>
+      involved.some(other => other.key === key && other.value === value)
+    const [unassigned] = self.requests.flatMap(({ n, operation }) =>
+      step === 'assign' && operation.kind === 'write' && isInvolved(operation) ? (findNewWrite(self, n) ?? []) : [],
+    )
+    if (unassigned !== undefined)
+      return { label: t.states.unassigned({ ...unassigned.interval, lastUsed: self.disk.lastUsed }), tone: 'idle' }
+    const versions = versionsOf(self).filter(isInvolved)
+    if (versions.length === 0)
+      return { label: involved.some(other => other.key === key) ? t.states.owner({ key }) : '', tone: 'idle' }
+    const drawn = step === 'commit' ? versions.slice(-1) : versions
+    const label = `${key}=${drawn.map(version => t.states.version(version)).join(', ')}`
+    return { label, tone: drawn.every(({ isCommitted }) => isCommitted) ? 'active' : 'strong' }
   }
   return {
     state,
@@ -54,20 +61,22 @@ function createLabels(incident: TimeIncident, t: StoryText): SequenceLabels<True
         time: 'timeMs' in body ? Math.floor(body.timeMs / 1_000) : '',
       }),
     request: operation => formatByKind(t.requests, operation),
-    reply: reply => t.replies[reply.kind]({ ...reply.version, ...reply }),
+    reply(reply) {
+      const earliest = step === 'commit' ? (reply.version.earliestAtCommit ?? null) : null
+      return t.replies[reply.kind]({ ...reply.version, ...reply, earliest })
+    },
   }
 }
 
 function describeKnowledge(self: Self, incident: TimeIncident, { knowledge: t }: StoryText): string {
   const node = self.id
   const action = isMove(incident.decision) ? incident.decision.action : undefined
-  if (action !== undefined && 'visible' in action)
-    return t.read({ ...action, node, versions: versionsIn(self, incident, []).map(version => t.version(version)) })
-  const write = action?.kind === 'assign' ? findNewWrite(self, action.request) : undefined
-  if (write !== undefined) return t.write({ ...write.interval, node, lastUsed: self.disk.lastUsed })
-  const interval = intervalNow(self)
-  if (interval === null) return t.noInterval({ node })
-  return action?.kind === 'commit' ? t.commit({ ...action, ...interval, node }) : t.interval({ ...interval, node })
+  if (action !== undefined && 'visible' in action) {
+    const versions = versionsOf(self).filter(({ value }) => value === action.value || value === action.visible)
+    return t.read({ ...action, node, versions: versions.map(version => t.version(version)) })
+  }
+  if (action?.kind === 'assign') return t.write({ ...action, node })
+  return action?.kind === 'commit' ? t.commit({ ...action, node }) : t.ready({ node })
 }
 
 function describeAlternative(
