@@ -4,6 +4,7 @@
 import { blocksLink, linkEffectOf } from '../../faults/effects.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
@@ -176,6 +177,13 @@ export function fitToDiagram(
 export const arrivalTimesOf = (trace: RoundTrace, facts: readonly Fact[]): SimMs[] =>
   facts.flatMap(fact => trace.messageOf(fact)?.endings.find(({ kind }) => kind === 'delivered')?.atMs ?? [])
 
+/** Returns the deliveries and losses of a message that a diagram draws, if it ends at `toMs`. */
+export function drawnEndingsOf({ protocol }: MissionModel, { sent, endings }: TracedMessage, toMs: SimMs) {
+  const ended = endings.filter(({ atMs }) => atMs <= toMs)
+  if (protocol.messages[sent.body.kind]?.ignoresDuplicates !== true) return ended
+  return [...ended.filter(({ kind }) => kind === 'delivered'), ...ended].slice(0, 1)
+}
+
 export type Interval = Pick<SequenceDiagram, 'fromMs' | 'toMs'>
 
 /** Returns the time that a diagram needs for some messages, requests and instants. */
@@ -238,7 +246,7 @@ export function evidenceOf(
     drawn,
     dated.map(({ atMs }) => atMs),
   )
-  const copiesOf = ({ endings }: TracedMessage): number => endings.filter(({ atMs }) => atMs <= interval.toMs).length
+  const copiesOf = (message: TracedMessage): number => drawnEndingsOf(mission, message, interval.toMs).length
   const ending = harmFacts.findLast(isEnding)
   const harmed = ending && trace.requestOf(ending)
   const where = [...witness, ...harmFacts].findLast(fact => fact.node !== null && fact.kind !== 'crashed')

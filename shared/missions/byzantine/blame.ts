@@ -12,6 +12,8 @@ export type BattleIncident = IncidentContext<ByzantineFactTypes>
 
 type Move = FactOf<'acted', ByzantineFactTypes>
 
+const isRelay = (fact: BattleFact): boolean => fact.kind === 'acted' && fact.action.kind === 'relay'
+
 function lastBattleIn(history: readonly BattleFact[]) {
   const start = history.findLast(fact => fact.kind === 'secret-roles')
   return { battle: start?.period ?? 1, traitors: Object.keys(start?.roles ?? {}), facts: history.slice(start?.n) }
@@ -89,8 +91,7 @@ export const findBattle = (incident: BattleIncident) => lastBattleIn(historyOf(i
 
 /** Returns the generals whose decisions an incident is about. */
 export function decidersOf({ decision, witness }: BattleIncident): NodeId[] {
-  const isRelay = decision.kind === 'acted' && decision.action.kind === 'relay'
-  return (isRelay ? witness : [decision, ...witness]).flatMap(({ node }) => node ?? [])
+  return (isRelay(decision) ? witness : [decision, ...witness]).flatMap(({ node }) => node ?? [])
 }
 
 /** Returns the orders of an incident's battle, and the relays to the generals whose decisions it is about. */
@@ -99,11 +100,14 @@ export function messagesOf(incident: BattleIncident) {
   return sentIn(findBattle(incident).facts).filter(({ to, body }) => body.kind === 'order' || deciders.includes(to))
 }
 
-/** Narrows an incident to the decision, the witness and `messagesOf`. A harmless relay is shown to all its receivers. */
+/** Narrows an incident to the decision, the witness and `messagesOf`. A wrong relay is shown to all its receivers. */
 export function involvedFacts(incident: BattleIncident, defaults: readonly BattleFact[]): BattleFact[] {
   const { node, decision, witness } = incident
-  const own = decidersOf(incident).length > 0 ? [] : sentIn(defaults).filter(sent => sent.node === node)
-  return [decision, ...witness, ...messagesOf(incident), ...own]
+  const own = isRelay(decision) ? sentIn(defaults).filter(sent => sent.node === node) : []
+  // A lieutenant's own vote is its relay, so the order does not explain one that was false.
+  const deciders = decidersOf(incident)
+  const falseVotes = falseRelaysIn(findBattle(incident)).filter(sent => deciders.includes(sent.node))
+  return [decision, ...witness, ...messagesOf(incident), ...own, ...falseVotes]
 }
 
 /** Returns the loyal message that missed its deadline or, if it was not sent in time, the stop of its sender. */
@@ -111,7 +115,7 @@ export function findMissedMessage(incident: BattleIncident): BattleFact | undefi
   const { battle, traitors, facts } = findBattle(incident)
   const commander = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'order')?.node
   const missed = incident.witness.flatMap(fact => {
-    if (fact.kind === 'acted' && fact.action.kind === 'relay') return { from: commander, to: fact.node }
+    if (isRelay(fact)) return { from: commander, to: fact.node }
     const senders = fact.kind === 'replied' && fact.reply.kind === 'decision' ? fact.reply.missed : []
     return senders.filter(from => !traitors.includes(from)).map(from => ({ from, to: fact.node }))
   })

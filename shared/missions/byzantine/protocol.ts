@@ -415,8 +415,8 @@ const misconceptions: ProtocolDefinition<ByzantineTypes>['misconceptions'] = {
 
 export const protocol: ProtocolDefinition<ByzantineTypes, Mistake> = {
   messages: {
-    order: { family: 'order', subject: ({ battle }) => String(battle) },
-    relay: { family: 'answer', subject: ({ battle }) => String(battle) },
+    order: { family: 'order', subject: ({ battle }) => String(battle), ignoresDuplicates: true },
+    relay: { family: 'answer', subject: ({ battle }) => String(battle), ignoresDuplicates: true },
   },
   initialState,
   onDelivery,

@@ -51,7 +51,20 @@ export function subjectOf({ fact, operation, message }: SubjectSource<TrueTimeTy
 export const isMove = (fact: Fact<TrueTimeTypes>): fact is FactOf<'acted', TrueTimeFactTypes> => fact.kind === 'acted'
 
 /** Returns the replies of an incident: those of its witness or, without a violation, the one that the decision led to. */
-export function repliesOf({ facts, decision, violation, witness }: IncidentContext<TrueTimeTypes>): ReplyFact[] {
+export function repliesOf(incident: IncidentContext<TrueTimeTypes>): ReplyFact[] {
+  const { facts, decision, violation, complaint, witness } = incident
+  // The witness cites the highest timestamp of any client, but a client compares with its own write.
+  if (complaint?.complaint.code === 'wrongOrder') {
+    const isCited = ({ client, request, reply }: ReplyFact): boolean =>
+      request === complaint.request ||
+      (client === complaint.client &&
+        reply.kind === 'committed' &&
+        reply.version.timestamp === complaint.complaint.values['committed'])
+    return facts
+      .slice(0, complaint.n)
+      .filter(fact => fact.kind === 'replied')
+      .filter(isCited)
+  }
   if (violation !== null || !isMove(decision)) return witness.filter(fact => fact.kind === 'replied')
   const { action, request } = decision
   const isOutcome = (fact: ReplyFact): boolean =>

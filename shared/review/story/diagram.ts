@@ -2,7 +2,7 @@
 // another replay, because facts do not hold them.
 
 import { texts as t } from '#text/story'
-import { actsOnNodes, blocksAnyLink, intervalAround } from '../../analysis/incidents/involvement.ts'
+import { actsOnNodes, blocksAnyLink, drawnEndingsOf, intervalAround } from '../../analysis/incidents/involvement.ts'
 import type { Interval, Involvement } from '../../analysis/incidents/involvement.ts'
 import type { RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
 import { replayWithObservers } from '../debrief/observed-replay.ts'
@@ -85,7 +85,7 @@ const hasSpan = (fault: TracedFault | null | undefined): fault is TracedFault =>
 function toArrows(mission: MissionModel, message: TracedMessage, labels: SequenceLabels, toMs: SimMs): MessageArrow[] {
   const { sent } = message
   const disturbances = message.disturbances.filter(({ fact }) => fact.atMs <= toMs)
-  const endings = message.endings.filter(({ atMs }) => atMs <= toMs)
+  const endings = drawnEndingsOf(mission, message, toMs)
   return (endings.length > 0 ? endings : [undefined]).map((ending, index) => {
     const delay = disturbances.findLast(
       ({ kind, fact }) => kind === 'delayed' && (!('copy' in fact) || fact.copy === (ending?.copy ?? 0)),

@@ -76,7 +76,10 @@ export const answerViewOf = (diagram: SequenceDiagram): DiagramView => ({
 })
 
 /** Returns the words of a ballot. */
-export const ballotOf = ({ nodes, hasTraitor }: Pick<Vote, 'nodes' | 'hasTraitor'>): Pick<Question, 'text' | 'options'> => ({
+export const ballotOf = ({
+  nodes,
+  hasTraitor,
+}: Pick<Vote, 'nodes' | 'hasTraitor'>): Pick<Question, 'text' | 'options'> => ({
   text: hasTraitor ? t.vote.loyalQuestion : t.vote.question,
   options: [...nodes.map(node => t.vote.node({ node })), hasTraitor ? t.vote.noLoyalNode : t.vote.noNode],
 })
@@ -91,6 +94,11 @@ export function questionOn(
   return {
     ...ballotOf(vote),
     right: { option: nodes.indexOf(culprit), why: `${title}.` },
-    story: { index, nodes, ...(hasTraitor && { hasTraitor }), source: cluster === null ? null : { cluster, incident: incident.id } },
+    story: {
+      index,
+      nodes,
+      ...(hasTraitor && { hasTraitor }),
+      source: cluster === null ? null : { cluster, incident: incident.id },
+    },
   }
 }

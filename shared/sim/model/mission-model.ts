@@ -116,6 +116,8 @@ export interface MessageModel<M> {
   /** Returns the subject of the message, which is part of its id. Must be the same for a retransmission. */
   subject(message: M): string
   isHollow?(message: M): boolean
+  /** Set if no duplicate can do harm, whatever its receiver does. A story then draws only the first copy to arrive. */
+  ignoresDuplicates?: true
 }
 
 /** The algorithm that the nodes run. */

@@ -118,6 +118,8 @@ function describeAlternative(incident: BattleIncident, fork: readonly BattleFact
     ({ n, to, body }) => body.battle === battle && replies.some(reply => reply.node === to && reply.n > n),
   )
   const wasOrdered = incident.violation?.values['order'] === order
+  // If the order was still to come, the bot that commands in the fork may have chosen the other one.
+  if (incident.violation?.invariant === 'validity' && !wasOrdered) return null
   return {
     text: t.wouldDecide({ generals: generals.toSorted(), count: generals.length, order, wasOrdered }),
     facts: [...votes, ...replies],

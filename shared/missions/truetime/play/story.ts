@@ -46,8 +46,7 @@ function createLabels(incident: TimeIncident, t: StoryText): SequenceLabels<True
     if (unassigned !== undefined)
       return { label: t.states.unassigned({ ...unassigned.interval, lastUsed: self.disk.lastUsed }), tone: 'idle' }
     const versions = versionsOf(self).filter(isInvolved)
-    if (versions.length === 0)
-      return { label: involved.some(other => other.key === key) ? t.states.owner({ key }) : '', tone: 'idle' }
+    if (versions.length === 0) return { label: self.id === incident.node ? t.states.owner({ key }) : '', tone: 'idle' }
     const drawn = step === 'commit' ? versions.slice(-1) : versions
     const label = `${key}=${drawn.map(version => t.states.version(version)).join(', ')}`
     return { label, tone: drawn.every(({ isCommitted }) => isCommitted) ? 'active' : 'strong' }
