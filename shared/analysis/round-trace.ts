@@ -94,8 +94,10 @@ export class RoundTrace {
   }
 
   /** Returns the message that a fact is about or responds to. */
-  messageOf({ n }: Fact): TracedMessage | undefined {
-    return this.#messagesByFact.get(n)
+  messageOf(fact: Fact): TracedMessage | undefined {
+    const message = this.#messagesByFact.get(fact.n)
+    // Only in an incident does a Wait name the message on its card.
+    return message ?? (fact.kind === 'acted' ? this.#messagesById.get(fact.message ?? '') : undefined)
   }
 
   /** Returns the request that a fact is about or responds to. */

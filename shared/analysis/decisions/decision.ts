@@ -29,6 +29,8 @@ export interface NodeDecision extends Decision {
   card: { key: string; facts: string } | null
   /** The client's request that it was about, if any. */
   request?: RequestId | undefined
+  /** The arrival of the message on whose card the student pressed Wait, if any. */
+  arrival?: FactNo | undefined
   /** The label of the button, in the mission's language. Empty if none was pressed. */
   label: string
 }

@@ -244,6 +244,7 @@ export class SeatDecisions {
       isCounted: false,
       card: situation && { key: situation.key, facts: situation.facts },
       request: this.#node.requestIds[request ?? -1],
+      arrival: kind === 'wait' && event?.on === 'message' ? this.#events.get(eventKeyOf(event))?.fact : undefined,
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
     }
   }

@@ -21,7 +21,7 @@ import type { RoundTrace } from '../round-trace.ts'
 import { findExposingFault } from './exposure.ts'
 import { ARRIVAL_MS, contextOf, evidenceOf, subjectOf, witnessOf } from './involvement.ts'
 import type { Evidence } from './involvement.ts'
-import { isCentral, isNotable, rankIncidents } from './ranking.ts'
+import { hasHeadline, isCentral, isNotable, rankIncidents } from './ranking.ts'
 
 /** Two quorum reads need this many messages. */
 export const CLEAN_MESSAGES_MAX = 16
@@ -44,6 +44,15 @@ export const incidentIdOf = ({ kind, fact, atMs, card }: NodeDecision): Incident
 
 /** A press that a warning stopped had no effect. */
 const isMistake = ({ kind, mistake }: NodeDecision): boolean => mistake !== null && kind !== 'warned'
+
+/** Returns the fact of a decision, completed as `IncidentOutline.decision` describes. */
+function factOf({ facts }: RoundTrace, { kind, fact: n, atMs, request, arrival }: NodeDecision): Fact {
+  const fact = facts[n] ?? fail(`the round has no fact ${n}`)
+  if (kind === 'late') return { ...fact, atMs }
+  if (kind !== 'wait' || fact.kind !== 'acted') return fact
+  const delivery = facts[arrival ?? -1]
+  return { ...fact, request: request ?? null, message: delivery?.kind === 'delivered' ? delivery.message : null }
+}
 
 /** What the builder reads. */
 interface Round {
@@ -183,7 +192,7 @@ export class IncidentBuilder {
   #outlineOf(cause: NodeDecision | FactOf<'violated'>): IncidentOutline {
     const { mission, trace } = this.#round
     const isBlamed = cause.kind !== 'violated'
-    const decision = isBlamed ? (trace.facts[cause.fact] ?? fail(`the round has no fact ${cause.fact}`)) : cause
+    const decision = isBlamed ? factOf(trace, cause) : cause
     const mistake = isBlamed ? cause.mistake : null
     const request = isBlamed ? (cause.request ?? null) : null
     return {
@@ -281,13 +290,14 @@ export class IncidentBuilder {
     if (complaint.invariant !== null || this.#costCauses.has(complaint)) return this.#costCauses.get(complaint)
     const { mission, trace } = this.#round
     const causes = outlines
-      .filter(({ decision }) => decision.n < complaint.n && decision.atMs >= complaint.atMs - COMPLAINT_LOOK_BACK_MS)
+      .filter(({ decision }) => decision.n < complaint.n && decision.atMs <= complaint.atMs)
+      .filter(({ decision }) => decision.atMs >= complaint.atMs - COMPLAINT_LOOK_BACK_MS)
       .filter(
         outline =>
           mission.scoring.causedComplaint?.(contextOf(trace.facts, outline), complaint) ??
           outline.request === complaint.request,
       )
-      .toSorted((a, b) => a.decision.n - b.decision.n)
+      .toSorted((a, b) => a.decision.atMs - b.decision.atMs)
     const id = (causes.find(outline => isCentral(mission, outline)) ?? causes[0])?.id
     // A card that is open now may still turn out to be overdue.
     if ((trace.facts.at(-1)?.atMs ?? 0) > complaint.atMs + SETTLED_AFTER_MS) this.#costCauses.set(complaint, id)
@@ -306,7 +316,7 @@ export class IncidentBuilder {
   }
 
   /**
-   * Returns the other mistakes that a reader must know about, the nearest first: the unsafe or central ones on the
+   * Returns the other mistakes that a reader must know about, the nearest first: those with a headline on the
    * subject within the diagram, any on a message or request that is drawn, and earlier ones that could cause the harm.
    */
   findRelated(
@@ -319,7 +329,7 @@ export class IncidentBuilder {
       requests.some(({ start }) => start.request === other.request) ||
       messages.some(message => message.action === other.decision || message === trace.messageOf(other.decision))
     const isSerious = (other: IncidentOutline): boolean =>
-      other.mistake?.severity === 'unsafe' || isCentral(mission, other) || suspects.includes(other.decision.n)
+      hasHeadline(mission, other) || suspects.includes(other.decision.n)
     return this.wrongPresses()
       .filter(({ fact, atMs }) => fact !== decision.n && atMs <= toMs && (atMs >= fromMs || suspects.includes(fact)))
       .map(press => this.#outlineOf(press))

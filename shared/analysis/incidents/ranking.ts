@@ -9,15 +9,18 @@ import { DELAY } from '../../sim/model/mistake.ts'
 export const isCentral = ({ scoring }: Mission, { mistake }: Pick<IncidentOutline, 'mistake'>): boolean =>
   mistake !== null && scoring.centralMistakes.includes(mistake.code)
 
+/** Returns whether the mission gives an incident's mistake a headline, as it does every unsafe or central one. */
+export const hasHeadline = ({ view }: Mission, { node, mistake }: IncidentOutline): boolean =>
+  node !== null && mistake !== null && view.describeMistake(node, mistake).headline !== undefined
+
 /**
  * Returns whether an incident did harm that a class should hear of. Mere slowness does not count, unless the mission
  * gives the mistake a headline.
  */
-export function isNotable({ view }: Mission, incident: IncidentOutline): boolean {
-  const { node, mistake, violation } = incident
+export function isNotable(mission: Mission, incident: IncidentOutline): boolean {
+  const { violation } = incident
   if (violation !== null && violation.severity !== 'liveness') return true
-  if (harmOf(incident) === null || node === null || mistake === null) return false
-  return view.describeMistake(node, mistake).headline !== undefined
+  return harmOf(incident) !== null && hasHeadline(mission, incident)
 }
 
 /** Returns whether an incident is notable or violated anything, including liveness. */

@@ -59,13 +59,21 @@ export interface StoryOptions {
   correctPress?: FactNo | undefined
 }
 
-/** Replays a round up to a fact, and returns a copy of what `read` finds then. */
-function* readAt<T>({ mission, recording }: TracedRun, { n }: Fact, read: (sim: Simulation) => T): Steps<T> {
+/** Replays a round up to a decision, and returns a copy of what `read` finds then. A card becomes overdue between facts. */
+function* readAt<T>(
+  { mission, recording, trace }: TracedRun,
+  { n, atMs }: Fact,
+  read: (sim: Simulation) => T,
+): Steps<T> {
   const values: T[] = []
   const onFact = (fact: Fact, sim: Simulation): void => {
     if (fact.n === n) values.push(cloneJson(read(sim)))
   }
-  const replay = replayWithObservers(mission, recording, [{ onFact }])
+  const onSample = (sim: Simulation): void => {
+    if (sim.world.nowMs >= atMs) values.push(cloneJson(read(sim)))
+  }
+  const observer = trace.facts[n]?.atMs === atMs ? { onFact } : { onSample, extraSampleTimesMs: [atMs] }
+  const replay = replayWithObservers(mission, recording, [observer])
   while (values.length === 0 && replay.next().done !== true) yield
   return values[0] ?? fail(`the round has no fact ${n}`)
 }
@@ -137,7 +145,8 @@ function* incidentStory(run: TracedRun, { incidents }: ResultWatcher, incident: 
   const last = steps.at(-1) ?? fail('expected a step')
   const { diagram } = last
   // A fork cannot undo an earlier mistake, which its diagram would then show as if it were right.
-  const isDrawnBefore = ({ fact, atMs }: RelatedMistake): boolean => fact < decision.n && atMs >= diagram.fromMs
+  const isDrawnBefore = ({ fact, atMs }: RelatedMistake): boolean =>
+    (fact < decision.n || atMs < decision.atMs) && atMs >= diagram.fromMs
   const canFork = harmOf(incident) !== null && !related.some(isDrawnBefore)
   const whatIf = canFork ? yield* whatIfInSteps({ ...run, incident: context, scene, diagram }) : null
   const prevention = mission.scoring.invariants[violation?.invariant ?? '']?.prevention

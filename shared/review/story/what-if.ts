@@ -221,7 +221,11 @@ function counterpartsOf(
 /** Returns whether a fact of a fork harms the incident's subject: any violation of safety, or the same harm again. */
 function isHarmToSubject({ mission, incident }: Reality, fork: RoundTrace, fact: Fact): boolean {
   const { subject, violation, complaint } = incident
-  if (fact.kind === 'complained') return fact.request === complaint?.request
+  // Avoiding a violation may have a cost, such as a partial reply in place of none.
+  if (fact.kind === 'complained')
+    return (
+      fact.request === complaint?.request && (violation === null || fact.complaint.code === complaint.complaint.code)
+    )
   if (fact.kind !== 'violated') return false
   const isAlike = fact.invariant === violation?.invariant && fact.values['node'] === violation.values['node']
   return (fact.severity !== 'liveness' || isAlike) && isSameSubject(subject, subjectOf(mission, fork, fact))

@@ -13,7 +13,10 @@ export type IncidentId = string
 interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   /** The node that decided. Null if a violation is no node's fault. */
   node: NodeId | null
-  /** Its action or Wait, or the event to which it did not respond. Without a node, the violation. */
+  /**
+   * Its action, or its Wait with the request or message of the card. For an unanswered card, it is the card's event with
+   * the time at which the answer became overdue. Without a node, it is the violation.
+   */
   decision: Fact<S>
   /** The client's request that the decision was about, if any. */
   request: RequestId | null
