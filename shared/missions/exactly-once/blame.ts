@@ -1,18 +1,20 @@
-// Narrows a violation to one purchase, with every key under which it was charged, or else to the bank's queue.
+// Narrows an incident to one purchase, with every key under which it was charged, or else to the bank's queue.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
+import { harmOf } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import type { invariants } from './invariants.ts'
-import { purchaseId } from './protocol.ts'
+import { isPurchaseId, purchaseId } from './protocol.ts'
 import type { ExactlyOnceFactTypes } from './state.ts'
 
 export type PaymentFact = Fact<ExactlyOnceFactTypes>
 export type PaymentIncident = IncidentContext<ExactlyOnceFactTypes>
 
-/** How long a purchase is followed after a decision in a safe round: long enough for the response to a retry. */
-const SEQUEL_MS = 15_000
+/** How long a purchase is followed after a harmless decision: long enough for the response to a retry. */
+const SEQUEL_MS = 10_000
+const QUEUE = 'queue'
 
 /** The invariant that each unsafe mistake can violate. One that is not listed can violate any. */
 const VIOLATED_BY: { readonly [code: string]: keyof typeof invariants } = {
@@ -42,9 +44,23 @@ export function couldCause(
   return !('key' in action) || purchaseOfKey(facts, action.key) === values['purchase']
 }
 
-/** Returns whether a fault can expose a move. A duplicate misleads only the bank. */
-export const couldExpose = ({ type }: FactOf<'fault-started'>, _violation: unknown, move?: FactOf<'acted'>): boolean =>
-  type !== 'duplicate' || move === undefined || move.request === null
+/**
+ * Returns the purchase that a fact concerns, or the queue. A message belongs to both, and a statement lists every
+ * purchase, so neither has a subject. Nor has the bank's move on a made-up key, which does not name its purchase.
+ */
+export function subjectOf({ fact, mistake, operation }: SubjectSource<ExactlyOnceFactTypes>): string | undefined {
+  if (operation?.kind === 'pay') return purchaseId(operation)
+  if (fact.kind === 'violated') return String(fact.values['purchase'] ?? QUEUE)
+  if (fact.kind === 'acted' && 'key' in fact.action) return isPurchaseId(fact.action.key) ? fact.action.key : undefined
+  return mistake === null ? undefined : QUEUE
+}
+
+/** A till guesses because its charge or the confirmation is missing. The bank always knows enough. */
+export const exposedBy = {
+  newKey: [{ missing: 'booked' }],
+  assumedFailure: [{ missing: 'booked' }],
+  assumedSuccess: [{ missing: 'charge' }],
+} as const
 
 /** Returns the purchase that an incident is about, or null if it is about the queue. */
 export function purchaseOf({ facts, decision, violation }: PaymentIncident): string | null {
@@ -65,10 +81,10 @@ export function messagesOf(facts: readonly PaymentFact[], purchase: string, end:
 
 /** Returns the requests and messages of the incident's purchase, or the charges in the queue. */
 export function involvedFacts(incident: PaymentIncident): PaymentFact[] {
-  const { facts, decision, violation, witness } = incident
+  const { facts, decision, witness } = incident
   const purchase = purchaseOf(incident)
   if (purchase === null) return [decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? [])
-  const end = violation ?? facts.find(({ atMs }) => atMs > decision.atMs + SEQUEL_MS) ?? null
+  const end = harmOf(incident) ?? facts.find(({ atMs }) => atMs > decision.atMs + SEQUEL_MS) ?? null
   const requests = facts
     .slice(0, end?.n)
     .filter(

@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { couldCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -47,6 +47,10 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       invariants,
       metrics,
       couldCause,
+      // The only complaint without a violation comes from a client that cannot know all its keys, and may be wrong.
+      causedComplaint: () => false,
+      subjectOf,
+      exposedBy,
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

@@ -1,18 +1,19 @@
-// Narrows a violation to one node's view of one peer, and to one job that depended on that view. Every node watches
-// every other, so most of a node's mistakes and messages have nothing to do with a given violation.
+// Narrows an incident to one node's view of one peer, and to one job that depended on that view. Every node watches
+// every other, so most of a node's mistakes and messages have nothing to do with a given incident.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sentBefore } from '../kit/incident-messages.ts'
+import { harmOf } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { arrivalOfRequest, sentIn } from '../kit/incident-messages.ts'
 import type { HeartbeatTypes } from './state.ts'
 
 export type HeartbeatFact = Fact<HeartbeatTypes>
 export type HeartbeatIncident = IncidentContext<HeartbeatTypes>
 
 /** What an incident is about. `peer` is null if it is only about a reply. */
-export interface Subject {
+export interface Focus {
   node: NodeId
   peer: NodeId | null
   request: FactOf<'requested', HeartbeatTypes> | undefined
@@ -23,12 +24,29 @@ export const isHeartbeatArrival = (fact: HeartbeatFact, { node, peer }: { node?:
   fact.kind === 'delivered' && fact.body.kind === 'heartbeat' && fact.node === node && fact.from === peer
 
 /** Returns whether a fact is the node's suspicion of the peer, or the retraction of one. */
-export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', { node, peer }: Subject): boolean =>
+export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', { node, peer }: Focus): boolean =>
   fact.kind === 'acted' &&
   fact.node === node &&
   fact.action.kind === kind &&
   'peer' in fact.action &&
   fact.action.peer === peer
+
+/** Returns the watched peer or, for a reply without a result, the job. Otherwise a job can pass through any peer. */
+export function subjectOf({ fact, mistake, message }: SubjectSource<HeartbeatTypes>): string | undefined {
+  const values = mistake?.values ?? (fact.kind === 'violated' ? fact.values : {})
+  if ('peer' in values) return String(values['peer'])
+  if ('job' in values) return `job ${String(values['job'])}`
+  if (fact.kind === 'acted' && 'peer' in fact.action) return fact.action.peer
+  return fact.kind === 'sent' && message?.kind === 'heartbeat' ? fact.node : undefined
+}
+
+/** The fault that matters is the one behind the silence. A normal gap needs none. */
+export const exposedBy = {
+  hastySuspicion: [{ missing: 'heartbeat' }, 'stopped'],
+  missedSuspicion: ['stopped', { missing: 'heartbeat' }],
+  lastingSuspicion: ['stopped'],
+  staleTrust: [{ missing: 'heartbeat' }],
+} as const
 
 /** Returns whether a wrong move can lead to a violation. Only a failure to act violates completeness or accuracy. */
 export function couldCause(
@@ -56,8 +74,8 @@ export function couldDelayCause(
 }
 
 /** Returns the node's latest request whose job was still assigned to the peer at the end of `facts`. */
-function findWaitingRequest(facts: readonly HeartbeatFact[], node: NodeId, peer: NodeId): Subject['request'] {
-  const pending = new Map<string, NonNullable<Subject['request']>>()
+function findWaitingRequest(facts: readonly HeartbeatFact[], node: NodeId, peer: NodeId): Focus['request'] {
+  const pending = new Map<string, NonNullable<Focus['request']>>()
   const workers = new Map<number, NodeId>()
   for (const fact of facts) {
     if (fact.node !== node) continue
@@ -70,46 +88,70 @@ function findWaitingRequest(facts: readonly HeartbeatFact[], node: NodeId, peer:
 }
 
 /** Returns the node and the peer that an incident is about, and a client's request that was at stake. */
-export function subjectOf({ facts, decision, violation, witness }: HeartbeatIncident): Subject {
+export function focusOf({ facts, decision, mistake, violation, complaint, witness }: HeartbeatIncident): Focus {
   const node = String(violation?.values['node'] ?? decision.node)
-  const named = violation?.values ?? (decision.kind === 'acted' ? decision.action : {})
+  const named = violation?.values ?? mistake?.values ?? (decision.kind === 'acted' ? decision.action : {})
   if (!('peer' in named)) return { node, peer: null, request: arrivalOfRequest(facts, witness[0] ?? decision) }
   const peer = String(named.peer)
+  if (complaint !== null) return { node, peer, request: arrivalOfRequest(facts, complaint) }
   const moment = violation?.invariant === 'suspicion-earned' ? violation : decision
   return { node, peer, request: findWaitingRequest(facts.slice(0, moment.n), node, peer) }
 }
 
-/** Returns the sending of every attempt at the subject's job, and of every result. */
-export const jobMessagesOf = (facts: readonly HeartbeatFact[], { request }: Subject, end: Fact | null) =>
-  sentBefore(facts, end).filter(({ body }) => body.kind !== 'heartbeat' && body.job === request?.operation.job)
+/** Returns the sending of every attempt at a request's job and of every result, up to the instant of `end`. */
+export const jobMessagesOf = (facts: readonly HeartbeatFact[], { request }: Focus, end: Fact | null) =>
+  sentIn(request === undefined ? [] : facts.slice(request.n)).filter(
+    ({ body, atMs }) => body.kind !== 'heartbeat' && body.job === request?.operation.job && atMs <= (end?.atMs ?? atMs),
+  )
+
+/** The complaint that each wrong belief can cause. A client that gave up might have done so anyway. */
+const COMPLAINTS: { readonly [mistake: string]: string } = {
+  earlySuspicion: 'ranTwice',
+  hastySuspicion: 'ranTwice',
+  missedSuspicion: 'stuck',
+  staleTrust: 'stuck',
+}
+
+/** Returns whether a mistake took the client's job from the peer, or left it there until the same silence grew too long. */
+export function causedComplaint(incident: HeartbeatIncident, complaint: FactOf<'complained'>): boolean {
+  const { facts, decision, mistake, subject } = incident
+  const { code, values } = complaint.complaint
+  if (COMPLAINTS[mistake?.code ?? ''] !== code || values['worker'] !== subject) return false
+  const focus = focusOf({ ...incident, complaint })
+  const sequel = facts.slice(decision.n, complaint.n).filter(({ atMs }) => atMs >= decision.atMs)
+  const end = sequel.find(fact => isBeliefChange(fact, 'suspect', focus) || isHeartbeatArrival(fact, focus))
+  const [attempt, ...others] = jobMessagesOf(facts, focus, complaint).filter(({ to }) => to === subject)
+  if (end?.kind !== 'acted' || attempt?.node !== focus.node || others.length > 0) return false
+  return end === facts.slice(attempt.n, complaint.n).find(fact => isBeliefChange(fact, 'suspect', focus))
+}
 
 /** Returns the suspicion that a new heartbeat refuted, if the incident is about retracting one. */
 export function findRefutedSuspicion(
-  { facts, decision, violation, witness }: HeartbeatIncident,
-  subject: Subject,
+  { facts, decision, mistake, violation, witness }: HeartbeatIncident,
+  focus: Focus,
 ): HeartbeatFact | undefined {
   if (violation?.invariant === 'accuracy-returns') return witness[0]
-  if (!isBeliefChange(decision, 'trust', subject)) return undefined
-  return facts.slice(0, decision.n).findLast(fact => isBeliefChange(fact, 'suspect', subject))
+  const isRefuted = mistake === null ? isBeliefChange(decision, 'trust', focus) : mistake.code === 'lastingSuspicion'
+  return isRefuted ? facts.slice(0, decision.n).findLast(fact => isBeliefChange(fact, 'suspect', focus)) : undefined
 }
 
 /** Returns the heartbeat before the silence, the first and the last that were missed, and the messages of the job. */
 export function involvedFacts(incident: HeartbeatIncident): HeartbeatFact[] {
   const { facts, decision, violation, witness } = incident
-  const subject = subjectOf(incident)
-  const end = violation ?? decision
-  const silenceEnd = findRefutedSuspicion(incident, subject) ?? end
-  const arrived = new Set(facts.slice(0, silenceEnd.n).flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
-  const heartbeats = sentBefore(facts, silenceEnd).filter(
-    ({ node, to, body }) => body.kind === 'heartbeat' && node === subject.peer && to === subject.node,
+  const focus = focusOf(incident)
+  const past = facts.slice(0, (findRefutedSuspicion(incident, focus) ?? violation ?? decision).n)
+  const arrivals = past.filter(fact => fact.kind === 'delivered').filter(fact => isHeartbeatArrival(fact, focus))
+  const arrived = new Set(arrivals.map(({ message }) => message))
+  const heartbeats = sentIn(past).filter(
+    ({ node, to, body }) => body.kind === 'heartbeat' && node === focus.peer && to === focus.node,
   )
   const lastHeard = heartbeats.findLastIndex(({ message }) => arrived.has(message))
   return [
     heartbeats[lastHeard + 1],
     heartbeats.at(-1),
-    ...jobMessagesOf(facts, subject, violation),
+    ...jobMessagesOf(facts, focus, harmOf(incident) ?? decision),
     heartbeats[lastHeard],
-    subject.request,
+    focus.request,
     decision,
     ...witness,
   ].filter(fact => fact !== undefined)

@@ -14,7 +14,7 @@ import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, couldDelayCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -62,6 +62,9 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       metrics,
       couldCause,
       couldDelayCause,
+      causedComplaint,
+      subjectOf,
+      exposedBy,
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

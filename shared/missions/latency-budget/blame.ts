@@ -1,15 +1,22 @@
-// Narrows a violation to one page, or to one replica's queue.
+// Narrows an incident to one page, or to one replica's queue.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import { harmOf } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
 import { PAGE_PARTS } from './state.ts'
 import type { LatencyBudgetTypes, PagePart } from './state.ts'
 
 export type PageFact = Fact<LatencyBudgetTypes>
 export type PageIncident = IncidentContext<LatencyBudgetTypes>
 export type Page = FactOf<'requested', LatencyBudgetTypes>
+
+/** Returns the page or the queue that a fact concerns. A message belongs to both, so it has no subject of its own. */
+export function subjectOf({ fact, operation, message }: SubjectSource<LatencyBudgetTypes>): string | undefined {
+  if (operation !== undefined) return `page ${operation.page}`
+  return fact.kind !== 'sent' && message?.kind === 'get' ? `queue ${fact.node}` : undefined
+}
 
 /** Returns whether a wrong move can lead to a violation. A needless GET or a poor setting only makes pages slower. */
 export const couldCause = (
@@ -46,21 +53,49 @@ export const messagesOf = (facts: readonly PageFact[], page: Page) =>
       n > page.n && body.request === page.local && (body.kind === 'get' ? node : to) === page.node,
   )
 
-/** Returns the parts of a page that had not arrived before the fact `end`. */
+/** Returns the parts of a page that had not arrived by the instant of `end`. */
 export function partsMissingAt(facts: readonly PageFact[], page: Page, end: Fact): PagePart[] {
   const arrivals = facts
-    .slice(page.n, end.n)
+    .slice(page.n)
     .filter(fact => fact.kind === 'delivered')
+    .filter(({ atMs }) => atMs <= end.atMs)
     .filter(({ node, body }) => node === page.node && body.kind === 'part' && body.request === page.local)
   return PAGE_PARTS.filter(part => !arrivals.some(({ body }) => body.part === part))
 }
 
+/**
+ * Returns whether a mistake about a page caused its client's complaint. A missed hedge did only if the node asked no
+ * second replica for any missing part in time, and lost no message, so that nothing speaks against a hedge's success.
+ */
+export function causedComplaint(incident: PageIncident, complaint: FactOf<'complained'>): boolean {
+  const { facts, request, mistake } = incident
+  const { code } = complaint.complaint
+  const page = request === complaint.request ? pageOf(incident) : undefined
+  if (page === undefined) return false
+  if (code === 'givenUpEarly') return mistake?.code === 'earlyDegradation'
+  if (code === 'noReply') return mistake?.code === 'unboundedWait'
+  if (mistake?.code !== 'missedHedge') return false
+  const missing = partsMissingAt(facts, page, complaint)
+  const giveUpMs = page.atMs + page.operation.giveUpDelayMs
+  const gets = messagesOf(facts, page).filter(
+    ({ body, atMs }) => body.kind === 'get' && missing.includes(body.part) && atMs < giveUpMs,
+  )
+  const meanwhile = facts.slice(page.n, complaint.n)
+  const lost = new Set(meanwhile.flatMap(fact => (fact.kind === 'lost' ? fact.message : [])))
+  const hasLoss = sentIn(meanwhile).some(({ message, node, to }) => lost.has(message) && [node, to].includes(page.node))
+  return gets.length === missing.length && !hasLoss
+}
+
 /** Returns the messages of the incident's page, those for its missing parts first, or else the GETs in the queue. */
 export function involvedFacts(incident: PageIncident): PageFact[] {
-  const { facts, decision, violation, witness } = incident
+  const { facts, decision, witness } = incident
   const page = pageOf(incident)
-  if (page === undefined) return [decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? [])
-  const missing = partsMissingAt(facts, page, violation ?? decision)
-  const messages = messagesOf(facts, page)
+  const end = harmOf(incident) ?? decision
+  if (page === undefined) {
+    const response = sentIn(facts.slice(decision.n + 1, decision.n + 2)).filter(({ body }) => body.kind === 'busy')
+    return [...[decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? []), ...response]
+  }
+  const missing = partsMissingAt(facts, page, end)
+  const messages = messagesOf(facts, page).filter(({ atMs }) => atMs <= end.atMs)
   return [page, ...messages.filter(({ body }) => missing.includes(body.part)), ...messages]
 }

@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, couldDelayCause, involvedFacts } from './blame.ts'
+import { causedComplaint, couldCause, couldDelayCause, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -44,6 +44,9 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       metrics,
       couldCause,
       couldDelayCause,
+      causedComplaint,
+      subjectOf,
+      exposedBy: { missedHedge: [{ missing: 'part' }, { missing: 'get' }] },
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

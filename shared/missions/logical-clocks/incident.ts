@@ -2,17 +2,17 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext } from '../../sim/model/incident.ts'
-import { replyTo, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
-import { dependsOn } from './protocol.ts'
+import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { arrivalOfRequest, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
+import { directCauses, missingCause } from './workload.ts'
 
 export type ClockFact = Fact<LogicalClocksTypes>
 export type ClockIncident = IncidentContext<LogicalClocksTypes>
 type Move = FactOf<'acted', LogicalClocksTypes>
 
-interface Subject {
+interface Focus {
   /** The order of two operations, their delivery, or one of the two clocks of an event. */
   topic: 'order' | 'delivery' | 'clock' | 'vector'
   /** For a delivery, the dependency comes first. */
@@ -29,33 +29,71 @@ export function operationIdOf(fact: ClockFact): string | undefined {
 export const findEvent = (facts: readonly ClockFact[], id: string, node?: NodeId | null): Move | undefined =>
   facts.find((fact): fact is Move => (node === undefined || fact.node === node) && operationIdOf(fact) === id)
 
-/** Returns the operation that a node delivered last before `id`, of those on which `id` depends. */
-function lastDependencyOf({ facts, node, decision }: ClockIncident, id: string): string | undefined {
-  const past = facts.slice(0, decision.n).filter(fact => fact.node === node)
-  const received = new Map<string, Entry>()
-  for (const fact of past)
-    if (fact.kind === 'delivered' && fact.body.kind === 'operation') received.set(fact.body.entry.id, fact.body.entry)
-  const entry = received.get(id)
-  return entry && past.map(operationIdOf).findLast(other => dependsOn(entry, received.get(other ?? '')))
+/**
+ * Returns the question or the delivery that a fact concerns. Each is right or wrong by what its node has, whatever
+ * happened to the others. A wrong timestamp spreads, so it concerns the whole cluster.
+ */
+export function subjectOf({ fact, mistake, operation }: SubjectSource<LogicalClocksTypes>): string | undefined {
+  const delivery = (id: unknown, node: unknown): string => `${String(id)}@${String(node)}`
+  if (operation?.kind === 'compare' && 'request' in fact) return fact.request ?? undefined
+  if (mistake?.code === 'earlyDelivery') return delivery(mistake.values['id'], fact.node)
+  if (fact.kind === 'complained') return delivery(fact.complaint.values['id'], fact.complaint.values['node'])
+  if (fact.kind !== 'violated' || fact.invariant !== 'causal-delivery') return undefined
+  return delivery(fact.values['operation'], fact.values['node'])
+}
+
+/** Returns a dependency of an operation that the node lacked at its decision or, failing that, delivered last. */
+function dependencyOf({ facts, node, decision }: ClockIncident, entry: Entry): string | undefined {
+  const applied = facts.filter(fact => fact.node === node && fact.atMs <= decision.atMs).map(operationIdOf)
+  const causes = directCauses(entry)
+  return missingCause(entry, id => applied.includes(id)) ?? applied.findLast(id => causes.includes(id ?? ''))
 }
 
 /** Returns what an incident is about. It has no ids if it concerns no operation in particular. */
-export function subjectOf(incident: ClockIncident): Subject {
-  const { facts, decision, violation, witness } = incident
+export function focusOf(incident: ClockIncident): Focus {
+  const { facts, decision, mistake, violation, complaint, witness } = incident
   const named = (...names: string[]): string[] =>
-    names.map(name => violation?.values[name]).filter(id => typeof id === 'string')
-  if (violation?.invariant === 'right-answer') return { topic: 'order', ids: named('first', 'second') }
+    names
+      .map(name => complaint?.complaint.values[name] ?? (violation ?? mistake)?.values[name])
+      .filter(id => typeof id === 'string')
+  if (violation?.invariant === 'right-answer' || mistake?.values['first'] !== undefined)
+    return { topic: 'order', ids: named('first', 'second') }
   if (violation?.invariant === 'clock-condition' || violation?.invariant === 'vector-exactness')
     return {
       topic: violation.invariant === 'clock-condition' ? 'clock' : 'vector',
       ids: [...new Set(witness.flatMap(fact => operationIdOf(fact) ?? []))],
     }
-  if (violation !== null) return { topic: 'delivery', ids: named('lacks', 'operation') }
-  const reply = replyTo(facts, decision)?.reply
-  if (reply?.kind === 'relation') return { topic: 'order', ids: [reply.first, reply.second] }
-  const id = operationIdOf(decision)
-  if (id === undefined) return { topic: 'vector', ids: [] }
-  return { topic: 'delivery', ids: [lastDependencyOf(incident, id) ?? [], id].flat() }
+  // Of several missing causes, the story is about the one that the client noticed.
+  if (violation !== null) return { topic: 'delivery', ids: named(complaint ? 'cause' : 'lacks', 'operation') }
+  if (mistake?.code === 'wrongClock' || mistake?.code === 'wrongVector')
+    return { topic: mistake.code === 'wrongClock' ? 'clock' : 'vector', ids: named('id') }
+  const question = arrivalOfRequest(facts, decision)?.operation
+  if (question?.kind === 'compare') {
+    const reply = mistake === null ? replyTo(facts, decision)?.reply : undefined
+    return { topic: 'order', ids: reply?.kind === 'relation' ? [reply.first, reply.second] : (question.pair ?? []) }
+  }
+  const body = sendingOf(facts, decision)?.body
+  if (body?.kind !== 'operation') return { topic: 'vector', ids: [] }
+  return { topic: 'delivery', ids: [dependencyOf(incident, body.entry) ?? [], body.entry.id].flat() }
+}
+
+/** Returns the events and messages of some operations up to an incident. It reads only back to their creation. */
+export function historyOfOperations(
+  { facts, decision, violation }: ClockIncident,
+  ids: readonly string[],
+): ClockFact[] {
+  const end = violation ?? decision
+  const history: ClockFact[] = []
+  let createdCount = 0
+  for (let n = facts.findLastIndex(({ atMs }) => atMs <= end.atMs); createdCount < ids.length; n--) {
+    const fact = facts[n]
+    if (fact === undefined) break
+    const body = fact.kind === 'sent' || fact.kind === 'delivered' ? fact.body : undefined
+    if (!ids.includes((body?.kind === 'operation' ? body.entry.id : operationIdOf(fact)) ?? '')) continue
+    history.push(fact)
+    if (fact.kind === 'acted' && fact.action.kind === 'create-operation') createdCount++
+  }
+  return history.toReversed()
 }
 
 /** Returns the first of some facts that sends the operation which `creation` created. */
@@ -63,16 +101,15 @@ export const sendingOfOperation = (facts: readonly ClockFact[], creation: Move) 
   sentIn(facts).find(({ body }) => body.kind === 'operation' && body.entry.id === operationIdOf(creation))
 
 /** Narrows an incident to its operations, on their way to each other's origin and to the nodes concerned. */
-export function involvedFacts(incident: ClockIncident, defaults: readonly ClockFact[]): readonly ClockFact[] {
-  const { facts, node, decision, violation, witness } = incident
-  const { topic, ids } = subjectOf(incident)
-  if (ids.length === 0) return defaults
-  if (topic === 'clock' || topic === 'vector') return [decision, ...witness]
-  const past = facts.slice(0, (violation ?? decision).n)
+export function involvedFacts(incident: ClockIncident): readonly ClockFact[] {
+  const { node, decision, violation, witness } = incident
+  const { topic, ids } = focusOf(incident)
+  if (ids.length === 0 || topic === 'clock' || topic === 'vector') return [decision, ...witness]
+  const past = historyOfOperations(incident, ids)
   const creations = ids.flatMap(id => findEvent(past, id) ?? [])
   const receivers = new Set([node, String(violation?.values['node'] ?? node), ...creations.map(fact => fact.node)])
   const precedes = (first: Move, second: Move): boolean =>
-    findEvent(past.slice(0, second.n), operationIdOf(first) ?? '', second.node) !== undefined
+    (findEvent(past, operationIdOf(first) ?? '', second.node)?.n ?? Infinity) < second.n
   const messages = [...receivers].flatMap(to =>
     creations
       // If the receiver's own operation happened before this one, it does not matter when this one reached it.

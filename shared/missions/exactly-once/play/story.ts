@@ -9,7 +9,7 @@ import { sendingOf, sentIn } from '../../kit/incident-messages.ts'
 import { messagesOf, purchaseOf } from '../blame.ts'
 import type { PaymentFact, PaymentIncident } from '../blame.ts'
 import { hasKey, isBank, pendingPayments, purchaseId, waitingCount } from '../protocol.ts'
-import { QUEUE_CAPACITY } from '../state.ts'
+import { ITEM_PRICES, QUEUE_CAPACITY } from '../state.ts'
 import type { Charge, ExactlyOnceFactTypes, Self } from '../state.ts'
 
 type PaymentStatement = Statement<ExactlyOnceFactTypes>
@@ -33,7 +33,7 @@ function stateOf(self: Self, purchase: string | null, t: StoryText['states']): L
       : { label: t.confirmed, tone: 'active' }
   }
   const waiting = waitingCount(self)
-  if (purchase === null) return { label: t.waiting({ waiting }), tone: waiting > QUEUE_CAPACITY ? 'rival' : 'active' }
+  if (purchase === null) return { label: t.waiting({ waiting }), tone: 'active' }
   const count = chargesFor(self.disk.ledger, purchase).length
   if (count > 0) return { label: t.charged({ count }), tone: count === 1 ? 'strong' : 'rival' }
   return chargesFor(self.memory.queue, purchase).length > 0
@@ -45,6 +45,7 @@ function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['
   const { id: node, clockMs, disk, memory } = self
   const purchase = purchaseOf(incident)
   const [head] = memory.queue
+  if (purchase === null && !isBank(self)) return t.noQueue({ node })
   if (purchase === null) return t.queue({ node, waiting: waitingCount(self), capacity: QUEUE_CAPACITY })
   if (head !== undefined) return t.ledger({ node, key: head.key, isKnown: hasKey(disk.ledger, head.key) })
   const attempts = attemptsFor(self, purchase)
@@ -57,7 +58,10 @@ function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['
 function describeContext(incident: PaymentIncident, t: StoryText): PaymentStatement[] {
   const { facts, decision, violation } = incident
   const purchase = purchaseOf(incident)
-  const [first] = ledgersWith(facts, purchase)
+  const first = facts
+    .slice(0, (violation ?? decision).n)
+    .filter(fact => fact.kind === 'stored')
+    .find(({ disk }) => chargesFor(disk.ledger, purchase).length > 0)
   const [entry] = chargesFor(first?.disk.ledger ?? [], purchase)
   if (first === undefined || entry === undefined || first.atMs >= (violation ?? decision).atMs) return []
   const charged = { text: t.charged({ bank: first.node, ...entry }), facts: [first] }
@@ -65,7 +69,7 @@ function describeContext(incident: PaymentIncident, t: StoryText): PaymentStatem
   const arrivals = facts
     .slice(0, decision.n)
     .filter(fact => fact.kind === 'delivered' && fact.body.kind === 'charge' && fact.body.key === key)
-  if (arrivals.length < 2) return [charged]
+  if (arrivals.length < 2 || decision.node !== first.node) return [charged]
   return [charged, { text: t.repeated({ key, count: arrivals.length }), facts: arrivals }]
 }
 
@@ -81,7 +85,9 @@ function describeAlternative(
     const busy = sentIn(fork.slice(firstChanged)).find(({ body }) => body.kind === 'busy' && body.key === key)
     return busy === undefined ? null : { text: t.rejected({ till: busy.to, capacity: QUEUE_CAPACITY }), facts: [busy] }
   }
-  const reply = fork.filter(fact => fact.kind === 'replied').find(fact => purchaseId(fact.reply) === purchase)
+  const reply = fork
+    .filter(fact => fact.kind === 'replied')
+    .find(fact => fact.reply.kind !== 'statement' && purchaseId(fact.reply) === purchase)
   const ledgers = ledgersWith(fork, purchase)
   const [first] = ledgers
   const messages = messagesOf(fork, purchase, null)
@@ -117,7 +123,12 @@ export const createStory = (t: StoryText): MissionStory<ExactlyOnceFactTypes> =>
     return {
       state: self => stateOf(self, purchase, t.states),
       message: body => formatByKind(t.messages, body),
-      request: operation => t.requests[operation.kind]({ purchase: purchaseId(operation) }),
+      request: operation =>
+        formatByKind(t.requests, {
+          ...operation,
+          purchase: purchaseId(operation),
+          amount: ITEM_PRICES[operation.item],
+        }),
       reply: ({ kind }) => t.replies[kind],
     }
   },

@@ -19,10 +19,5 @@ export const createPlay = ({ play: t, debrief }: HeartbeatText): PlayDefinition<
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t, debrief.actual),
   costOf,
-  complaintCauses: {
-    ranTwice: ['earlySuspicion', 'hastySuspicion', 'shortTimeout'],
-    stuck: ['missedSuspicion', 'staleTrust'],
-    timeoutErred: ['earlySuspicion', 'shortTimeout'],
-  } satisfies Record<string, Mistake['code'][]>,
   closing: t.closing,
 })

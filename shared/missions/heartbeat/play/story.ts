@@ -5,82 +5,88 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
-import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, subjectOf } from '../blame.ts'
-import type { HeartbeatFact, HeartbeatIncident, Subject } from '../blame.ts'
+import { arrivalOfRequest, sendingOf } from '../../kit/incident-messages.ts'
+import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, focusOf } from '../blame.ts'
+import type { HeartbeatFact, HeartbeatIncident, Focus } from '../blame.ts'
 import { runningAt } from '../jobs.ts'
-import { refutesSuspicion, silenceLimitMs, silenceMs, suspects } from '../protocol.ts'
+import { peerState, silenceLimitMs, silenceMs, silenceWhenSuspectedMs, suspects } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { wholeSeconds } from './cards.ts'
 
 type HeartbeatStatement = Statement<HeartbeatTypes>
 
-const assignmentFor = ({ memory }: Self, { request }: Subject) =>
+const assignmentFor = ({ memory }: Self, { request }: Focus) =>
   memory.assignments.find(({ job }) => job === request?.operation.job)
 
-function stateOf(self: Self, subject: Subject, t: StoryText['states']): LaneState {
-  const { node, peer, request } = subject
+function stateOf(self: Self, focus: Focus, t: StoryText['states']): LaneState {
+  const { node, peer, request } = focus
   const work = self.memory.work.find(({ job }) => job === request?.operation.job)
   if (work !== undefined) return { label: t.runs(work), tone: 'active' }
   if (self.id !== node) return { label: self.id === peer ? t.alive : '', tone: 'idle' }
   if (peer === null) return { label: '', tone: 'idle' }
-  if (self.inbox.some(message => message.from === peer && refutesSuspicion(self, message)))
-    return { label: t.stillSuspects({ peer }), tone: 'rival' }
   return suspects(self, peer)
-    ? { label: t.suspects({ peer }), tone: 'strong' }
+    ? { label: t.suspects({ peer, seconds: wholeSeconds(silenceWhenSuspectedMs(self, peer)) }), tone: 'strong' }
     : { label: t.trusts({ peer }), tone: 'idle' }
 }
 
 function describeKnowledge(self: Self, incident: HeartbeatIncident, t: StoryText['knowledge']): string {
-  const subject = subjectOf(incident)
-  const { node, peer, request } = subject
+  const focus = focusOf(incident)
+  const { node, peer, request } = focus
   if (incident.mistake?.code === 'shortTimeout') return t.gaps({ node, ...self.timings })
   if (peer === null) {
-    const assignment = assignmentFor(self, subject)
-    if (assignment === undefined) return t.unsent({ node, job: request?.operation.job ?? '' })
+    if (request === undefined) return t.routine({ node })
+    const assignment = assignmentFor(self, focus)
+    if (assignment === undefined) return t.unsent({ node, ...request.operation })
     return t.job({ node, ...assignment })
   }
-  const suspicion = findRefutedSuspicion(incident, subject)
+  const body = sendingOf(incident.facts, incident.decision)?.body
+  if (incident.mistake?.code === 'staleTrust' && body?.kind === 'heartbeat')
+    return t.oldHeartbeat({ node, peer, seq: body.seq, knownSeq: peerState(self, peer).newest?.seq ?? body.seq })
+  const suspicion = findRefutedSuspicion(incident, focus)
   if (suspicion !== undefined) {
     const latestFirst = incident.facts.slice(suspicion.n, incident.decision.n + 1).toReversed()
-    const arrival = [...incident.witness, ...latestFirst].find(fact => isHeartbeatArrival(fact, subject))
+    const arrival = [...incident.witness, ...latestFirst].find(fact => isHeartbeatArrival(fact, focus))
     return t.newHeartbeat({ node, peer, suspectedMs: suspicion.atMs, atMs: (arrival ?? incident.decision).atMs })
   }
   return t.silence({ node, peer, seconds: wholeSeconds(silenceMs(self, peer)), limitMs: silenceLimitMs(self, peer) })
 }
 
 function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement[] {
-  const { facts, decision } = incident
-  const subject = subjectOf(incident)
-  const { request } = subject
-  const sent = jobMessagesOf(facts, subject, decision).findLast(({ body }) => body.kind === 'job')
+  const { facts, decision, complaint } = incident
+  const focus = focusOf(incident)
+  const { peer, request } = focus
+  const sent = jobMessagesOf(facts, focus, complaint ?? decision).findLast(
+    ({ body, to }) => body.kind === 'job' && to === (peer ?? to),
+  )
   if (request === undefined || sent === undefined) return []
   return [{ text: t.dispatched({ ...sent, ...request.operation, client: request.client + 1 }), facts: [request, sent] }]
 }
 
 /** Returns the peer's next heartbeat to arrive after fact `n`, unless either node crashes first. */
-function nextHeartbeat(facts: readonly HeartbeatFact[], n: number, subject: Subject): HeartbeatFact | undefined {
+function nextHeartbeat(facts: readonly HeartbeatFact[], n: number, focus: Focus): HeartbeatFact | undefined {
   const isOutage = ({ kind, node }: HeartbeatFact): boolean =>
-    (kind === 'crashed' || kind === 'restarted') && (node === subject.node || node === subject.peer)
-  const next = facts.slice(n).find(fact => isOutage(fact) || isHeartbeatArrival(fact, subject))
+    (kind === 'crashed' || kind === 'restarted') && (node === focus.node || node === focus.peer)
+  const next = facts.slice(n).find(fact => isOutage(fact) || isHeartbeatArrival(fact, focus))
   return next?.kind === 'delivered' ? next : undefined
 }
 
-/** Says what a premature suspicion cost, if it was false. */
-function describeHarm(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement | null {
+/** Finds the job that a premature suspicion restarted, if the suspicion was false. */
+function findHarm(incident: HeartbeatIncident) {
   const { facts, violation } = incident
-  const subject = subjectOf(incident)
-  const { node, peer, request } = subject
+  const focus = focusOf(incident)
+  const { node, peer, request } = focus
   if (violation?.invariant !== 'suspicion-earned' || peer === null) return null
   const power = facts
     .slice(0, violation.n)
     .findLast(fact => fact.node === peer && ['crashed', 'restarted'].includes(fact.kind))
   if (power?.kind === 'crashed') return null
-  const restart = jobMessagesOf(facts, subject, null).find(fact => fact.node === node && fact.n > violation.n)
-  if (request !== undefined && restart?.atMs === violation.atMs)
-    return { text: t.restartedInVain({ node, peer, ...request.operation, worker: restart.to }), facts: [restart] }
-  const heartbeat = nextHeartbeat(facts, violation.n, subject)
-  if (heartbeat === undefined) return null
-  return { text: t.falseSuspicion({ peer, ms: heartbeat.atMs - violation.atMs }), facts: [heartbeat] }
+  const restart = jobMessagesOf(facts, focus, violation).find(fact => fact.node === node && fact.n > violation.n)
+  if (request === undefined || restart === undefined) return null
+  return {
+    code: 'restartedInVain',
+    values: { node, peer, job: request.operation.job, worker: restart.to },
+    facts: [restart],
+  }
 }
 
 function describeAlternative(
@@ -89,35 +95,44 @@ function describeAlternative(
   firstChanged: number,
   t: StoryText['alternatives'],
 ): HeartbeatStatement | null {
-  const subject = subjectOf(incident)
-  const { node, peer, request } = subject
+  const focus = focusOf(incident)
+  const { node, peer, request } = focus
   const sequel = fork.slice(firstChanged)
   const invariant = incident.violation?.invariant
-  const reply = sequel.find(fact => fact.kind === 'replied' && fact.request === request?.request)
-  const messages = jobMessagesOf(fork, subject, reply ?? null)
+  const code = incident.mistake?.code
+  const wasTooTrusting = code === 'missedSuspicion' || code === 'staleTrust'
+  const reply = sequel
+    .filter(fact => fact.kind === 'replied')
+    .find(fact => fact.request === request?.request && fact.node === node)
+  const messages = jobMessagesOf(
+    fork,
+    { ...focus, request: arrivalOfRequest<HeartbeatTypes>(fork, reply) },
+    reply ?? null,
+  )
   const attempts = messages.filter(({ body }) => body.kind === 'job')
   const worker = attempts.at(-1)?.to
   if (request && reply && worker && messages.some(sent => sent.node === worker)) {
-    const values = { ...request.operation, client: request.client + 1, worker }
+    const values = { ...request.operation, client: request.client + 1, worker, ms: reply.tookMs }
     const facts = [...messages, reply]
     if (peer === null) return { text: t.finished(values), facts }
-    if (invariant === 'strong-completeness' && worker !== peer) return { text: t.restarted(values), facts }
-    if (invariant === 'suspicion-earned' && attempts.length === 1) return { text: t.ranOnce(values), facts }
+    if (wasTooTrusting && worker !== peer) return { text: t.servedElsewhere(values), facts }
+    if (!wasTooTrusting && attempts.length === 1) return { text: t.ranOnce(values), facts }
   }
   if (peer === null) return null
+  if (code === 'staleTrust') return { text: t.unused({ peer }), facts: [] }
   if (invariant === 'accuracy-returns') {
     const job = sequel.find(
       fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer,
     )
     return job === undefined ? null : { text: t.usedAgain({ peer }), facts: [job] }
   }
-  const suspicion = sequel.find(fact => isBeliefChange(fact, 'suspect', subject))
+  const suspicion = sequel.find(fact => isBeliefChange(fact, 'suspect', focus))
   // A timeout may have been set long before the silence that it cut short.
   const silenceEndMs = invariant === 'suspicion-earned' ? (incident.violation?.atMs ?? 0) : 0
-  const heartbeat = nextHeartbeat(fork, sequel.find(({ atMs }) => atMs >= silenceEndMs)?.n ?? fork.length, subject)
+  const heartbeat = nextHeartbeat(fork, sequel.find(({ atMs }) => atMs >= silenceEndMs)?.n ?? fork.length, focus)
   if (heartbeat !== undefined && heartbeat.n < (suspicion?.n ?? Infinity))
-    return { text: t.heardInTime({ node, peer }), facts: [heartbeat] }
-  return suspicion === undefined ? null : { text: t.timedOut({ node, peer }), facts: [suspicion] }
+    return { text: t.heardInTime({ peer }), facts: [heartbeat] }
+  return suspicion === undefined ? null : { text: t.timedOut({ peer }), facts: [suspicion] }
 }
 
 function safeguardOf(
@@ -147,9 +162,9 @@ function safeguardOf(
 
 export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
   labels(incident) {
-    const subject = subjectOf(incident)
+    const focus = focusOf(incident)
     return {
-      state: self => stateOf(self, subject, t.states),
+      state: self => stateOf(self, focus, t.states),
       message: body => formatByKind(t.messages, body),
       request: operation => t.request(operation),
       reply: () => t.reply,
@@ -157,7 +172,7 @@ export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
   },
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t),
-  describeHarm: incident => describeHarm(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) =>
     describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),

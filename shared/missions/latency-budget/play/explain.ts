@@ -14,7 +14,6 @@ import {
   isQueueFull,
   isStalled,
   issuedAtMs,
-  judge,
   needsFanOut,
   outstandingGets,
   possibleHedges,
@@ -249,7 +248,8 @@ function explainRoutine(decision: Decision, panels: Panels, t: PlayText): Decisi
 
 const isSetting = (action: Action): action is Setting => action.kind.startsWith('set-')
 
-function pictureDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+/** Explains a decision by its page, its GET or its setting. */
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { action } = decision
   const panels = createPanels(decision, names, t)
   if (action !== 'nothing' && isSetting(action)) return explainSetting(decision, action, panels, t)
@@ -257,14 +257,4 @@ function pictureDecision(decision: Decision, names: BoardContext['names'], t: Pl
   if (request !== undefined) return explainPage(decision, request, panels, t)
   if (message?.body.kind === 'get') return explainGet(decision, message.from, panels, t.debrief)
   return explainRoutine(decision, panels, t)
-}
-
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
-  const { self, action, situation, mistake } = decision
-  return {
-    ...pictureDecision(decision, names, t),
-    // An omission was judged when its time ran out, but is pictured as its card first appeared.
-    picturedMistake:
-      mistake !== null && action === 'nothing' ? situation && judge(self, situation.event, action) : mistake,
-  }
 }

@@ -16,6 +16,5 @@ export const createPlay = ({ play: t, debrief }: LatencyBudgetText): PlayDefinit
   bets: createBets(debrief),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  complaintCauses: { waitedInVain: ['missedHedge', 'unboundedWait', 'delay'] },
   closing: t.closing,
 })

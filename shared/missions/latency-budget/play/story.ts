@@ -29,7 +29,6 @@ const namesOf = (parts: readonly PagePart[], { view }: Text): string[] => parts.
 
 function queueStateOf(self: Self, t: StoryText['states']): LaneState {
   const values = { count: self.memory.queue.length, limit: queueLimit(self) }
-  if (values.count > values.limit) return { label: t.queue(values), tone: 'rival' }
   return { label: t.queue(values), tone: isQueueFull(self) ? 'strong' : 'active' }
 }
 
@@ -51,7 +50,7 @@ function describeKnowledge(self: Self, incident: PageIncident, text: Text): stri
   if (page === undefined) return t.queue({ node, count: self.memory.queue.length, limit: queueLimit(self) })
   const request = findRequest(self, page.local)
   const values = { node, page: page.operation.page }
-  if (request === undefined || incident.decision.n === page.n) return t.deadline({ ...values, ms: CLIENT_DEADLINE_MS })
+  if (request === undefined) return t.deadline({ ...values, ms: CLIENT_DEADLINE_MS })
   const missing = namesOf(missingParts(self, request), text)
   return t.parts({ ...values, missing, count: receivedCount(self, request), ms: requestAgeMs(self, request) })
 }
@@ -61,9 +60,11 @@ function describeContext(incident: PageIncident, { story: t, view }: Text): Page
   const { facts, decision } = incident
   const page = pageOf(incident)
   if (page === undefined) return []
-  const past = facts.slice(page.n, decision.n)
+  const past = facts.slice(page.n).filter(({ atMs }) => atMs <= decision.atMs)
   const missing = partsMissingAt(facts, page, decision)
-  const messages = messagesOf(facts, page).filter(({ n, body }) => n < decision.n && missing.includes(body.part))
+  const messages = messagesOf(facts, page).filter(
+    ({ atMs, body }) => atMs <= decision.atMs && missing.includes(body.part),
+  )
   for (const { message, to, body } of messages) {
     const queuing = past.find(
       fact => fact.kind === 'acted' && fact.action.kind === 'enqueue' && fact.message === message,
@@ -73,13 +74,6 @@ function describeContext(incident: PageIncident, { story: t, view }: Text): Page
       return [{ text: t.queued({ replica: to, part: view.theParts[body.part] }), facts: [queuing] }]
   }
   return []
-}
-
-function describeHarm({ witness }: PageIncident, t: Text): PageStatement | null {
-  const fact = witness.at(-1)
-  if (fact?.kind !== 'replied') return null
-  const { page, missing = [] } = fact.reply
-  return { text: t.story.incomplete({ client: fact.client + 1, page, missing: namesOf(missing, t) }), facts: [fact] }
 }
 
 /** Says how the sender of the GET that overfilled a queue fares in a fork. */
@@ -145,7 +139,7 @@ export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
     return {
       state(self) {
         if (page !== undefined) return pageStateOf(self, page, t.states)
-        return self.id === incident.violation?.values['node'] ? queueStateOf(self, t.states) : BLANK
+        return self.id === (incident.node ?? incident.violation?.values['node']) ? queueStateOf(self, t.states) : BLANK
       },
       message: ({ kind, part }) => t.messages[kind]({ part: text.play.board.parts[part] }),
       request: operation => t.request(operation),
@@ -154,7 +148,6 @@ export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
   },
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, text),
   describeContext: incident => describeContext(incident, text),
-  describeHarm: incident => describeHarm(incident, text),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, text),
   safeguardOf: (self, fact) => safeguardOf(self, fact, text),
 })

@@ -3,8 +3,15 @@
 import type { StoryText } from '#text/missions/logical-clocks'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
-import { findEvent, involvedFacts, operationIdOf, sendingOfOperation, subjectOf } from '../incident.ts'
+import { replyTo, sendingOf } from '../../kit/incident-messages.ts'
+import {
+  findEvent,
+  focusOf,
+  historyOfOperations,
+  involvedFacts,
+  operationIdOf,
+  sendingOfOperation,
+} from '../incident.ts'
 import type { ClockFact, ClockIncident } from '../incident.ts'
 import {
   appliedCounts,
@@ -25,13 +32,13 @@ const findReceived = ({ inbox }: Self, id: string | undefined): Entry | undefine
   inbox.flatMap(({ body }) => (body.kind === 'operation' ? body.entry : [])).find(entry => entry.id === id)
 
 function createLabels(incident: ClockIncident, { labels: t }: StoryText): SequenceLabels<LogicalClocksTypes> {
-  const { topic, ids } = subjectOf(incident)
+  const { topic, ids } = focusOf(incident)
   const [first = '', second = ''] = ids
   const involved = new Set(
-    involvedFacts(incident, []).flatMap(fact => (fact.kind === 'sent' ? [fact.node, fact.to] : fact.node)),
+    involvedFacts(incident).flatMap(fact => (fact.kind === 'sent' ? [fact.node, fact.to] : fact.node)),
   )
   function state(self: Self): LaneState {
-    if (topic === 'order' && incident.node !== null && !involved.has(self.id)) return { label: '', tone: 'idle' }
+    if (incident.node !== null && !involved.has(self.id)) return { label: '', tone: 'idle' }
     const { timestamp } = self.disk
     const applied = ids.filter(id => hasApplied(self, id))
     const tone = applied.length === 0 ? 'idle' : 'active'
@@ -43,7 +50,7 @@ function createLabels(incident: ClockIncident, { labels: t }: StoryText): Sequen
     }
     const label = t.has({ ids: applied.join(', ') })
     if (applied.includes(first)) return { label, tone: applied.length > 1 ? 'strong' : 'active' }
-    return { label: topic === 'delivery' ? t.without({ first, second }) : label, tone: 'rival' }
+    return { label, tone: topic === 'order' ? 'rival' : 'active' }
   }
   function labelEntry(entry: Entry): string {
     if (topic === 'delivery') return entry.id === second ? t.needs({ first, second }) : entry.id
@@ -75,15 +82,16 @@ const missingFor = (self: Self, { dependencies }: Entry): string[] =>
 
 function describeKnowledge(self: Self, incident: ClockIncident, { knowledge: t }: StoryText): string {
   const node = self.id
-  const { topic, ids } = subjectOf(incident)
+  const { topic, ids } = focusOf(incident)
   const [first, second] = ids.flatMap(id => findEntry(self, id) ?? [])
   if (topic === 'order' && first && second)
     return t.pair({ node, first: formatEntry(first), second: formatEntry(second) })
   const format = (timestamp: Timestamp): string =>
     topic === 'clock' ? String(lamportClock(timestamp)) : formatVector(timestamp)
   const clock = { node, topic, own: format(self.disk.timestamp) }
-  const entry = findReceived(self, operationIdOf(incident.decision))
-  if (entry === undefined) return t.own(clock)
+  const body = sendingOf(incident.facts, incident.decision)?.body
+  if (body?.kind !== 'operation') return t.own(clock)
+  const { entry } = body
   const { id } = entry
   if (!isDeliverable(self, entry))
     return t.missing({
@@ -92,28 +100,35 @@ function describeKnowledge(self: Self, incident: ClockIncident, { knowledge: t }
       missing: id === ids[1] && topic === 'delivery' ? ids.slice(0, 1) : missingFor(self, entry),
     })
   const awaited = topic === 'delivery' ? awaitedBy(self, entry) : undefined
-  return awaited === undefined
-    ? t.received({ ...clock, id, received: format(entry.timestamp) })
-    : t.held({ node, id, awaited })
+  if (awaited !== undefined && incident.mistake === null) return t.held({ node, id, awaited })
+  return topic === 'delivery' ? t.ready({ node, id }) : t.received({ ...clock, id, received: format(entry.timestamp) })
 }
 
 /** Says whether the origin of the newer operation had delivered the older one. */
 function describeContext(incident: ClockIncident, t: StoryText): Statement<LogicalClocksTypes>[] {
-  const { facts } = incident
-  const { topic, ids } = subjectOf(incident)
+  const { topic, ids } = focusOf(incident)
+  const facts = historyOfOperations(incident, ids)
   const [older, newer] = ids.flatMap(id => findEvent(facts, id) ?? []).toSorted((a, b) => a.n - b.n)
   if (older === undefined || newer === undefined || topic === 'clock' || topic === 'vector') return []
   const [first = '', second = ''] = [older, newer].map(operationIdOf)
-  const isAfter = findEvent(facts.slice(0, newer.n), first, newer.node) !== undefined
+  const isAfter = (findEvent(facts, first, newer.node)?.n ?? Infinity) < newer.n
   const describe = older.node === newer.node ? t.createdBoth : t.created
-  const values = { first, second, origin: older.node, node: newer.node, isAfter, topic }
-  const involved = involvedFacts(incident, [])
+  const values = { first, second, origin: older.node, node: newer.node, isAfter }
+  const involved = involvedFacts(incident)
   const sendings = [older, newer].map(fact => sendingOfOperation(involved, fact) ?? fact)
   // The step lasts until the first of them arrives, so that it shows a whole message.
   const arrival = facts
-    .slice(0, incident.decision.n)
+    .filter(({ n }) => n < incident.decision.n)
     .find(fact => fact.kind === 'delivered' && sendings.some(({ message }) => message === fact.message))
   return [{ text: describe(values), facts: arrival === undefined ? sendings : [...sendings, arrival] }]
+}
+
+/** Names the same missing cause as the rest of the story. */
+function findHarm(incident: ClockIncident) {
+  const { violation } = incident
+  const [lacks = ''] = focusOf(incident).ids
+  if (violation?.invariant !== 'causal-delivery') return null
+  return { code: 'missingCause', values: { ...violation.values, lacks }, facts: [] }
 }
 
 function describeAlternative(
@@ -122,7 +137,7 @@ function describeAlternative(
   { would: t }: StoryText,
 ): Statement<LogicalClocksTypes> | null {
   const { node, decision, violation } = incident
-  const { topic, ids } = subjectOf(incident)
+  const { topic, ids } = focusOf(incident)
   if (topic === 'order') {
     const answer = replyTo(fork, decision)
     return answer?.reply.kind === 'relation'
@@ -175,6 +190,7 @@ export const createStory = (t: StoryText): MissionStory<LogicalClocksTypes> => (
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
+  findHarm,
   describeAlternative: (incident, fork) => describeAlternative(incident, fork, t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })
