@@ -52,16 +52,18 @@ export function findObstacle(
   if (message === undefined) return null
   const id = withoutAttempt(message.sent.message)
   const body = JSON.stringify(message.sent.body)
+  // A late card has the number of its event, but a later time.
+  const isInTime = ({ n, atMs }: Fact): boolean => n < deadline.n || atMs < deadline.atMs
   const hasArrived = trace.messages.some(
     ({ sent, endings }) =>
       withoutAttempt(sent.message) === id &&
       JSON.stringify(sent.body) === body &&
-      endings.some(({ kind, n }) => kind === 'delivered' && n < deadline.n),
+      endings.some(ending => ending.kind === 'delivered' && isInTime(ending)),
   )
   const obstacles = message.disturbances.filter(({ kind, fact }) => kind !== 'duplicated' && fact.n < harm.n)
   const last = obstacles.at(-1)
   if (hasArrived || last === undefined || message.dueMs > deadline.atMs) return null
-  return obstacles.some(({ fact }) => fact.n < deadline.n) ? exposureOfMessage(trace, last, harm) : null
+  return obstacles.some(({ fact }) => isInTime(fact)) ? exposureOfMessage(trace, last, harm) : null
 }
 
 function findUnheard(search: Search): Exposure | null {

@@ -151,7 +151,9 @@ export function fitToDiagram(
   wanted: Involvement,
 ): Involvement & Pick<Evidence, 'isComplete'> {
   const attemptsOf = ({ sent, endings, exchange }: TracedMessage): string =>
-    JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
+    mission.story.drawsEveryAttempt
+      ? sent.message
+      : JSON.stringify([exchange, withoutAttempt(sent.message), sent.body, endings[0]?.kind])
   const attempts = groupBy([...essential.messages, ...wanted.messages], attemptsOf)
   const orderOf = ({ sent, endings: [ending] }: TracedMessage): number =>
     (ending?.kind === 'delivered' ? ending : sent).n

@@ -4,7 +4,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
 import type { invariants } from './invariants.ts'
 import { isPurchaseId, purchaseId } from './protocol.ts'
 import type { ExactlyOnceFactTypes } from './state.ts'
@@ -55,12 +55,20 @@ export function subjectOf({ fact, mistake, operation }: SubjectSource<ExactlyOnc
   return mistake === null ? undefined : QUEUE
 }
 
+/** Returns the rule that finds the fault behind one of the deciding till's messages of a kind. */
+const missing = (kind: 'charge' | 'booked') => ({
+  missed: (incident: PaymentIncident) =>
+    sentIn(involvedFacts(incident)).filter(
+      ({ node, to, body }) => body.kind === kind && (kind === 'charge' ? node : to) === incident.node,
+    ),
+})
+
 /** A till guesses because its charge or the confirmation is missing. The bank always knows enough. */
 export const exposedBy = {
-  newKey: [{ missing: 'booked' }],
-  assumedFailure: [{ missing: 'booked' }],
-  assumedSuccess: [{ missing: 'charge' }],
-} as const
+  newKey: [missing('booked')],
+  assumedFailure: [missing('booked')],
+  assumedSuccess: [missing('charge')],
+}
 
 /** Returns the purchase that an incident is about, or null if it is about the queue. */
 export function purchaseOf({ facts, decision, violation }: PaymentIncident): string | null {

@@ -40,12 +40,15 @@ export function subjectOf({ fact, mistake, message }: SubjectSource<HeartbeatTyp
   return fact.kind === 'sent' && message?.kind === 'heartbeat' ? fact.node : undefined
 }
 
+const missed = (incident: HeartbeatIncident) =>
+  sentIn(involvedFacts(incident)).filter(({ body }) => body.kind === 'heartbeat')
+
 /** The fault that matters is the one behind the silence. A normal gap needs none. */
 export const exposedBy = {
-  hastySuspicion: [{ missing: 'heartbeat' }, 'stopped'],
-  missedSuspicion: ['stopped', { missing: 'heartbeat' }],
+  hastySuspicion: [{ missed }, 'stopped'],
+  missedSuspicion: ['stopped', { missed }],
   lastingSuspicion: ['stopped'],
-  staleTrust: [{ missing: 'heartbeat' }],
+  staleTrust: [{ missed }],
 } as const
 
 /** Returns whether a wrong move can lead to a violation. Only a failure to act violates completeness or accuracy. */
@@ -112,12 +115,23 @@ const COMPLAINTS: { readonly [mistake: string]: string } = {
   staleTrust: 'stuck',
 }
 
-/** Returns whether a mistake took the client's job from the peer, or left it there until the same silence grew too long. */
+/** Returns the arrival of the peer's first heartbeat between a decision and a complaint. */
+const findReturn = ({ facts, decision }: HeartbeatIncident, focus: Focus, complaint: Fact) =>
+  facts.slice(decision.n, complaint.n).find(fact => isHeartbeatArrival(fact, focus))
+
+/**
+ * Returns whether a mistake took the client's job from a peer that was heard again before the timeout, or left it there
+ * until the same silence had grown too long.
+ */
 export function causedComplaint(incident: HeartbeatIncident, complaint: FactOf<'complained'>): boolean {
   const { facts, decision, mistake, subject } = incident
   const { code, values } = complaint.complaint
   if (COMPLAINTS[mistake?.code ?? ''] !== code || values['worker'] !== subject) return false
   const focus = focusOf({ ...incident, complaint })
+  if (code === 'ranTwice') {
+    const timeoutAtMs = decision.atMs + Number(mistake?.values['limitMs']) - Number(mistake?.values['silenceMs'])
+    if ((findReturn(incident, focus, complaint)?.atMs ?? Infinity) >= timeoutAtMs) return false
+  }
   const sequel = facts.slice(decision.n, complaint.n).filter(({ atMs }) => atMs >= decision.atMs)
   const end = sequel.find(fact => isBeliefChange(fact, 'suspect', focus) || isHeartbeatArrival(fact, focus))
   const [attempt, ...others] = jobMessagesOf(facts, focus, complaint).filter(({ to }) => to === subject)
@@ -137,7 +151,7 @@ export function findRefutedSuspicion(
 
 /** Returns the heartbeat before the silence, the first and the last that were missed, and the messages of the job. */
 export function involvedFacts(incident: HeartbeatIncident): HeartbeatFact[] {
-  const { facts, decision, violation, witness } = incident
+  const { facts, decision, violation, complaint, witness } = incident
   const focus = focusOf(incident)
   const past = facts.slice(0, (findRefutedSuspicion(incident, focus) ?? violation ?? decision).n)
   const arrivals = past.filter(fact => fact.kind === 'delivered').filter(fact => isHeartbeatArrival(fact, focus))
@@ -148,7 +162,7 @@ export function involvedFacts(incident: HeartbeatIncident): HeartbeatFact[] {
   const lastHeard = heartbeats.findLastIndex(({ message }) => arrived.has(message))
   return [
     heartbeats[lastHeard + 1],
-    heartbeats.at(-1),
+    complaint?.complaint.code === 'ranTwice' ? findReturn(incident, focus, complaint) : heartbeats.at(-1),
     ...jobMessagesOf(facts, focus, harmOf(incident) ?? decision),
     heartbeats[lastHeard],
     focus.request,

@@ -63,17 +63,30 @@ export function partsMissingAt(facts: readonly PageFact[], page: Page, end: Fact
   return PAGE_PARTS.filter(part => !arrivals.some(({ body }) => body.part === part))
 }
 
+/** Returns the GETs and responses for the parts that the incident's page lacked to the end. */
+export function messagesOfMissingParts(incident: PageIncident) {
+  const page = pageOf(incident)
+  if (page === undefined) return []
+  const end = harmOf(incident) ?? incident.decision
+  const missing = partsMissingAt(incident.facts, page, end)
+  return messagesOf(incident.facts, page).filter(({ body, atMs }) => atMs <= end.atMs && missing.includes(body.part))
+}
+
 /**
  * Returns whether a mistake about a page caused its client's complaint. A missed hedge did only if the node asked no
  * second replica for any missing part in time, and lost no message, so that nothing speaks against a hedge's success.
  */
 export function causedComplaint(incident: PageIncident, complaint: FactOf<'complained'>): boolean {
-  const { facts, request, mistake } = incident
+  const { facts, decision, request, mistake } = incident
   const { code } = complaint.complaint
   const page = request === complaint.request ? pageOf(incident) : undefined
   if (page === undefined) return false
   if (code === 'givenUpEarly') return mistake?.code === 'earlyDegradation'
-  if (code === 'noReply') return mistake?.code === 'unboundedWait'
+  if (code === 'noReply')
+    return (
+      mistake?.code === 'unboundedWait' ||
+      (mistake?.code === 'delay' && partsMissingAt(facts, page, decision).length === 0)
+    )
   if (mistake?.code !== 'missedHedge') return false
   const missing = partsMissingAt(facts, page, complaint)
   const giveUpMs = page.atMs + page.operation.giveUpDelayMs
@@ -95,7 +108,6 @@ export function involvedFacts(incident: PageIncident): PageFact[] {
     const response = sentIn(facts.slice(decision.n + 1, decision.n + 2)).filter(({ body }) => body.kind === 'busy')
     return [...[decision, ...witness].flatMap(fact => sendingOf(facts, fact) ?? []), ...response]
   }
-  const missing = partsMissingAt(facts, page, end)
   const messages = messagesOf(facts, page).filter(({ atMs }) => atMs <= end.atMs)
-  return [page, ...messages.filter(({ body }) => missing.includes(body.part)), ...messages]
+  return [page, ...messagesOfMissingParts(incident), ...messages]
 }

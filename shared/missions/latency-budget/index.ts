@@ -8,7 +8,14 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { causedComplaint, couldCause, couldDelayCause, involvedFacts, subjectOf } from './blame.ts'
+import {
+  causedComplaint,
+  couldCause,
+  couldDelayCause,
+  involvedFacts,
+  messagesOfMissingParts,
+  subjectOf,
+} from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -46,7 +53,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       couldDelayCause,
       causedComplaint,
       subjectOf,
-      exposedBy: { missedHedge: [{ missing: 'part' }, { missing: 'get' }] },
+      exposedBy: { missedHedge: [{ missed: messagesOfMissingParts }] },
       involvedFacts,
     },
     buttons: createButtons(t.buttons),

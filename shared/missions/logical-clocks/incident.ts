@@ -29,18 +29,23 @@ export function operationIdOf(fact: ClockFact): string | undefined {
 export const findEvent = (facts: readonly ClockFact[], id: string, node?: NodeId | null): Move | undefined =>
   facts.find((fact): fact is Move => (node === undefined || fact.node === node) && operationIdOf(fact) === id)
 
+const delivery = (id: unknown, node: unknown): string => `${String(id)}@${String(node)}`
+
 /**
  * Returns the question or the delivery that a fact concerns. Each is right or wrong by what its node has, whatever
  * happened to the others. A wrong timestamp spreads, so it concerns the whole cluster.
  */
 export function subjectOf({ fact, mistake, operation }: SubjectSource<LogicalClocksTypes>): string | undefined {
-  const delivery = (id: unknown, node: unknown): string => `${String(id)}@${String(node)}`
   if (operation?.kind === 'compare' && 'request' in fact) return fact.request ?? undefined
   if (mistake?.code === 'earlyDelivery') return delivery(mistake.values['id'], fact.node)
   if (fact.kind === 'complained') return delivery(fact.complaint.values['id'], fact.complaint.values['node'])
   if (fact.kind !== 'violated' || fact.invariant !== 'causal-delivery') return undefined
   return delivery(fact.values['operation'], fact.values['node'])
 }
+
+/** Returns whether a client complains of this very answer or delivery. A repeated violation is reported only once. */
+export const causedComplaint = ({ subject }: ClockIncident, { request, complaint }: FactOf<'complained'>): boolean =>
+  subject === request || subject === delivery(complaint.values['id'], complaint.values['node'])
 
 /** Returns a dependency of an operation that the node lacked at its decision or, failing that, delivered last. */
 function dependencyOf({ facts, node, decision }: ClockIncident, entry: Entry): string | undefined {
@@ -64,7 +69,8 @@ export function focusOf(incident: ClockIncident): Focus {
       ids: [...new Set(witness.flatMap(fact => operationIdOf(fact) ?? []))],
     }
   // Of several missing causes, the story is about the one that the client noticed.
-  if (violation !== null) return { topic: 'delivery', ids: named(complaint ? 'cause' : 'lacks', 'operation') }
+  if (complaint !== null) return { topic: 'delivery', ids: named('cause', 'id') }
+  if (violation !== null) return { topic: 'delivery', ids: named('lacks', 'operation') }
   if (mistake?.code === 'wrongClock' || mistake?.code === 'wrongVector')
     return { topic: mistake.code === 'wrongClock' ? 'clock' : 'vector', ids: named('id') }
   const question = arrivalOfRequest(facts, decision)?.operation

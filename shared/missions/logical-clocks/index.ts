@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { involvedFacts, subjectOf } from './incident.ts'
+import { causedComplaint, involvedFacts, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -45,8 +45,9 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       centralMistakes: ['falseOrder', 'earlyDelivery'],
       invariants,
       metrics,
+      causedComplaint,
       subjectOf,
-      exposedBy: { earlyDelivery: [{ missing: 'operation' }] },
+      exposedBy: { earlyDelivery: [{ missed: involvedFacts }] },
       involvedFacts,
       couldCause,
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },

@@ -91,24 +91,28 @@ function questionOf(reality: Reality): WhatIfQuestion | null {
 
 /**
  * Returns the mission with an adversary that drops the story's messages again. The real one reacts to mistakes, so a
- * corrected node would otherwise meet a better network as well.
+ * corrected node would otherwise meet a better network as well. A harm without a violation is a matter of time, so its
+ * messages also arrive when they really did.
  */
-function withSameLosses({ mission, scene }: Reality): Mission {
-  const lossTimesMs = new Map<string, SimMs>()
-  for (const { sent, endings, disturbances } of scene.messages)
-    for (const loss of endings) {
-      if (loss.kind !== 'lost' || loss.reason !== 'adversary') continue
-      const hold = disturbances.find(
-        ({ fact }) => fact.kind === 'held' && fact.why === 'adversary' && fact.copy === loss.copy,
-      )
-      lossTimesMs.set(JSON.stringify([sent.node, sent.to, sent.body, (hold?.fact ?? loss).atMs]), loss.atMs)
+function withSameNetwork({ mission, scene, incident }: Reality): Mission {
+  const isTimed = incident.violation === null
+  const fates = new Map<string, { atMs: SimMs; verdict: 'drop' | 'deliver' }>()
+  for (const { sent, endings, disturbances } of scene.messages) {
+    const keyOf = ({ atMs }: Fact): string => JSON.stringify([sent.node, sent.to, sent.body, atMs])
+    const holds = disturbances.flatMap(({ fact }) => (fact.kind === 'held' && fact.why === 'adversary' ? fact : []))
+    if (isTimed) for (const hold of holds) fates.set(keyOf(hold), { atMs: Infinity, verdict: 'deliver' })
+    for (const ending of endings) {
+      if (ending.kind === 'lost' ? ending.reason !== 'adversary' : !isTimed) continue
+      const hold = holds.find(({ copy }) => copy === ending.copy)
+      fates.set(keyOf(hold ?? ending), { atMs: ending.atMs, verdict: ending.kind === 'lost' ? 'drop' : 'deliver' })
     }
-  if (lossTimesMs.size === 0) return mission
+  }
+  if (fates.size === 0) return mission
   const adversary: Mission['faults']['adversary'] = message => {
     const { from, to, body, nowMs, heldMs } = message
-    const lossMs = lossTimesMs.get(JSON.stringify([from, to, body, nowMs - heldMs]))
-    if (lossMs === undefined) return mission.faults.adversary(message)
-    return nowMs < lossMs ? 'hold' : 'drop'
+    const fate = fates.get(JSON.stringify([from, to, body, nowMs - heldMs]))
+    if (fate === undefined) return mission.faults.adversary(message)
+    return nowMs < fate.atMs ? 'hold' : fate.verdict
   }
   return { ...mission, faults: { ...mission.faults, adversary } }
 }
@@ -123,7 +127,7 @@ function headerOf({ header }: Recording, { atMs, changes }: ForkPlan): Recording
 
 function* forkInSteps(reality: Reality, { plan, untilMs }: WhatIfQuestion): Steps<TracedRun> {
   const { recording, trace } = reality
-  const mission = withSameLosses(reality)
+  const mission = withSameNetwork(reality)
   const header = headerOf(recording, plan)
   const origin = {
     mission,
@@ -211,7 +215,10 @@ function counterpartsOf(
   const decided = fork.requests.get(incident.request ?? '')
   const repair = [...same, ...sequelOf(decided ? [decided.start] : []).flatMap(message => broadcastOf(fork, message))]
   const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)])
-  const all = new Set([...repair, ...others.filter(({ sent }) => kinds.has(sent.body.kind))])
+  // The rest of a periodic broadcast was left out of the story on purpose.
+  const isSibling = ({ action, exchange }: TracedMessage): boolean =>
+    exchange === action.n && same.some(other => other.action === action)
+  const all = new Set([...repair, ...others.filter(other => kinds.has(other.sent.body.kind) && !isSibling(other))])
   return {
     messages: all.size <= FORK_MESSAGES_MAX ? [...all] : repair,
     requests: requests.filter(({ start }) => start.atMs <= untilMs),

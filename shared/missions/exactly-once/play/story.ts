@@ -26,7 +26,8 @@ const ledgersWith = (facts: readonly PaymentFact[], purchase: string | null) =>
 
 function stateOf(self: Self, purchase: string | null, t: StoryText['states']): LaneState {
   if (!isBank(self)) {
-    const attempts = attemptsFor(self, purchase)
+    const attempts =
+      attemptsFor(self, purchase) ?? self.memory.recentReplies.find(reply => purchaseId(reply) === purchase)
     if (attempts === undefined) return { label: '', tone: 'idle' }
     return attempts.confirmedKey === null
       ? { label: t.unconfirmed, tone: 'idle' }
@@ -90,7 +91,7 @@ function describeAlternative(
     .find(fact => fact.reply.kind !== 'statement' && purchaseId(fact.reply) === purchase)
   const ledgers = ledgersWith(fork, purchase)
   const [first] = ledgers
-  const messages = messagesOf(fork, purchase, null)
+  const messages = messagesOf(fork, purchase, reply ?? null)
   if (first === undefined) return reply ? null : { text: t.stillWaiting, facts: messages }
   if (chargesFor(ledgers.at(-1)?.disk.ledger ?? [], purchase).length > 1) return null
   return reply?.reply.kind === 'paid' && reply.n > first.n
@@ -132,6 +133,7 @@ export const createStory = (t: StoryText): MissionStory<ExactlyOnceFactTypes> =>
       reply: ({ kind }) => t.replies[kind],
     }
   },
+  drawsEveryAttempt: true,
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t),
   describeAlternative: (incident, fork, firstChanged) =>

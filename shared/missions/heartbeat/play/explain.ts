@@ -53,14 +53,14 @@ export function after(self: Self, change: typeof suspectPeer, peer: NodeId): Sel
 const isRefuted = (self: Self, peer: NodeId): boolean => refutationsFrom(self, peer).length > 0
 
 /** Returns the peer that a decision was about or, if it names none, the one that most needed attention. */
-function subjectOf({ self, action, situation, mistake, violation }: Decision): NodeId {
+function subjectOf({ self, action, situation, mistake, subject }: Decision): NodeId {
   const candidates = [
+    subject,
     action !== 'nothing' && 'peer' in action && action.peer,
     action !== 'nothing' && action.kind === 'trust' && messageOfAction(self, action)?.from,
     action !== 'nothing' &&
       'request' in action &&
       self.requests.flatMap(request => (request.n === action.request ? [assignmentOf(self, request)?.worker] : []))[0],
-    violation?.values['peer'],
     mistake !== null && 'peer' in mistake.values && mistake.values.peer,
     situation !== null && peerOf(situation),
     self.peers.find(peer => isRefuted(self, peer)),

@@ -132,7 +132,7 @@ function describeAlternative(
   const heartbeat = nextHeartbeat(fork, sequel.find(({ atMs }) => atMs >= silenceEndMs)?.n ?? fork.length, focus)
   if (heartbeat !== undefined && heartbeat.n < (suspicion?.n ?? Infinity))
     return { text: t.heardInTime({ peer }), facts: [heartbeat] }
-  return suspicion === undefined ? null : { text: t.timedOut({ peer }), facts: [suspicion] }
+  return suspicion === undefined ? null : { text: t.timedOut({ peer }), facts: [] }
 }
 
 function safeguardOf(

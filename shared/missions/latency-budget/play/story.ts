@@ -146,6 +146,7 @@ export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
       reply: ({ kind }) => t.replies[kind],
     }
   },
+  drawsEveryAttempt: true,
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, text),
   describeContext: incident => describeContext(incident, text),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, text),

@@ -155,7 +155,7 @@ function describeAlternative(
   }
   const [first, second] = ids
   if (first === undefined || second === undefined) return null
-  const values = { node: String(violation?.values['node']), first, second }
+  const values = { node: String(violation?.values['node'] ?? node), first, second }
   const [dependency, dependent] = ids.map(id => findEvent(fork, id, values.node))
   if (dependent === undefined) return { text: t.hold(values), facts: [] }
   return dependency && dependency.n < dependent.n ? { text: t.deliver(values), facts: [dependency, dependent] } : null

@@ -63,6 +63,8 @@ export interface Statement<S extends MissionTypes = MissionTypes> {
 export interface MissionStory<S extends MissionTypes = MissionTypes> {
   /** Returns labels that show only what the incident is about, such as one key. */
   labels(incident: IncidentContext<S>): SequenceLabels<S>
+  /** Set if each retry makes work for its receiver, so that a diagram must not leave out repeated attempts. */
+  drawsEveryAttempt?: true
   /** Says what the node could see, without a verdict. `self` is its state just before the decision. */
   describeKnowledge(self: Self<S>, incident: IncidentContext<S>): string
   /** Returns up to two other events that one must know, such as the write that a read missed. */
