@@ -55,7 +55,7 @@ export interface RoundReport extends RoundOutcome {
   seed: number
   /** The mission's metrics by id. `value` is null if nothing was measured, and `met` if it cannot be judged. */
   metrics: { [id: string]: { value: number | null; unit: string; met: boolean | null } }
-  /** Every event of the round, in order. Causes and violations refer to a fact by its index. */
+  /** Every event of the round, in order. Incidents and violations refer to a fact by its index. */
   facts: readonly Fact[]
   /** A hash of all facts. Two runs with the same digest had the same facts. */
   digest: string

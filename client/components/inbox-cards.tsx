@@ -30,24 +30,3 @@ export function InboxCard({ packet, sentence, explanation = null, kind, age }: I
     </article>
   )
 }
-
-export interface ViolationItemProps {
-  /** The invariant's name. */
-  invariant: string
-  severity: string
-  time: string
-  sentence: string
-}
-
-/** An entry in the list of invariant violations: invariant, severity, time and description. */
-export function ViolationItem({ invariant, severity, time, sentence }: ViolationItemProps) {
-  return (
-    <article class="violation">
-      <header>
-        <b>{invariant}</b> <span>{severity}</span>
-        <time>{time}</time>
-      </header>
-      <p>{sentence}</p>
-    </article>
-  )
-}

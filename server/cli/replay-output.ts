@@ -4,14 +4,15 @@ import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { describeCause, sortByCause } from '#shared/review/report/causes.ts'
-import type { ReportedCause, ReportedViolation } from '#shared/review/report/report.ts'
+import { reportIncidentsInSteps } from '#shared/review/report/incidents.ts'
+import type { ReportedIncident, ReportedViolation } from '#shared/review/report/report.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
+import { texts as incidentText } from '#text/incident'
 import { texts as resultText } from '#text/results'
 import { formatCount, formatMetric, indented, formatTable } from './print.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -80,12 +81,13 @@ function describeReportedViolation(
 /** How a round went, as `sim` and `replay` print it. */
 export interface RoundOutcome {
   result: RoundResult
-  causes: ReportedCause[]
-  /** In the order of their causes. */
+  /** The best few, in rank order. */
+  incidents: ReportedIncident[]
+  /** In time order. */
   violations: ViolationReport[]
 }
 
-/** Replays a recording up to `endMs` to compute its result and causes. `facts` are all its facts. */
+/** Replays a recording up to `endMs` to compute its result and incidents. `facts` are all its facts. */
 export function computeOutcome(
   recording: Recording,
   mission: Mission,
@@ -93,14 +95,10 @@ export function computeOutcome(
   endMs: SimMs,
 ): RoundOutcome {
   const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs))
-  const causes = watcher.causes().map(cause => describeCause(cause, mission))
-  const violations = sortByCause(
-    facts.filter(fact => fact.kind === 'violated'),
-    causes,
-  )
+  const violations = facts.filter(fact => fact.kind === 'violated')
   return {
     result: watcher.result(),
-    causes,
+    incidents: runToCompletion(reportIncidentsInSteps(watcher, mission)),
     violations: violations.map(violation => describeReportedViolation(violation, facts, mission)),
   }
 }
@@ -116,46 +114,31 @@ export function formatResult(result: RoundResult): string[] {
   ]
 }
 
-/**
- * Formats each cause: its chain, the witness of the chain's violation if it is given, and one line for each further
- * violation.
- */
-export function formatCauses(
-  causes: readonly ReportedCause[],
-  violations: readonly (ViolationReport | ReportedViolation)[],
+/** Formats each incident: its account, and the witness of its violation if that is among `witnessed`. */
+export function formatIncidents(
+  incidents: readonly ReportedIncident[],
+  violationCount: number,
+  witnessed: readonly ViolationReport[] = [],
 ): string[] {
-  if (violations.length === 0) return ['No invariant was violated.']
-  const byFact = new Map(violations.map(violation => [violation.fact, violation]))
-  const heading = ({ atMs, invariant, severity }: Omit<ReportedViolation, 'witness' | 'invariantName'>): string =>
-    `${formatClock(atMs)}  ${invariant} (${severity})`
-  const formatCause = ({ chain, violations: facts }: ReportedCause, index: number): string[] => {
-    const [effect, ...others] = facts.flatMap(n => byFact.get(n) ?? [])
-    if (effect === undefined) return []
-    const steps = chain.map(({ atMs, sentence }, step) => [
-      resultText.chainSteps[step] ?? '',
-      atMs === null ? '' : formatClock(atMs),
-      sentence,
-    ])
-    const witness = effect.witness.flatMap(item =>
-      typeof item === 'number' ? [] : [[formatClock(item.atMs), `fact ${item.fact}`, item.description]],
-    )
-    return [
-      '',
-      `Cause ${index + 1}`,
-      ...indented([
-        ...formatTable(steps),
-        `${resultText.consequences({ violations: facts.length })}:`,
-        heading(effect),
-        ...indented([
-          ...formatTable(witness),
-          ...('proof' in effect ? [`Proof: ${effect.proof}`] : []),
-          `Prevented by: ${effect.prevention}`,
-        ]),
-        ...others.map(other => `${heading(other)}  ${other.sentence}`),
-      ]),
-    ]
+  const formatWitness = ({ invariant, severity, witness, proof }: ViolationReport): string[] => [
+    `Witness of ${invariant} (${severity}):`,
+    ...indented([
+      ...formatTable(witness.map(({ atMs, fact, description }) => [formatClock(atMs), `fact ${fact}`, description])),
+      ...(proof === undefined ? [] : [`Proof: ${proof}`]),
+    ]),
+  ]
+  const formatIncident = (incident: ReportedIncident): string[] => {
+    const rows = (['decision', 'fault', 'harm'] as const).flatMap(name => {
+      const part = incident[name]
+      return part === null ? [] : [[incidentText.parts[name], formatClock(part.atMs), part.sentence]]
+    })
+    const witness = witnessed.filter(({ fact }) => fact === incident.violation).flatMap(formatWitness)
+    return ['', `${incident.title} (#incident=${incident.id})`, ...indented([...formatTable(rows), ...witness])]
   }
-  return [`${formatCount(violations.length, 'violation')}:`, ...causes.flatMap(formatCause)]
+  return [
+    violationCount === 0 ? 'No invariant was violated.' : `${formatCount(violationCount, 'violation')}:`,
+    ...incidents.flatMap(formatIncident),
+  ]
 }
 
 /**

@@ -38,11 +38,11 @@ describe('runMission', () => {
     { mission: 'replicated-log', position: 'figure-8', minutes: 1 },
   ])('agrees with `netsplit sim` for %j', async options => {
     const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`)
-    const { digest, result, causes, violations, metrics } = runMission(options)
+    const { digest, result, incidents, violations, metrics } = runMission(options)
     expect(JSON.parse(await output('sim', '--json', ...args))).toMatchObject({
       digest,
       result,
-      causes,
+      incidents,
       violations,
       metrics,
     })

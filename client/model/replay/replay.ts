@@ -5,11 +5,11 @@ import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
 import { harmOf } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
-import { groupBy } from '#shared/util/group-by.ts'
+import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { assignBandRows } from '../timeline-layout.ts'
@@ -71,7 +71,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     replayed,
     incidents:
       results === null
-        ? outlineByInvariant(replayed.violations)
+        ? untracedIncidents(replayed.violations)
         : yield* results.incidents.highlightsInSteps(MENU_INCIDENTS),
     result: replayed.version === 'same' ? (results?.result() ?? null) : null,
     evaluation: results,
@@ -85,23 +85,6 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     ticks: timelineTicks(replayed.endMs),
   }
 }
-
-/** Returns one incident for each violated invariant of a round whose decisions cannot be judged, earliest first. */
-const outlineByInvariant = (violations: readonly FactOf<'violated'>[]): IncidentOutline[] =>
-  [...groupBy(violations, ({ invariant }) => invariant).values()].flatMap(group =>
-    group.slice(0, 1).map(violation => ({
-      id: String(violation.n),
-      node: null,
-      decision: violation,
-      request: null,
-      mistake: null,
-      subject: null,
-      violation,
-      complaint: null,
-      violationCount: group.length,
-      spanMs: 0,
-    })),
-  )
 
 /** Returns the decisions of all incidents, except for harmless slowness. */
 function listMistakes({ incidents }: ResultWatcher, mission: Mission): MistakeMark[] {

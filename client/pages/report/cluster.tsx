@@ -12,7 +12,7 @@ import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
-import { CauseList, ViolationList } from './causes.tsx'
+import { IncidentItem } from './incidents.tsx'
 import { MetricCards, MissionMetrics } from './metrics.tsx'
 import { MistakeList } from './mistakes.tsx'
 import type { LoadedReport } from './load-report.ts'
@@ -43,15 +43,13 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
       <ClusterStars result={report.result} />
       <KeyMetrics reports={[report]} />
       <section>
-        <h2>{texts.violations}</h2>
+        <h2>{texts.incidents}</h2>
         {report.violations.length === 0 && (
           <p class="quiet">{report.result?.safety.isExercised === false ? texts.untried : texts.noViolation}</p>
         )}
-        {report.result === null ? (
-          <ViolationList violations={report.violations} id={id} />
-        ) : (
-          <CauseList report={report} causes={report.causes} id={id} />
-        )}
+        {report.incidents.map(incident => (
+          <IncidentItem key={incident.id} loaded={loaded} incident={incident} />
+        ))}
         <div class="report-invariant-list">
           {report.invariants.map(({ invariant, name, ...status }) => (
             <InvariantStatus

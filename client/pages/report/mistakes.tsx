@@ -33,13 +33,13 @@ export function MistakeList({ loaded }: { loaded: LoadedReport }) {
             {t.summary({ count: answers.length, who: [...new Set(answers.map(({ who }) => who))].toSorted() })}
           </summary>
           <ul>
-            {answers.map(({ fact, atMs, sentence, wasWithdrawn }) => (
+            {answers.map(({ fact, atMs, incident, sentence, wasWithdrawn }) => (
               <li key={fact}>
                 <span class="mono">{formatClock(atMs)}</span> {wasWithdrawn ? t.withdrawn({ sentence }) : sentence}{' '}
                 {id !== null && (
                   <a
                     class="no-print"
-                    href={pathTo(`/replay/${id}#move=${atMs}`)}
+                    href={pathTo(`/replay/${id}#${incident === null ? `move=${atMs}` : `incident=${incident}`}`)}
                     target="_blank"
                     rel="noreferrer"
                     aria-label={t.watch({ title, clock: formatClock(atMs) })}

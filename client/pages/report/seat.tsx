@@ -5,7 +5,7 @@ import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
 import { texts } from '#text/report'
 import { DecisionReview } from './decisions.tsx'
-import { CauseList } from './causes.tsx'
+import { IncidentItem } from './incidents.tsx'
 import { ClusterStars, RecordingWarnings } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
@@ -14,9 +14,8 @@ import { reportOrigin } from './load-report.ts'
 
 /** The report for one seat, to hand to its student. */
 export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: VisibleSeat }) {
-  const { report, id, mission, selfAt } = loaded
-  const { node, quality, spans } = seat
-  const causes = report.causes.filter(cause => cause.node === node)
+  const { report, mission, selfAt } = loaded
+  const { node, quality, spans, incident } = seat
   const playerLabel = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
   return (
     <article class="report-seat">
@@ -64,8 +63,11 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
           {report.result !== null && (
             <section>
               <h2>{texts.part}</h2>
-              {causes.length === 0 && <p class="quiet">{texts.noPart}</p>}
-              <CauseList report={report} causes={causes} id={id} />
+              {incident === null ? (
+                <p class="quiet">{texts.noPart}</p>
+              ) : (
+                <IncidentItem loaded={loaded} incident={incident} />
+              )}
             </section>
           )}
         </div>

@@ -1,5 +1,5 @@
 import { formatMoves } from '#shared/describe/results.ts'
-import { countCausedViolations, formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import { formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -70,7 +70,7 @@ export function SeatTable({
               <td>{texts.of({ part: seat.messages.handled, all: seat.messages.received })}</td>
               {hasClients && <td>{texts.of({ part: seat.requests.answered, all: seat.requests.received })}</td>}
               <td>{formatMetricValue({ value: seat.upShare * 100, unit: 'percent' })}</td>
-              <td>{countCausedViolations(report, seat) ?? '–'}</td>
+              <td>{seat.causedViolations ?? '–'}</td>
               {onSeat !== undefined && (
                 <td class="no-print">
                   <button type="button" class="link" onClick={() => onSeat(seat.node)}>

@@ -1,12 +1,4 @@
-import {
-  ViolationItem,
-  InboxCard,
-  FaultChip,
-  Icon,
-  Notice,
-  PartitionGlyph,
-  TallyChart,
-} from '../../components/index.ts'
+import { InboxCard, FaultChip, Icon, Notice, PartitionGlyph, TallyChart } from '../../components/index.ts'
 
 /** Samples of inbox cards, faults and violations. */
 export function CardSamples() {
@@ -33,12 +25,6 @@ export function CardSamples() {
           detail="asked 2,500 ms, got 2,504"
           secondsLeft={26}
           secondsTotal={45}
-        />
-        <ViolationItem
-          invariant="No stale leader"
-          severity="severe"
-          time="Heron 02:36.2"
-          sentence="A, partitioned since 02:14, answered blue to get color."
         />
         <h3>Partition</h3>
         <PartitionGlyph label="a partition" />

@@ -5,7 +5,7 @@ import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording
 import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { readText } from '../files.ts'
-import { computeOutcome, formatCauses, formatObjective, formatResult, versionLines } from '../replay-output.ts'
+import { computeOutcome, formatIncidents, formatObjective, formatResult, versionLines } from '../replay-output.ts'
 import type { RoundOutcome } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
@@ -16,7 +16,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { parseAnyRecording } from '../parse-recording.ts'
 
 const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its stars,
-the causes of its violations with their witnesses, and the metrics that missed
+its main incidents with their witnesses, and the metrics that missed
 their objectives. A damaged recording is replayed up to the damage, and the
 damage is reported.`
 
@@ -62,7 +62,7 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
   const { header } = replayed.recording
   const { mission } = parsed
   const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
-  const { result, causes, violations } = outcome
+  const { result, incidents, violations } = outcome
   const missed = findMissedObjectives(replayed, mission)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (options.json === true) {
@@ -107,7 +107,7 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
         : ['Scored by the rules of this version, which may differ from those of the round:']),
       ...formatResult(result),
       '',
-      ...formatCauses(causes, violations),
+      ...formatIncidents(incidents, violations.length, violations),
       ...missed.map(
         ({ metric, value }) =>
           `Missed: ${metric.title} ${formatMetric(value, metric.unit)}, ${formatObjective(metric)}.`,

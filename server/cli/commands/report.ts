@@ -9,7 +9,7 @@ import type { MissionMetric, Report } from '#shared/review/report/report.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as t } from '#text/report-metrics'
 import { resolveUserPath, readText, writeChunks } from '../files.ts'
-import { formatCauses, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
+import { formatIncidents, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { RECORDING_DESCRIPTION } from '../options.ts'
@@ -19,7 +19,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { parseAnyRecording } from '../parse-recording.ts'
 
 const DESCRIPTION = `Runs a recording again and reports on the round and on each node: stars, the
-causes of violations, the students' moves, client results and latency, errors,
+main incidents, the students' moves, client results and latency, errors,
 queues, replication lag, missed heartbeats, clocks, time without a leader, and
 the mission's metrics. The report contains no student names.`
 
@@ -97,7 +97,7 @@ function formatReport(report: Report, mission: Mission): string[] {
     '',
     ...(report.result === null ? [t.noResult] : formatResult(report.result)),
     '',
-    ...formatCauses(report.causes, report.violations),
+    ...formatIncidents(report.incidents, report.violations.length),
     ...metricGroups([report]).flatMap(({ title, lines }) => [
       '',
       title,

@@ -8,7 +8,7 @@ import type { CommandDefinition } from '../definition.ts'
 import { writeText } from '../files.ts'
 import {
   computeOutcome,
-  formatCauses,
+  formatIncidents,
   formatResult,
   describeMissedObjective,
   formatObjective,
@@ -40,7 +40,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
     foldMissionMetrics(folds, fact)
   })
   const recording = recordInputs(mission, plan.seed, settings, inputs)
-  const { result, causes, violations } = computeOutcome(recording, mission, facts, plan.durationMs)
+  const { result, incidents, violations } = computeOutcome(recording, mission, facts, plan.durationMs)
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
   const p99Ms = requests.result(plan.durationMs).cluster.latencyMs['99']
   if (out !== null) writeText(out, encodeRecording(recording))
@@ -63,7 +63,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           facts: facts.length,
           digest: sim.digest(),
           result,
-          causes,
+          incidents,
           violations,
           metrics: Object.fromEntries(
             metrics.map(({ id, metric, value }) => [
@@ -86,7 +86,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
       '',
       ...formatResult(result),
       '',
-      ...formatCauses(causes, violations),
+      ...formatIncidents(incidents, violations.length, violations),
       ...(exposed === null ? [] : [describeMissedObjective(exposed)]),
       '',
       ...formatTable(

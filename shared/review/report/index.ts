@@ -10,7 +10,10 @@ import type { ResultWatcher } from '../../analysis/stars.ts'
 import { isListed, watchCoverage } from '../../analysis/invariant-coverage.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
-import { describeCause, sortByCause } from './causes.ts'
+import { incidentIdOf } from '../../analysis/incidents/builder.ts'
+import { isHarmful } from '../../analysis/incidents/ranking.ts'
+import { untracedIncidents } from '../../analysis/incidents/untraced.ts'
+import { reportIncidentsInSteps, toReportedIncident } from './incidents.ts'
 import { watchLoad } from './load.ts'
 import { watchUptime } from './uptime.ts'
 import { REPORT_FORMAT } from './report.ts'
@@ -34,7 +37,9 @@ const wrongAnswersOf = (
     if (!isCounted || mistake === null) return []
     const { sentence } = mission.view.describeMistake(node, mistake)
     const isByEarlierStudent = !own.includes(decision)
-    return [{ fact, atMs, code: mistake.code, sentence, wasWithdrawn: kind === 'warned', isByEarlierStudent }]
+    const wasWithdrawn = kind === 'warned'
+    const incident = wasWithdrawn ? null : incidentIdOf(decision)
+    return [{ fact, atMs, incident, code: mistake.code, sentence, wasWithdrawn, isByEarlierStudent }]
   })
 
 /**
@@ -69,7 +74,10 @@ export function* buildReportInSteps(
       ? null
       : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
   const quality = watcher?.quality.result() ?? []
-  const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission))
+  const incidents =
+    watcher === null
+      ? untracedIncidents(replayed.violations).map(incident => toReportedIncident(incident, mission))
+      : yield* reportIncidentsInSteps(watcher, mission)
   const requestMetrics = requests.result(endMs)
   const loadMetrics = loadWatcher.result(endMs)
   const uptimeMetrics = uptime.result(endMs)
@@ -104,7 +112,7 @@ export function* buildReportInSteps(
     factsOnly: fromCache,
     damage: replayed.damage,
     result: watcher?.result() ?? null,
-    causes,
+    incidents,
     metrics: {
       clients:
         settings.hasClients && mission.workload.clientCount(settings.nodes, settings.level) > 0
@@ -125,7 +133,7 @@ export function* buildReportInSteps(
         name,
         ...coverage.outcomeOf(invariant, endMs),
       })),
-    violations: sortByCause(replayed.violations, causes).map((violation): ReportedViolation => ({
+    violations: replayed.violations.map((violation): ReportedViolation => ({
       fact: violation.n,
       atMs: violation.atMs,
       invariant: violation.invariant,
@@ -142,6 +150,7 @@ export function* buildReportInSteps(
       const nodeUptime = uptimeMetrics.byNode[node]
       const own = quality.find(candidate => candidate.seat === seat)
       const decisions = watcher?.quality.decisions().filter(decision => decision.node === node) ?? []
+      const incident = watcher?.incidents.best(outline => outline.node === node && isHarmful(mission, outline)) ?? null
       return seatActivity === undefined || at === undefined || load === undefined || nodeUptime === undefined
         ? []
         : [
@@ -151,6 +160,8 @@ export function* buildReportInSteps(
               ...seatActivity,
               quality: own === undefined ? null : summarizeQuality(own),
               wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
+              incident: incident && toReportedIncident(incident, mission),
+              causedViolations: watcher?.occurrences().filter(({ blamed }) => blamed?.node === node).length ?? null,
               ...at,
               ...nodeUptime,
               ...load,

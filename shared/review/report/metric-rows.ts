@@ -60,12 +60,6 @@ export function totalResult(reports: readonly Report[]): TotalResult | null {
   }
 }
 
-/** Returns the number of violations that a node's decisions caused, or null if the causes are unknown. */
-export const countCausedViolations = ({ result, causes }: Report, { node }: SeatReport): number | null =>
-  result === null
-    ? null
-    : causes.filter(cause => cause.node === node).reduce((sum, { violations }) => sum + violations.length, 0)
-
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
 export function metricGroups(reports: readonly Report[]): MetricGroup[] {
   const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
@@ -208,7 +202,7 @@ export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
     withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
     metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
     metricRow('offset', seat.offsetMs, 'ms'),
-    metricRow('caused', countCausedViolations(report, seat), 'count', why.factsOnly),
+    metricRow('caused', seat.causedViolations, 'count', why.factsOnly),
     metricRow('violations', seat.violations.length),
   ]
 }

@@ -64,7 +64,7 @@ export function reportJson(named: ReportWithViewerInfo): string {
 /** Serialises at least one report, and the combined metrics, as single-line JSON. */
 export function classReportJson(all: readonly ReportWithViewerInfo[]): string {
   return terminalSafeJson({
-    format: 'netsplit-class-report/2',
+    format: 'netsplit-class-report/3',
     clusters: all.map(withNames),
     class: aggregateMetrics(all.map(({ report }) => report)),
   })

@@ -1,7 +1,8 @@
 import type { ErrorCause, PERCENTILES } from '../../analysis/load.ts'
 import type { RecordedAndCurrentVersions } from '../../recording/replay.ts'
-import type { Blame, RoundResult } from '../../sim/model/results.ts'
-import type { Chain } from '../../describe/facts.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
+import type { IncidentAccount } from '../../describe/incident.ts'
+import type { Incident, IncidentId } from '../../sim/model/incident.ts'
 import type { InvariantOutcome } from '../../analysis/invariant-coverage.ts'
 import type { Severity } from '../../sim/model/facts.ts'
 import type { Metric } from '../../sim/model/metric.ts'
@@ -12,7 +13,7 @@ import type { QualitySummary } from '../../analysis/public-results.ts'
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are
  * from 0 to 1, and null means no data. It contains no student names.
  */
-export const REPORT_FORMAT = 'netsplit-report/2'
+export const REPORT_FORMAT = 'netsplit-report/3'
 
 export interface Report {
   format: typeof REPORT_FORMAT
@@ -37,13 +38,13 @@ export interface Report {
   damage: string | null
   /** Null if the report is based on cached facts, because the stars depend on decisions. */
   result: RoundResult | null
-  /** In the order of `compareCauses`. Empty if the report is based on cached facts. */
-  causes: readonly ReportedCause[]
+  /** The best few, in rank order. Without a `result`, the first violation of each invariant. */
+  incidents: readonly ReportedIncident[]
   metrics: ClusterMetrics
   missionMetrics: readonly MissionMetric[]
   /** The outcome of each invariant. */
   invariants: readonly ({ invariant: string; name: string } & InvariantOutcome)[]
-  /** In the order of their causes. */
+  /** In time order. */
   violations: readonly ReportedViolation[]
   seats: readonly SeatReport[]
 }
@@ -102,17 +103,9 @@ export interface MissionMetric {
   met: boolean | null
 }
 
-/** A root cause, in words. */
-export interface ReportedCause {
-  atMs: SimMs
-  kind: Blame['kind']
-  /** The node whose decision it was. Null if no decision is to blame. */
-  node: NodeId | null
-  /** False if it led only to violations of liveness, or to ones that follow from a broken assumption. */
-  costsStar: boolean
-  chain: Chain
-  /** The violation that the chain ends with, and then the others in time order. */
-  violations: readonly FactNo[]
+/** An incident, in words. The replay opens on it with `#incident=ID`. */
+export interface ReportedIncident extends IncidentAccount, Pick<Incident, 'id' | 'node' | 'subject'> {
+  violation: FactNo | null
 }
 
 export interface ReportedViolation {
@@ -130,6 +123,8 @@ export interface ReportedViolation {
 export interface WrongAnswer {
   fact: FactNo
   atMs: SimMs
+  /** Null if the answer was withdrawn. */
+  incident: IncidentId | null
   /** The code of the mistake, from the mission's `judge`. */
   code: string
   sentence: string
@@ -160,6 +155,10 @@ export interface SeatReport {
   quality: QualitySummary | null
   /** In time order. Empty if the report is based on cached facts. */
   wrongAnswers: readonly WrongAnswer[]
+  /** The node's best incident that did harm, if any. */
+  incident: ReportedIncident | null
+  /** The number of violations that its decisions caused. Null if the report has no `result`. */
+  causedViolations: number | null
   messages: { received: number; handled: number }
   /** Requests to this node and their outcomes here. `unreachable` counts those that found it crashed or full. */
   requests: {

@@ -64,16 +64,16 @@ describe('the report page', () => {
     ])
     await tab.find(`.report-stars [aria-label="${resultText.stars(heron.result!)}"]`)
     await tab.find('.report-glance', resultText.availability(heron.result!.availability))
-    expect(tab.texts('.report-cause .chain li')).toEqual(
-      heron.causes.flatMap(({ chain }) => chain.map(({ sentence }) => expect.stringContaining(sentence))),
+    expect(tab.texts('.report-incident .chain li')).toEqual(
+      heron.incidents.flatMap(({ decision, fault, harm }) =>
+        [decision, fault, harm].flatMap(part => (part ? [expect.stringContaining(part.sentence)] : [])),
+      ),
     )
     await tab.find('.report-table tr', /Without a leader.*met/)
     expect(tab.all('.report-strip i')).toHaveLength(answered)
     await tab.find(`[aria-label^="${texts.strip}"][aria-label*="p50: ${formatMs(latencyMs['50'])}"]`)
-    const { invariantName, fact, sentence } = heron.violations[0]!
-    expect(await hrefOf(tab, `${texts.watch}: ${invariantName}`)).toBe(`/replay/heron#violation=${fact}`)
-    await tab.user.click(await tab.findByText(resultText.consequences({ violations: 1 })))
-    await tab.find('.violation p', sentence)
+    const { id, title } = heron.incidents[0]!
+    expect(await hrefOf(tab, `${texts.watch}: ${title}`)).toBe(`/replay/heron#incident=${id}`)
     expect(tab.texts('.report-name')).toEqual([ada, '', '', '', ''])
   })
 

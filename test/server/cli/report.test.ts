@@ -29,7 +29,7 @@ function expectedReport(): Report {
 describe('netsplit report', () => {
   test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
     const { status, out, err } = await runReport('round.jsonl')
-    const { metrics, seats, violations, causes } = expectedReport()
+    const { metrics, seats, violations, incidents } = expectedReport()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests made +${metrics.clients?.asked}\n`))
@@ -38,10 +38,9 @@ describe('netsplit report', () => {
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toContain('\n1 of 3 stars. There was a safety violation.\n')
-    const chain = out.slice(out.indexOf('Cause 1\n')).split('\n').slice(1, 4)
-    expect(chain).toEqual(causes[0]?.chain.map(({ sentence }) => expect.stringContaining(sentence)))
-    for (const { sentence } of violations) expect(out).toContain(sentence)
-    expect(out).toContain(`Prevented by: ${violations[0]?.prevention}\n`)
+    const { id, decision, harm } = incidents[0]!
+    for (const text of [`#incident=${id}`, decision!.sentence, harm!.sentence]) expect(out).toContain(text)
+    expect(out).toContain(`${violations.length} violations:`)
     expect(
       Math.max(
         ...out

@@ -65,7 +65,7 @@ test(
     writeFileSync(file, encodeRecording(recording))
     expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
       result: live,
-      causes: named.report.causes,
+      incidents: named.report.incidents,
     })
 
     expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)

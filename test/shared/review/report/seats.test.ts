@@ -146,9 +146,16 @@ describe('seat reports', () => {
       ...report,
       factsOnly: true,
       result: null,
-      causes: [],
-      violations: report.violations.toSorted((a, b) => a.fact - b.fact),
-      seats: report.seats.map(seat => ({ ...seat, quality: null, wrongAnswers: [] })),
+      incidents: report.invariants
+        .filter(({ state }) => state === 'broken')
+        .map(() => expect.objectContaining({ node: null, decision: null })),
+      seats: report.seats.map(seat => ({
+        ...seat,
+        quality: null,
+        wrongAnswers: [],
+        incident: null,
+        causedViolations: null,
+      })),
     })
     expect(metricValuesOf([fromCachedFacts])['stars']).toBe('played with another version')
   })
@@ -313,6 +320,18 @@ test('the JSON format is stable', () => {
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
   const moves = { right: 'number', wrong: 'number', late: 'number' }
   const spread = { max: 'number', mean: 'number' }
+  const timed = { atMs: 'number', sentence: 'string' }
+  const incident = {
+    id: 'string',
+    node: 'string',
+    subject: 'null',
+    violation: 'number',
+    title: 'string',
+    decision: timed,
+    fault: 'null',
+    harm: timed,
+    invariant: 'string',
+  }
   expect(shape(eager)).toEqual({
     format: 'string',
     missionId: 'string',
@@ -338,16 +357,7 @@ test('the JSON format is stable', () => {
       safety: { causes: 'number', violations: 'number', isExercised: 'boolean' },
       moves,
     },
-    causes: [
-      {
-        atMs: 'number',
-        kind: 'string',
-        node: 'string',
-        costsStar: 'boolean',
-        chain: [{ atMs: 'number', fact: 'number', sentence: 'string' }],
-        violations: ['number'],
-      },
-    ],
+    incidents: [incident],
     metrics: {
       clients: {
         asked: 'number',
@@ -401,8 +411,11 @@ test('the JSON format is stable', () => {
         manualActions: 'number',
         ruleActions: 'number',
         refused: 'number',
+        incident,
+        causedViolations: 'number',
         wrongAnswers: [
           {
+            incident: 'string',
             fact: 'number',
             atMs: 'number',
             code: 'string',
