@@ -2,13 +2,14 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { replyTo, transmissionsOf } from '../kit/incident-messages.ts'
-import { isOrphan, ledgerOf } from './protocol.ts'
+import { lastPerLink, ownRequestOf, replyTo, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
+import { isOrphan, ledgerOf, shareOf } from './protocol.ts'
 import type { CapTypes, Post, ReplicaState } from './state.ts'
 
 export type CapFact = Fact<CapTypes>
 export type CapIncident = IncidentContext<CapTypes>
 type Reply = FactOf<'replied', CapTypes>
+type Sent = FactOf<'sent', CapTypes>
 type Update = Reply & { reply: { entry: number } }
 
 /** How many of the missed payments and deposits a story shows. */
@@ -32,19 +33,25 @@ export function subjectOf({ fact, operation, message }: SubjectSource<CapTypes>)
   return message?.kind === 'request-loan' ? 'account' : undefined
 }
 
-/** Returns the fact at which a node served the incident's client, or else the decision. */
-const momentOf = ({ node, decision, witness }: CapIncident): CapFact =>
-  node === null ? (witness.at(-1) ?? decision) : decision
+/** Returns whether a client complained of this very balance, or of a share that this payment left below zero. */
+export function causedComplaint(
+  { facts, node, decision, request, mistake }: CapIncident,
+  fact: FactOf<'complained'>,
+): boolean {
+  const { code, values } = fact.complaint
+  if (code === 'depositMissed') return mistake?.code === 'unconfirmedBalance' && request === fact.request
+  if (code !== 'overdrawn' || mistake?.code !== 'overspending' || values['node'] !== node) return false
+  return facts
+    .slice(replyTo(facts, decision)?.n ?? decision.n, fact.n)
+    .every(other => other.kind !== 'stored' || other.node !== node || shareOf(other.disk.ledgers, other.node) < 0)
+}
 
 /** Returns whether an incident is about the nodes' shares, the balance of the whole account, or the chat. */
 export function topicOf(incident: CapIncident): 'share' | 'balance' | 'chat' {
-  if (incident.violation?.invariant === 'no-overdraft') return 'share'
-  const moment = momentOf(incident)
-  const kind = incident.facts
-    .filter(fact => fact.kind === 'requested')
-    .find(({ request }) => 'request' in moment && request === moment.request)?.operation.kind
-  if (kind === 'read' || kind === 'post') return 'chat'
-  return kind === 'withdraw' ? 'share' : 'balance'
+  if (incident.subject === 'chat') return 'chat'
+  return ownRequestOf(incident)?.operation.kind === 'balance' || incident.violation?.invariant === 'same-lists'
+    ? 'balance'
+    : 'share'
 }
 
 /** Returns the states that a node had stored or received before a fact of its own. */
@@ -56,62 +63,91 @@ const statesBefore = (facts: readonly CapFact[], { node, n }: CapFact): ReplicaS
   })
 
 /** Returns the reply that the node showed or hid without having the post that it answers. */
-export function findOrphan(incident: CapIncident): Post | undefined {
-  const { facts } = incident
-  const moment = momentOf(incident)
-  const reply = replyTo(facts, moment)?.reply
-  if (reply?.kind !== 'thread') return undefined
-  const posts = reply.heldCount === 0 ? reply.posts : statesBefore(facts, moment).flatMap(state => state.posts)
+export function findOrphan({ facts, decision, mistake }: CapIncident): Post | undefined {
+  const reply = replyTo(facts, decision)?.reply
+  if (reply?.kind !== 'thread' || mistake?.severity === 'wasteful') return undefined
+  const posts = reply.heldCount === 0 ? reply.posts : statesBefore(facts, decision).flatMap(state => state.posts)
   return posts.findLast(post => isOrphan(posts, post))
 }
 
-/**
- * Returns the updates that explain an incident, in order: a post and the reply to it, or the latest changes to the
- * account that had not reached the node. Only payments matter to an overdraft.
- */
+/** Returns a post and the reply to it, or else the changes to the account that a balance lacked, in order. */
 export function updatesOf(incident: CapIncident): Update[] {
-  const { facts } = incident
-  const topic = topicOf(incident)
-  if (topic === 'chat') {
-    const orphan = findOrphan(incident)
+  const { facts, decision, mistake, complaint } = incident
+  const orphan = findOrphan(incident)
+  if (orphan !== undefined)
     return facts
       .filter(fact => fact.kind === 'requested')
-      .filter(({ operation }) => operation.kind === 'post' && [orphan?.parent, orphan?.id].includes(operation.post.id))
+      .filter(({ operation }) => operation.kind === 'post' && [orphan.parent, orphan.id].includes(operation.post.id))
       .map(fact => replyTo(facts, fact))
       .filter(isUpdate)
-  }
-  const moment = momentOf(incident)
-  const states = statesBefore(facts, moment)
-  return facts
-    .slice(0, moment.n)
+  const request = ownRequestOf(incident)
+  if (request?.operation.kind !== 'balance' || mistake?.severity === 'wasteful') return []
+  const changes = facts
+    .slice(0, decision.n)
     .filter(isUpdate)
-    .filter(({ reply }) => reply.kind === 'paid' || (reply.kind === 'deposited' && topic === 'balance'))
-    .filter(({ node, reply }) => !states.some(({ ledgers }) => ledgerOf(ledgers, node).version >= reply.entry))
-    .slice(-UPDATES_MAX)
+    .filter(({ reply }) => reply.kind !== 'posted')
+  if (complaint !== null) return changes.filter(({ client }) => client === complaint.client).slice(-1)
+  const states = statesBefore(facts, decision)
+  const missed = changes.filter(
+    ({ node, reply }) => !states.some(({ ledgers }) => ledgerOf(ledgers, node).version >= reply.entry),
+  )
+  // A linearizable read may miss a concurrent change, but none that was complete when it began.
+  const complete = missed.filter(({ n }) => n < request.n)
+  return complete.length > 0 ? complete.slice(-UPDATES_MAX) : missed.slice(0, UPDATES_MAX)
+}
+
+/** Returns the requests for loans that a node sent for a client, or its last query for ledgers, with the answers. */
+export function queriesOf(facts: readonly CapFact[], { node, local }: Pick<Reply, 'node' | 'local'>): Sent[] {
+  const queries = sentIn(facts).filter(
+    ({ body, node: from, to }) =>
+      'request' in body && body.request === local && ('ledgers' in body ? to : from) === node,
+  )
+  const attempt = Math.max(...queries.map(({ body }) => ('attempt' in body ? body.attempt : 0)))
+  return queries.filter(({ body }) => !('attempt' in body) || body.attempt === attempt)
+}
+
+/** Returns the queries for the decision's request that preceded it. */
+export function ownQueriesOf(incident: CapIncident): Sent[] {
+  const request = ownRequestOf(incident)
+  return request === undefined ? [] : queriesOf(incident.facts.slice(0, incident.decision.n), request)
+}
+
+const carries = (body: Sent['body'], { node, reply }: Update): boolean =>
+  'ledgers' in body && ledgerOf(body.ledgers, node).version >= reply.entry
+
+const gossipOf = ({ facts, node, decision }: CapIncident, update: Update): Sent[] =>
+  transmissionsOf<CapTypes>(
+    facts.slice(0, decision.n),
+    [update.node, node],
+    body => body.kind === 'gossip' && carries(body, update),
+  )
+
+/** Returns the messages that would have brought, or asked for, the first update that the node lacked. */
+export function missedMessages(incident: CapIncident): Sent[] {
+  const [update] = updatesOf(incident)
+  if (update === undefined) return []
+  const queries = ownQueriesOf(incident).filter(
+    ({ n, to, body }) => carries(body, update) || (to === update.node && n > update.n),
+  )
+  return [...queries, ...gossipOf(incident, update)]
 }
 
 /** Narrows an incident to the node's last query, and to the gossip that carried the updates towards it. */
 export function involvedFacts(incident: CapIncident, defaults: readonly CapFact[]): readonly CapFact[] {
-  const { facts, violation } = incident
+  const { facts, node, decision, request, mistake, violation } = incident
   if (violation?.severity === 'liveness') return defaults
-  const moment = momentOf(incident)
-  const past = facts.slice(0, moment.n)
   const updates = updatesOf(incident)
-  const gossip = updates.flatMap(({ node, reply }) =>
-    transmissionsOf<CapTypes>(
-      past,
-      [node, moment.node],
-      body => body.kind === 'gossip' && ledgerOf(body.ledgers, node).version >= reply.entry,
-    ),
-  )
-  const sent = defaults.filter(fact => fact.kind === 'sent')
-  const local = replyTo(facts, moment)?.local
-  const queries = sent.filter(({ body }) =>
-    local === undefined ? body.kind.endsWith('loan') : 'request' in body && body.request === local,
-  )
-  const attempt = Math.max(...queries.map(({ body }) => ('attempt' in body ? body.attempt : 0)))
-  const messages = [...gossip, ...queries.filter(({ body }) => !('attempt' in body) || body.attempt === attempt)]
+  const loans = sentIn(defaults).filter(({ body, n }) => body.kind.endsWith('loan') && n > decision.n)
   // Whether a node can borrow depends on the peers that it still hears from.
-  const news = topicOf(incident) === 'share' ? sent.filter(({ body }) => body.kind === 'gossip') : []
-  return [moment, ...messages, ...updates, ...news]
+  const isAboutLenders = topicOf(incident) === 'share' && request !== null && mistake?.severity !== 'unsafe'
+  const news = sentIn(isAboutLenders ? facts.slice(0, decision.n) : []).filter(
+    ({ to, body }) => to === node && body.kind === 'gossip',
+  )
+  return [
+    decision,
+    ...ownQueriesOf(incident),
+    ...updates.flatMap(update => [update, ...gossipOf(incident, update)]),
+    ...loans,
+    ...lastPerLink(news),
+  ]
 }

@@ -9,7 +9,7 @@ import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts, subjectOf } from './incident.ts'
+import { causedComplaint, couldCause, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -70,6 +70,8 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       couldCause,
       involvedFacts,
       subjectOf,
+      causedComplaint,
+      exposedBy: { unconfirmedBalance: [{ missed: missedMessages }], replyBeforePost: [{ missed: missedMessages }] },
       replicationProgress: {
         unit: t.progressUnit,
         of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),

@@ -3,11 +3,11 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { transmissionsOf } from '../kit/incident-messages.ts'
-import { covers, includesTag, isSameTag } from './or-set.ts'
+import { ownRequestOf, transmissionsOf } from '../kit/incident-messages.ts'
+import { covers, includesTag, isSameTag, tagName } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
 import { GROCERIES } from './state.ts'
-import type { CrdtFactTypes, CrdtTypes, OwnAdd, Question } from './state.ts'
+import type { CrdtFactTypes, CrdtTypes, Message, OwnAdd, Question } from './state.ts'
 
 export type CrdtFact = Fact<CrdtTypes>
 export type CrdtIncident = IncidentContext<CrdtTypes>
@@ -24,25 +24,49 @@ export function subjectOf({ fact, operation, message }: SubjectSource<CrdtTypes>
   return (questionOf(fact) ?? operation ?? message)?.item
 }
 
-/** Returns the add that the decision was about, or else the violation. Failing that, it returns the first of all. */
-export function addOf({ facts, decision, violation, witness }: CrdtIncident): OwnAdd {
+/** Returns the add that the decision was about, or else the violation. The facts name none for an overdue merge. */
+export function addOf(incident: CrdtIncident): OwnAdd | undefined {
+  const { facts, decision, subject, violation, witness } = incident
   if (isMove(decision) && 'tag' in decision.action) return decision.action
-  const sale = [...witness, ...facts]
+  const operation = ownRequestOf(incident)?.operation
+  if (operation?.kind === 'read-own') return operation
+  const sale = [...witness, ...facts.slice(0, decision.n)]
     .filter(fact => fact.kind === 'replied')
     .find(({ reply }) => reply.kind === 'booked')
-  const name = String(violation?.values['tag'] ?? 'A1')
   if (sale?.reply.kind === 'booked') return { item: 'booking', tag: sale.reply.tag }
-  const item = GROCERIES.find(other => other === violation?.values['item']) ?? GROCERIES[0]
-  return { item, tag: { origin: name.slice(0, 1), count: Number(name.slice(1)) } }
+  const name = violation?.values['tag']
+  const item = GROCERIES.find(other => other === subject)
+  return item && typeof name === 'string'
+    ? { item, tag: { origin: name.slice(0, 1), count: Number(name.slice(1)) } }
+    : undefined
+}
+
+/** Returns whether a client found the removed tag at the node that had wrongly kept it. */
+export function causedComplaint(
+  { node, decision }: CrdtIncident,
+  { complaint: { code, values } }: FactOf<'complained'>,
+): boolean {
+  const question = questionOf(decision)
+  if (code !== 'removeLost' || question?.isSeen !== true) return false
+  return values['node'] === node && values['item'] === question.item && values['tag'] === tagName(question.tag)
+}
+
+/** Returns the gossip that would have brought an add to the node that answered without it, unless any other did. */
+export function missedMessages(incident: CrdtIncident): CrdtFact[] {
+  const add = addOf(incident)
+  const to = incident.witness.at(-1)?.node ?? null
+  if (add === undefined) return []
+  const past = incident.facts.slice(0, incident.decision.n)
+  const carries = ({ item, state }: Message): boolean => item === add.item && covers(state.seen, add.tag)
+  if (past.some(fact => fact.kind === 'delivered' && fact.node === to && carries(fact.body))) return []
+  return transmissionsOf<CrdtTypes>(past, [add.tag.origin, to], carries)
 }
 
 /**
  * Returns the updates that settle whether the tag should survive: the first remove that had seen it, or else its add
  * and any remove without it at the node that lacked it. Updates from before the round have no facts.
  */
-export function updatesOf(incident: CrdtIncident): Reply[] {
-  const { facts, node, decision } = incident
-  const { item, tag } = addOf(incident)
+export function updatesOf({ facts, node, decision }: CrdtIncident, { item, tag }: OwnAdd): Reply[] {
   const replies = facts
     .slice(0, decision.n)
     .filter(fact => fact.kind === 'replied')
@@ -60,7 +84,9 @@ export function updatesOf(incident: CrdtIncident): Reply[] {
 /** Narrows an incident to the merged state, the updates on their way to both sides, and the harm's spread. */
 export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
   const { facts, decision, violation, witness } = incident
-  const { item, tag } = addOf(incident)
+  const add = addOf(incident)
+  if (add === undefined) return [decision]
+  const { item, tag } = add
   const harmed = witness.at(-1)?.node ?? null
   const node = incident.node ?? harmed
   const past = facts.slice(0, decision.n)
@@ -78,15 +104,15 @@ export function involvedFacts(incident: CrdtIncident): readonly CrdtFact[] {
     question === undefined
       ? arrivals.find(({ body }) => covers(body.state.seen, tag))
       : arrivals.findLast(({ from, body }) => from === question.from && raisesQuestion(body.state))
-  const updates = updatesOf(incident)
-  const news = updates
-    .slice(0, 1)
-    .flatMap(update =>
-      [question?.from ?? null, node].flatMap(to =>
-        statesOn(past, update.node, to, update.reply.kind === 'removed' ? isDeleted : isHeld),
-      ),
-    )
+  const updates = updatesOf(incident, add)
+  const newsOf = (update: Reply, to: NodeId | null, span = past) =>
+    statesOn(span, update.node, to, update.reply.kind === 'removed' ? isDeleted : isHeld)
+  const news = updates.slice(0, 1).flatMap(update => [question?.from ?? null, node].flatMap(to => newsOf(update, to)))
   const sequel = facts.slice(decision.n, (violation ?? decision).n)
   const spread = statesOn(sequel, node, harmed, question?.isSeen ? isHeld : isDeleted)
-  return [decision, ...witness, ...news, ...(merged ? [merged] : []), ...updates, ...spread]
+  // Divergence compares two replicas, so the update must be seen to reach both.
+  const compared = witness
+    .filter(fact => fact.kind === 'stored' && fact.node !== node)
+    .flatMap(fact => updates.slice(0, 1).flatMap(update => newsOf(update, fact.node, facts.slice(0, fact.n))))
+  return [decision, ...witness, ...news, ...compared, ...(merged ? [merged] : []), ...updates, ...spread]
 }

@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { involvedFacts, subjectOf } from './incident.ts'
+import { causedComplaint, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -49,6 +49,8 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       metrics,
       involvedFacts,
       subjectOf,
+      causedComplaint,
+      exposedBy: { earlyAnswer: [{ missed: missedMessages }], 'no-coordination': [{ missed: missedMessages }] },
       couldCause,
     },
     buttons: createButtons(t.buttons),

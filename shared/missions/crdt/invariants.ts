@@ -128,6 +128,18 @@ export const invariants = {
   'one-booking': oneBooking,
 }
 
+/** Returns whether one of the adds in `seen` had seen a tag when it was made, and so replaced it. */
+const isReplaced = (facts: readonly Fact<CrdtTypes>[], { item, tag }: OwnAdd, seen: ItemState['seen']): boolean =>
+  latestAdds(seen).some(later => {
+    if (later.origin === tag.origin) return later.count > tag.count
+    const announcement = facts.find(
+      fact => fact.kind === 'sent' && fact.body.item === item && covers(fact.body.state.seen, later),
+    )
+    if (announcement?.kind !== 'sent') return false
+    const { state } = announcement.body
+    return includesTag(state.tags, later) && !includesTag(state.tags, tag) && covers(state.seen, tag)
+  })
+
 /** Returns whether a wrong move concerns the item of a violation, and errs in the same direction. */
 export function couldCause(
   { action }: FactOf<'acted', CrdtFactTypes>,
@@ -143,5 +155,8 @@ export function couldCause(
   const { tags, seen, observedByRemoves } = read.reply.state
   return action.verdict === 'keep'
     ? includesTag(tags, action.tag)
-    : tags.length === 0 && covers(seen, action.tag) && !covers(observedByRemoves, action.tag)
+    : tags.length === 0 &&
+        covers(seen, action.tag) &&
+        !covers(observedByRemoves, action.tag) &&
+        !isReplaced(facts, action, seen)
 }

@@ -1,23 +1,26 @@
-// Rules out the wrong moves that did not lead to a violation. Students often answer early without harm, so several
-// operations in one witness may have broken a rule.
+// Rules out the wrong moves that did not lead to a violation, and selects the messages that show an incident. Students
+// often answer early without harm, so several operations in one witness may have broken a rule.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { isNewerVersion } from './state.ts'
+import { firstPerLink, ownRequestOf, sentIn } from '../kit/incident-messages.ts'
+import { isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
-type StoreFact = Fact<QuorumStoreTypes>
+export type StoreFact = Fact<QuorumStoreTypes>
+export type StoreIncident = IncidentContext<QuorumStoreTypes>
+type Sent = FactOf<'sent', QuorumStoreTypes>
 export type Reply = FactOf<'replied', QuorumStoreTypes> & { reply: { key: Key; version: Version } }
 
 export const isReply = (fact: StoreFact | undefined): fact is Reply =>
   fact?.kind === 'replied' && fact.reply.kind !== 'failed'
 
 /** Returns whether `earlier` was sent before the request of `later` arrived, and yet has the newer version. */
-export const outranks = (earlier: Reply, later: Reply): boolean =>
+const outranks = (earlier: Reply, later: Reply): boolean =>
   earlier.atMs <= later.atMs - later.tookMs && isNewerVersion(earlier.reply.version, later.reply.version)
 
 /** Returns the last read that is older than one of the replies before it. */
-export const findStaleRead = (replies: readonly Reply[]): Reply | undefined =>
+const findStaleRead = (replies: readonly Reply[]): Reply | undefined =>
   replies.findLast(read => read.reply.kind === 'value' && replies.some(other => outranks(other, read)))
 
 function hadTooFewResponses({ request }: Reply, facts: readonly StoreFact[]): boolean {
@@ -43,40 +46,68 @@ export function couldCause(
 }
 
 /** Returns the two replies of a witness that contradict each other: `older` came later, but has the older version. */
-export function findConflict(witness: readonly StoreFact[]): { newer: Reply; older: Reply } | undefined {
+export function findConflict({ witness, request }: StoreIncident): { newer: Reply; older: Reply } | undefined {
   const replies = witness.filter(isReply)
-  const missedBy = (later: Reply) =>
-    replies.findLast(other => other.reply.key === later.reply.key && outranks(other, later))
+  function missedBy(later: Reply): Reply | undefined {
+    const missed = replies.filter(other => other.reply.key === later.reply.key && outranks(other, later))
+    return missed.find(other => other.request === request) ?? missed.at(-1)
+  }
   const older = findStaleRead(replies) ?? replies.findLast(missedBy)
   const newer = older && missedBy(older)
   return older && newer && { newer, older }
+}
+
+/** An operation, as its coordinator numbers it, up to the fact `n`. */
+type Progress = Pick<Reply, 'node' | 'local' | 'n'>
+
+/** Returns the messages of one phase: the first on each link, and those that arrived in time. */
+function messagesOf(facts: readonly StoreFact[], { node, local, n }: Progress, phase: Coordination['phase']): Sent[] {
+  const own = facts
+    .slice(0, n)
+    .filter(fact => fact.kind === 'sent' || fact.kind === 'delivered')
+    .filter(({ body }) => body.operationId === `${node}${local}` && body.kind.startsWith(phase))
+  const arrived = new Set(own.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  const first = firstPerLink(sentIn(own))
+  return sentIn(own).filter(sent => first.includes(sent) || arrived.has(sent.message))
+}
+
+const versionIn = ({ body }: Sent): Version => ('versionedValue' in body ? body.versionedValue : UNWRITTEN).version
+
+/**
+ * Returns the messages of an operation's latest phase. A write-back also counts the replicas that had reported its
+ * value, so their responses are included, unless they acknowledged it as well and `showsSource` is false.
+ */
+function latestMessagesOf(facts: readonly StoreFact[], progress: Progress, { showsSource = false } = {}): Sent[] {
+  const queries = messagesOf(facts, progress, 'query')
+  const stores = messagesOf(facts, progress, 'store')
+  const [store] = stores
+  if (store === undefined) return queries
+  const reports = queries
+    .filter(sent => sent.to === progress.node && versionIn(sent).join() === versionIn(store).join())
+    .filter(sent => showsSource || !stores.some(({ node }) => node === sent.node))
+  return [...stores, ...reports]
 }
 
 /**
  * Narrows an incident to the decision's operation and the two that conflict, and to the phase of each that matters: the
  * stores of a value that was missed, and the queries that missed it.
  */
-export function involvedFacts(
-  { decision, witness }: IncidentContext<QuorumStoreTypes>,
-  defaults: readonly StoreFact[],
-): readonly StoreFact[] {
-  const conflict = findConflict(witness)
-  if (conflict === undefined) return defaults
+export function involvedFacts(incident: StoreIncident, defaults: readonly StoreFact[]): readonly StoreFact[] {
+  const { facts, decision, mistake, witness } = incident
+  const request = ownRequestOf(incident)
+  const own = request ? latestMessagesOf(facts, { ...request, n: decision.n + 1 }, { showsSource: true }) : []
+  const conflict = findConflict(incident)
+  if (conflict === undefined) return mistake === null || own.length === 0 ? defaults : [decision, ...own, ...witness]
   const { newer, older } = conflict
-  const messagesOf = ({ node, local, n }: Reply, phase: Coordination['phase']): StoreFact[] =>
-    defaults.filter(
-      fact =>
-        fact.kind === 'sent' &&
-        fact.n < n &&
-        fact.body.operationId === `${node}${local}` &&
-        fact.body.kind.startsWith(phase),
-    )
-  const stores = messagesOf(newer, 'store')
-  return [
-    decision,
-    older,
-    newer,
-    ...messagesOf(older, 'query'),
-    ...(stores.length > 0 ? stores : messagesOf(newer, 'query')),
-  ]
+  const missing = older.request === incident.request && own.length > 0 ? { ...older, n: decision.n } : older
+  return [decision, older, newer, ...own, ...messagesOf(facts, missing, 'query'), ...latestMessagesOf(facts, newer)]
+}
+
+/** Returns the messages that would have brought the newer value to the coordinator that missed it, stores first. */
+export function missedMessages(incident: StoreIncident): Sent[] {
+  const { newer, older } = findConflict(incident) ?? {}
+  if (newer === undefined || older === undefined) return []
+  return [...messagesOf(incident.facts, newer, 'store'), ...messagesOf(incident.facts, older, 'query')].filter(
+    sent => sent.to === older.node && !isNewerVersion(newer.reply.version, versionIn(sent)),
+  )
 }

@@ -9,7 +9,7 @@ import { majorityOf } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { couldCause, involvedFacts } from './blame.ts'
+import { couldCause, involvedFacts, missedMessages } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -57,10 +57,11 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       involvedFacts,
       subjectOf: ({ operation, message }) => operation?.key ?? (message && 'key' in message ? message.key : undefined),
       exposedBy: {
-        earlyRead: ['unheard'],
-        earlyVersion: ['unheard'],
-        earlyAck: [{ undelivered: 'store' }],
-        noWriteBack: [{ undelivered: 'store' }],
+        earlyRead: [{ missed: missedMessages }],
+        earlyVersion: [{ missed: missedMessages }],
+        earlyAck: [{ missed: missedMessages }],
+        noWriteBack: [{ missed: missedMessages }],
+        noOverlap: [{ missed: missedMessages }],
         clockVersion: ['clock'],
         notPersisted: ['forgotten'],
       },

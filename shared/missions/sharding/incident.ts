@@ -1,10 +1,13 @@
 // Finds the move of a shard that an incident is about, and the messages of that move.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import { isSameSubject } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { DELAY } from '../../sim/model/mistake.ts'
+import { historyOf, sentIn } from '../kit/incident-messages.ts'
 import { violatedShardId } from './invariants.ts'
 import { shardIdOf } from './state.ts'
-import type { Message, Shard, ShardingTypes } from './state.ts'
+import type { Message, ShardingTypes } from './state.ts'
 
 export type ShardFact = Fact<ShardingTypes>
 export type ShardIncident = IncidentContext<ShardingTypes>
@@ -25,28 +28,39 @@ export function subjectOf({ fact, operation, message }: SubjectSource<ShardingTy
   return about && 'shardId' in about ? String(about.shardId) : undefined
 }
 
-/** Returns the transmissions of a shard in one epoch, and their acknowledgements. */
-export const messagesOfMove = (facts: readonly ShardFact[], { shardId, epoch }: Shard): Sent[] =>
-  facts
-    .filter(fact => fact.kind === 'sent')
-    .filter(({ body }) => {
-      const about = body.kind === 'move' ? body.shard : body
-      return 'epoch' in about && about.shardId === shardId && about.epoch === epoch
+/** Returns the transmissions of a shard in one epoch to one node, and their acknowledgements. */
+export const messagesOfMove = (facts: readonly ShardFact[], { to, body: { shard } }: Move): Sent[] =>
+  sentIn(facts)
+    .filter(sent => {
+      const [about, recipient] = sent.body.kind === 'move' ? [sent.body.shard, sent.to] : [sent.body, sent.node]
+      return 'epoch' in about && about.shardId === shard.shardId && about.epoch === shard.epoch && recipient === to
     })
     .filter((_, index, all) => index < MESSAGES_PER_END || index >= all.length - MESSAGES_PER_END)
 
+/** Returns whether a mistake is about the balance of load, and not about the steps of a move. */
+function isAboutLoad({ decision, mistake }: ShardIncident): boolean {
+  if (decision.kind === 'timer' && ['rebalance', 'idle'].includes(decision.name)) return true
+  return mistake?.severity === 'wasteful' && mistake.code !== DELAY.code
+}
+
 /** Returns a transmission of the shard that the deciding node received or was sending, or else of the violation's. */
-export function findMove({ facts, node, decision, violation }: ShardIncident): Move | undefined {
-  const moves = facts
-    .filter(isMove)
-    .filter(({ body }) => violation === null || body.shard.shardId === violatedShardId(violation))
+export function findMove(incident: ShardIncident): Move | undefined {
+  const { facts, node, decision, subject } = incident
+  if (isAboutLoad(incident)) return undefined
+  const moves = facts.filter(isMove).filter(({ body }) => isSameSubject(subject, String(body.shard.shardId)))
+  if (node === null) return moves.findLast(({ n }) => n < decision.n)
   const received = moves.find(({ message }) => 'message' in decision && message === decision.message)
   // A shard leaves only after an fsync, and so possibly after the sender's next decision.
   const start = facts
     .slice(0, decision.n + 1)
     .findLast(fact => fact.kind === 'acted' && fact.node === node && fact.action.kind === 'move-shard')
-  const sent = start && moves.find(move => move.node === node && move.n > start.n)
-  return received ?? sent ?? moves.findLast(({ n }) => n < decision.n)
+  return received ?? (start && moves.find(move => move.node === node && move.n > start.n))
+}
+
+/** Returns the transmissions of the shard that a node deleted too early. */
+export function missedMessages(incident: ShardIncident): Sent[] {
+  const move = findMove(incident)
+  return move === undefined ? [] : messagesOfMove(historyOf(incident), move).filter(isMove)
 }
 
 /** Returns the reply that the last reply of a witness contradicts. */
@@ -56,14 +70,16 @@ export function findContradicted(witness: readonly ShardFact[]): FactOf<'replied
 }
 
 /** Narrows an incident to its move and the arrival of the shard's next one. Maps and offers violate nothing. */
-export function involvedFacts(incident: ShardIncident): readonly ShardFact[] {
-  const { facts, decision, violation, witness } = incident
-  const shard = findMove(incident)?.body.shard
+export function involvedFacts(incident: ShardIncident, defaults: readonly ShardFact[]): readonly ShardFact[] {
+  const { facts, node, decision, mistake, violation, witness } = incident
+  const move = findMove(incident)
   const replies = witness.filter(fact => fact.kind === 'replied').slice(-2)
-  if (shard === undefined) return [decision, ...replies]
+  const own = sentIn(defaults).filter(sent => sent.node === node && sent.n > decision.n && violation === null)
+  if (move === undefined) return [decision, ...replies, ...own]
+  const { shard } = move.body
   const past = facts.slice(0, (violation ?? decision).n)
-  // A safe round is followed until the recipient acknowledges the shard.
-  const later = violation === null ? messagesOfMove(facts.slice(decision.n), shard) : []
+  // A correct decision is followed until the recipient acknowledges the shard.
+  const later = violation === null && mistake === null ? messagesOfMove(facts.slice(decision.n), move) : own
   const sequel = later.slice(
     0,
     Math.max(
@@ -78,5 +94,5 @@ export function involvedFacts(incident: ShardIncident): readonly ShardFact[] {
         body.kind === 'move' && body.shard.shardId === shard.shardId && body.shard.epoch === shard.epoch + 1,
     )
     .slice(0, 1)
-  return [decision, ...replies, ...messagesOfMove(past, shard), ...sequel, ...next]
+  return [decision, ...replies, ...messagesOfMove(past, move), ...sequel, ...next]
 }

@@ -8,7 +8,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
-import { involvedFacts, subjectOf } from './incident.ts'
+import { involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
@@ -47,6 +47,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       metrics,
       involvedFacts,
       subjectOf,
+      exposedBy: { staleInstall: ['duplicated'], earlyDelete: [{ missed: missedMessages }] },
       couldCause,
     },
     buttons: createButtons(t.buttons),

@@ -2,60 +2,76 @@
 
 import type { StoryText } from '#text/missions/cap'
 import { formatByKind } from '../../../i18n/message.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
-import { findOrphan, topicOf, updatesOf } from '../incident.ts'
+import { ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
+import { findOrphan, ownQueriesOf, queriesOf, topicOf, updatesOf } from '../incident.ts'
 import type { CapFact, CapIncident } from '../incident.ts'
 import {
   balanceOf,
   balanceToReport,
   heldPostCount,
+  ledgerOf,
   localShare,
-  shareOf,
   shortfall,
   unconfirmedPeers,
 } from '../protocol.ts'
-import type { CapTypes, Post, Request, Self } from '../state.ts'
+import type { CapTypes, Message, Post, Request, Self } from '../state.ts'
 
 /** Formats an amount with a typographic minus sign. */
 const formatAmount = (amount: number): string => String(amount).replace('-', '−')
 
-/** How many messages of a request's queries a what-if shows. */
-const QUERY_MESSAGES_MAX = 20
-
 const THREAD_TONES = { neither: 'idle', post: 'active', reply: 'rival', both: 'strong' } as const
+
+/** Says whether an answer to the decision's query confirms the ledgers that the node had when it asked. */
+function verdictOf(incident: CapIncident, body: Message, from: NodeId): 'same' | 'changed' | null {
+  const [query] = ownQueriesOf(incident)
+  if (body.kind !== 'ledgers' || query?.body.kind !== 'request-ledgers' || body.attempt !== query.body.attempt)
+    return null
+  const snapshot = incident.facts
+    .slice(0, query.n)
+    .findLast(({ kind, node }) => kind === 'stored' && node === query.node)
+  const before = ledgerOf(snapshot?.kind === 'stored' ? snapshot.disk.ledgers : {}, from)
+  const { deposited, paid } = ledgerOf(body.ledgers, from)
+  return deposited === before.deposited && paid === before.paid ? 'same' : 'changed'
+}
 
 function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTypes> {
   const topic = topicOf(incident)
   const orphan = findOrphan(incident)
   const answer = replyTo(incident.facts, incident.decision)?.reply
+  const { complaint } = incident
+  const overdrawn = complaint?.complaint.code === 'overdrawn' ? replyTo(incident.facts, complaint)?.reply : undefined
+  // The balances that bystanders know change often, and explain nothing.
+  const parties = [incident, ...updatesOf(incident)].map(({ node }) => node)
   function partOf(posts: readonly Post[]): keyof typeof THREAD_TONES {
     const [hasPost, hasReply] = [orphan?.parent, orphan?.id].map(id => posts.some(post => post.id === id))
     if (hasPost) return hasReply ? 'both' : 'post'
     return hasReply ? 'reply' : 'neither'
   }
-  function state({ id, disk: { ledgers, posts } }: Self): LaneState {
+  function state(self: Self): LaneState {
+    const { ledgers, posts } = self.disk
     if (orphan !== undefined) return { label: t.thread[partOf(posts)], tone: THREAD_TONES[partOf(posts)] }
-    const amount = topic === 'share' ? shareOf(ledgers, id) : balanceOf(ledgers)
+    if (topic !== 'share' && incident.node !== null && !parties.includes(self.id)) return { label: '', tone: 'idle' }
+    if (topic === 'chat') return { label: heldPostCount(self) > 0 ? t.thread.reply : t.thread.complete, tone: 'idle' }
+    const amount = topic === 'share' ? localShare(self) : balanceOf(ledgers)
     const label = t.state({ topic, amount: formatAmount(amount) })
     if (amount < 0) return { label, tone: 'rival' }
     return { label, tone: amount === (answer?.kind === 'balance' ? answer.amount : 0) ? 'idle' : 'active' }
   }
   return {
     state,
-    message(body) {
+    message(body, from = '') {
       if (body.kind === 'gossip' && topic === 'chat') return t.chatGossip({ part: partOf(body.posts) })
-      return formatByKind(t.messages, {
-        ...body,
-        balance: 'ledgers' in body ? formatAmount(balanceOf(body.ledgers)) : '',
-      })
+      return formatByKind(t.messages, { ...body, verdict: verdictOf(incident, body, from) })
     },
     request: operation =>
       formatByKind(t.requests, { ...operation, isReply: 'post' in operation && operation.post.id === orphan?.id }),
     reply(reply) {
+      if (reply === overdrawn) return t.overdrawn({ debt: Number(complaint?.complaint.values['debt']) })
       if (reply.kind !== 'thread') return formatByKind(t.replies, reply)
-      return reply.heldCount > 0 ? t.thread.hidden : t.thread[partOf(reply.posts)]
+      return reply.heldCount > 0 ? t.thread.hidden : t.thread[orphan ? partOf(reply.posts) : 'complete']
     },
   }
 }
@@ -76,12 +92,15 @@ function valuesOf(self: Self, request: Request | undefined) {
   }
 }
 
-function describeKnowledge(self: Self, { decision }: CapIncident, { knowledge: t }: StoryText): string {
-  const request = requestOfDecision(self, decision)
-  const kind = request?.operation.kind
+function describeKnowledge(self: Self, incident: CapIncident, { knowledge: t }: StoryText): string {
+  const arrival = ownRequestOf(incident)
+  const request = self.requests.find(({ n }) => n === arrival?.local)
   const values = valuesOf(self, request)
-  if (kind === 'read' && heldPostCount(self) > 0) return t.orphan(values)
-  return kind === 'withdraw' || kind === 'balance' ? t[kind](values) : t.account(values)
+  if (arrival === undefined) return t.share(values)
+  // An overdue card is dated by the event that opened it, which the node has not processed yet.
+  const kind = incident.decision.kind === 'acted' ? request?.operation.kind : undefined
+  if (kind === 'read') return heldPostCount(self) > 0 ? t.orphan(values) : t.thread(values)
+  return t[kind === 'withdraw' || kind === 'balance' ? kind : 'pending']({ ...values, client: arrival.client + 1 })
 }
 
 function describeContext(incident: CapIncident, t: StoryText): Statement<CapTypes>[] {
@@ -94,16 +113,17 @@ function describeContext(incident: CapIncident, t: StoryText): Statement<CapType
   return [{ text: t.updated({ updates }), facts }]
 }
 
-/** Names the payment that overdrew the account. Its reply follows the violation, so the witness lacks it. */
-function findHarm({ facts, violation }: CapIncident) {
+/** Names the wrong balance, or the payment that overdrew the account, whose reply follows the violation. */
+function findHarm({ facts, violation, witness }: CapIncident) {
+  if (violation?.invariant === 'fresh-or-marked')
+    return { code: 'wrongBalance', values: violation.values, facts: witness.slice(-1) }
   if (violation?.invariant !== 'no-overdraft') return null
-  const { node, paidIn, paidOut } = violation.values
+  const { node } = violation.values
   const payment = facts
     .slice(violation.n)
     .find(fact => fact.kind === 'replied' && fact.node === node && fact.reply.kind === 'paid')
   if (payment?.kind !== 'replied' || payment.reply.kind !== 'paid' || payment.atMs > violation.atMs) return null
-  const balance = formatAmount(Number(paidIn) - Number(paidOut))
-  const values = { amount: payment.reply.amount, node: payment.node, client: payment.client + 1, balance }
+  const values = { amount: payment.reply.amount, node: payment.node, client: payment.client + 1 }
   return { code: 'overdraft', values, facts: [payment] }
 }
 
@@ -116,19 +136,14 @@ function describeAlternative(
   const sequel = fork.slice(firstChanged)
   const answer = replyTo(sequel, decision)
   if (answer === undefined || decision.kind !== 'acted') return null
-  const { reply, node, local } = answer
+  const { reply } = answer
   const client = answer.client + 1
   if (reply.kind === 'thread') return reply.heldCount > 0 ? { text: t.hide({ client }), facts: [answer] } : null
-  const queries = fork.slice(0, answer.n).filter(fact => {
-    if (fact.kind !== 'sent' || !('request' in fact.body) || fact.body.request !== local) return false
-    return ('ledgers' in fact.body ? fact.to : fact.node) === node
-  })
-  const answers = queries.filter(fact => fact.node !== node).slice(-QUERY_MESSAGES_MAX)
-  const facts = [...(queries.length > QUERY_MESSAGES_MAX ? answers : queries), answer]
+  const queries = queriesOf(fork.slice(0, answer.n), answer)
+  const facts = [...queries, answer]
   if (reply.kind === 'balance') return { text: t.balance({ ...reply, client }), facts }
-  if (decision.action.kind !== 'pay' || (reply.kind === 'paid' && answers.length === 0)) return null
-  const isCovered = !sequel.some(fact => fact.kind === 'violated' && fact.invariant === 'no-overdraft')
-  return { text: t.withdraw({ client, kind: reply.kind, isCovered }), facts }
+  if (decision.action.kind !== 'pay' || (reply.kind === 'paid' && queries.length === 0)) return null
+  return { text: t.withdraw({ client, kind: reply.kind }), facts }
 }
 
 function safeguardOf(self: Self, fact: CapFact, { safeguards }: StoryText): Safeguard | null {

@@ -2,7 +2,7 @@
 
 import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
+import { ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
 import { addOf, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'
@@ -17,24 +17,29 @@ const TAGS_MAX = 3
 const namesOf = ({ item, tag }: OwnAdd, { play }: CrdtText) => ({ ...play.items[item], tag: tagName(tag) })
 
 function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: CrdtText): SequenceLabels<CrdtTypes> {
-  const { item, tag } = addOf(incident)
+  const add = addOf(incident)
+  const requested = ownRequestOf(incident)?.operation.item
+  const tag = add === undefined ? '' : tagName(add.tag)
   function labelContent(shown: Item, { tags }: ItemState): string {
     const names = tags.map(tagName)
-    const first = includesTag(tags, tag) ? tagName(tag) : names[0]
+    const first = names.includes(tag) ? tag : names[0]
     const list = names.length > TAGS_MAX ? `${first} +${names.length - 1}` : names.join(' ')
     return t.content({ ...play.items[shown], count: tags.length, tags: list })
   }
-  const isDeleted = ({ tags, seen }: ItemState): boolean => covers(seen, tag) && !includesTag(tags, tag)
+  const isDeleted = ({ tags, seen }: ItemState): boolean =>
+    add !== undefined && covers(seen, add.tag) && !includesTag(tags, add.tag)
   function labelState(shown: Item, state: ItemState): string {
     const content = labelContent(shown, state)
-    return shown === item && isDeleted(state) ? t.deleted({ content, tag: tagName(tag) }) : content
+    return shown === add?.item && isDeleted(state) ? t.deleted({ content, tag }) : content
   }
   return {
-    state({ disk }) {
-      const state = stateOf(disk, item)
+    state(self) {
+      const item = add?.item ?? requested ?? (self.id === incident.node ? openQuestion(self)?.item : undefined)
+      if (item === undefined) return { label: '', tone: 'idle' }
+      const state = stateOf(self.disk, item)
       const label = labelState(item, state)
       if (isDeleted(state)) return { label, tone: 'rival' }
-      return { label, tone: includesTag(state.tags, tag) ? 'active' : 'idle' }
+      return { label, tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
     },
     message: body => labelState(body.item, body.state),
     request: operation => t.request({ ...play.items[operation.item], kind: operation.kind }),
@@ -49,17 +54,25 @@ function describeKnowledge(self: Self, incident: CrdtIncident, t: CrdtText): str
   const { decision } = incident
   const { knowledge } = t.story
   const subject = addOf(incident)
+  if (subject === undefined)
+    return incident.request === null
+      ? knowledge.pendingMerge({ node: self.id })
+      : knowledge.pendingRequest({ node: self.id })
   const kind = decision.kind === 'acted' ? decision.action.kind : null
   const question = kind === 'decide' ? openQuestion(self) : undefined
   const names = { ...namesOf(subject, t), node: self.id }
   if (question !== undefined) return knowledge[question.holder]({ ...question, ...names })
   const isSeen = covers(stateOf(self.disk, subject.item).seen, subject.tag)
-  return (kind === 'answer' ? knowledge.read : knowledge.replica)({ ...names, isSeen })
+  return (ownRequestOf(incident)?.operation.kind === 'read-own' ? knowledge.read : knowledge.replica)({
+    ...names,
+    isSeen,
+  })
 }
 
 function describeContext(incident: CrdtIncident, t: CrdtText): Statement<CrdtTypes>[] {
   const subject = addOf(incident)
-  return updatesOf(incident).map(fact => {
+  if (subject === undefined) return []
+  return updatesOf(incident, subject).map(fact => {
     const { node, client, reply } = fact
     const values = { ...namesOf(subject, t), node, client: client + 1 }
     const text =
@@ -70,6 +83,15 @@ function describeContext(incident: CrdtIncident, t: CrdtText): Statement<CrdtTyp
   })
 }
 
+/** Names the tag of the decision. The invariant's own sentence may name another that the same read got wrong. */
+function findHarm(incident: CrdtIncident) {
+  const { violation, witness } = incident
+  const add = addOf(incident)
+  if (violation?.invariant !== 'add-wins' || add === undefined) return null
+  const code = violation.values['isLost'] === true ? 'lostAdd' : 'lostRemove'
+  return { code, values: { ...violation.values, tag: tagName(add.tag) }, facts: witness }
+}
+
 /** Says what the harmed client reads in a fork, or else what the corrected merge leaves in the replica. */
 function describeAlternative(
   incident: CrdtIncident,
@@ -78,6 +100,7 @@ function describeAlternative(
 ): Statement<CrdtTypes> | null {
   const { node, decision, witness } = incident
   const subject = addOf(incident)
+  if (subject === undefined) return null
   const { item, tag } = subject
   const isListed = (fact: CrdtFact | undefined): boolean | null =>
     fact?.kind === 'replied' && fact.reply.kind === 'value' && fact.reply.item === item
@@ -107,7 +130,7 @@ function describeAlternative(
     own.find(
       fact => fact.kind === 'stored' && fact.n > merge.n && includesTag(stateOf(fact.disk, item).tags, tag) === isKept,
     )
-  return stored ? { text: t.story.wouldHold({ ...namesOf(subject, t), node, isKept }), facts: [stored] } : null
+  return stored ? { text: t.story.wouldHold({ ...namesOf(subject, t), isKept }), facts: [stored] } : null
 }
 
 function safeguardOf(self: Self, fact: CrdtFact, { story: { safeguards: t } }: CrdtText): Safeguard | null {
@@ -136,6 +159,7 @@ export const createStory = (t: CrdtText): MissionStory<CrdtTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
+  findHarm,
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork.slice(firstChanged), t),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t),
 })

@@ -68,7 +68,7 @@ function reviewOf(decision: Decision): Review {
   const { self, action } = decision
   const active = requestOfDecision(decision)
   const sizes = action !== 'nothing' && action.kind === 'set-quorum-sizes' ? action : sizesInFocus(self, active)
-  const actual = trueReplicas(decision, keyInFocus(self, active))
+  const actual = trueReplicas(decision, decision.subject ?? keyInFocus(self, active))
   const newest = newestOf(actual.replicas)
   const isSettled =
     active !== undefined &&

@@ -2,12 +2,11 @@
 
 import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { arrivalOfRequest, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { findConflict, isReply } from '../blame.ts'
-import type { Reply } from '../blame.ts'
+import type { Reply, StoreFact, StoreIncident } from '../blame.ts'
 import {
   knownHolders,
   findActiveRequest,
@@ -22,20 +21,13 @@ import { isNewerVersion, keyInEpoch, tieLetter } from '../state.ts'
 import type { ActiveRequest, Key, QuorumStoreTypes, Self, Version } from '../state.ts'
 
 /** Labels a version alike in all pictures. Writes with the same counter are lettered in their order: 8a, 8b. */
-function versionLabel(
-  { facts, violation }: Pick<IncidentContext<QuorumStoreTypes>, 'facts' | 'violation'>,
-  key: Key,
-  version: Version,
-): string {
+function versionLabel({ facts, violation }: StoreIncident, key: Key, version: Version): string {
   const written = facts
     .slice(0, violation?.n)
     .flatMap(fact => (fact.kind === 'sent' && fact.body.kind === 'store' && fact.body.key === key ? [fact.body] : []))
     .map(({ versionedValue }) => versionedValue.version)
   return `${version[0]}${tieLetter(version, written)}`
 }
-
-type StoreFact = Fact<QuorumStoreTypes>
-type StoreIncident = IncidentContext<QuorumStoreTypes>
 
 const operationOf = (facts: readonly StoreFact[], about: StoreFact) =>
   arrivalOfRequest<QuorumStoreTypes>(facts, about)?.operation
@@ -58,7 +50,7 @@ function valuesOf(facts: readonly StoreFact[], fact: Reply) {
 
 function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<QuorumStoreTypes> {
   const { facts, witness, decision } = incident
-  const conflict = findConflict(witness)
+  const conflict = findConflict(incident)
   // Two writes with the same counter are told apart only if the story is about both.
   const tied =
     conflict?.newer.reply.version[0] === conflict?.older.reply.version[0] ? Object.values(conflict ?? {}) : []
@@ -95,6 +87,7 @@ function progressOf(self: Self, { request: { operation }, coordination }: Active
     node: self.id,
     replicas: replicaCount(self),
     peers,
+    peerCount: peers.length,
     count: heard.length,
     holders: upToDateCount(coordination),
     value: resultOf(coordination).value,
@@ -102,20 +95,35 @@ function progressOf(self: Self, { request: { operation }, coordination }: Active
   }
 }
 
-function describeKnowledge(self: Self, { decision, mistake }: StoreIncident, { knowledge: t }: StoryText): string {
+function describeKnowledge(self: Self, incident: StoreIncident, { knowledge: t }: StoryText): string {
+  const { decision, mistake } = incident
   const values = { node: self.id, replicas: replicaCount(self) }
   if (mistake?.code === 'notPersisted') return t.inMemory(values)
-  const active = requestOfDecision(self, decision)
-  return active === undefined ? t.cluster(values) : t[active.coordination.phase](progressOf(self, active))
+  const request = ownRequestOf(incident)
+  if (request === undefined) return t.cluster(values)
+  const active = findActiveRequest(self, request.local)
+  // An overdue card is dated by the event that opened it, which the node has not counted yet.
+  if (active === undefined || (mistake !== null && decision.kind !== 'acted'))
+    return t.pending({ ...values, ...request.operation, client: request.client + 1 })
+  return t[active.coordination.phase](progressOf(self, active))
+}
+
+/** Names the write whose value a read returned too early. */
+function describeSource({ facts }: StoreIncident, read: Reply, t: StoryText): Statement<QuorumStoreTypes>[] {
+  const write = facts.find(fact => fact.kind === 'requested' && `${fact.node}${fact.local}` === read.reply.version[1])
+  if (write?.kind !== 'requested' || write.request === read.request) return []
+  return [{ text: t.source({ ...valuesOf(facts, read), node: write.node, client: write.client + 1 }), facts: [write] }]
 }
 
 /** Names the operation that was missed, and explains a stale value that was written later or has the same counter. */
 function describeContext(incident: StoreIncident, t: StoryText): Statement<QuorumStoreTypes>[] {
-  const { facts, witness, decision } = incident
-  const { newer, older } = findConflict(witness) ?? {}
+  const { facts, request } = incident
+  const { newer, older } = findConflict(incident) ?? {}
   if (newer === undefined || older === undefined) return []
-  const isOwn = 'request' in decision && decision.request === newer.request
-  const missed = isOwn ? [] : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
+  const missed =
+    request === newer.request
+      ? describeSource(incident, newer, t)
+      : [{ text: t.earlier(valuesOf(facts, newer)), facts: [newer] }]
   const [newerStore, olderStore] = [newer, older].map(({ reply }) =>
     sentIn(facts).find(({ body }) => body.kind === 'store' && body.operationId === reply.version[1]),
   )
@@ -127,8 +135,9 @@ function describeContext(incident: StoreIncident, t: StoryText): Statement<Quoru
   return [...missed, { text, facts: [olderStore] }]
 }
 
-function findHarm({ facts, witness }: StoreIncident) {
-  const conflict = findConflict(witness)
+function findHarm(incident: StoreIncident) {
+  const { facts } = incident
+  const conflict = findConflict(incident)
   if (conflict === undefined) return null
   const [newer, older] = [valuesOf(facts, conflict.newer), valuesOf(facts, conflict.older)]
   const values = { ...older, newer: newer.value, wasRead: newer.isRead }
@@ -137,13 +146,18 @@ function findHarm({ facts, witness }: StoreIncident) {
 
 /** Says what the harmed client reads next in a fork, or on how many replicas a write is acknowledged. */
 function describeAlternative(
-  { facts, witness, decision }: StoreIncident,
+  incident: StoreIncident,
   fork: readonly StoreFact[],
   firstChanged: number,
   t: StoryText,
 ): Statement<QuorumStoreTypes> | null {
-  const harmed = findConflict(witness)?.older ?? witness.findLast(isReply)
-  const replies = fork.slice(firstChanged).filter(isReply)
+  const { facts, witness, decision, subject } = incident
+  const harmed = findConflict(incident)?.older ?? witness.findLast(isReply)
+  // In a fork, a client's next request may be about another key.
+  const replies = fork
+    .slice(firstChanged)
+    .filter(isReply)
+    .filter(({ reply }) => reply.key === subject)
   const own = replyTo(replies, decision)
   const same = replies.find(({ request, reply }) => request === harmed?.request && reply.kind === harmed.reply.kind)
   if (harmed && same && isNewerVersion(same.reply.version, harmed.reply.version)) {

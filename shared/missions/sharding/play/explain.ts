@@ -16,7 +16,6 @@ import {
   hasSingleShard,
   highestEpochOwned,
   isOverloaded,
-  judge,
   judgeMove,
   plannedMove,
   queueOf,
@@ -249,7 +248,7 @@ function accountOf(decision: Decision, t: DebriefText): Account {
 }
 
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
-  const { self, action, situation, mistake, truth, violation } = decision
+  const { self, truth, violation } = decision
   const account = accountOf(decision, t.debrief)
   const { shardId } = account
   const panel = (picture: ShardPicture, caption: string) => ({
@@ -264,8 +263,5 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     saw: panel(knownPicture(self, subjectOfDecision(decision).message?.n), account.saw),
     truth: panel({ ...highlighted(truePicture(self, truth), account.revealed), ...harm }, account.truth),
     advice: panel(account.advised, account.advice),
-    // An omission was judged when its time ran out, but is pictured as its card first appeared.
-    picturedMistake:
-      mistake !== null && action === 'nothing' ? situation && judge(self, situation.event, action) : mistake,
   }
 }

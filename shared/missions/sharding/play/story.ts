@@ -8,25 +8,28 @@ import { replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
 import type { ShardFact, ShardIncident } from '../incident.ts'
-import { violatedShardId } from '../invariants.ts'
-import { heldShard, highestEpochOwned, storesShard, unackedShardId } from '../protocol.ts'
+import { heldShard, highestEpochOwned, queueOf, storesShard, unackedShardId } from '../protocol.ts'
 import { shardIdOf } from '../state.ts'
 import type { Self, Shard, ShardingTypes } from '../state.ts'
 
-/** Labels show the value of a key if the violation is about one, and otherwise the epochs. */
+const loadOf = (self: Self) => ({ count: self.disk.shards.length, queue: queueOf(self).length })
+
+/** Labels show a shard's epoch, and a key's value if the harm is about one. Without a move, they show the load. */
 function createLabels(incident: ShardIncident, t: StoryText): SequenceLabels<ShardingTypes> {
-  const { violation } = incident
-  const shardId = violation === null ? (findMove(incident)?.body.shard.shardId ?? 0) : violatedShardId(violation)
-  const key = violation?.values['object']
+  const { violation, complaint } = incident
+  const shardId = findMove(incident)?.body.shard.shardId
+  const key = complaint?.complaint.values['key'] ?? violation?.values['object']
   const detailOf = ({ epoch, values }: Shard): string =>
-    typeof key === 'string' ? `${key}=${values[key] ?? 0}` : t.epoch({ epoch })
+    typeof key === 'string' ? t.epochAndValue({ epoch, key, value: values[key] ?? 0 }) : t.epoch({ epoch })
   function state(self: Self): LaneState {
+    if (shardId === undefined) return { label: t.states.load(loadOf(self)), tone: 'idle' }
     const owned = heldShard(self, shardId)
     if (owned !== undefined) return { label: t.states.owner({ detail: detailOf(owned) }), tone: 'strong' }
     const move = self.disk.outgoingMove
     if (move?.shard.shardId !== shardId) return { label: t.states.none({ shardId }), tone: 'idle' }
     const detail = detailOf(move.shard)
-    return move.isServed
+    // After a violation, the requests show that the copy was served. A label would give the vote away.
+    return move.isServed && violation === null
       ? { label: t.states.served({ detail }), tone: 'rival' }
       : { label: t.states.copy({ detail }), tone: 'active' }
   }
@@ -46,8 +49,8 @@ function describeKnowledge(self: Self, incident: ShardIncident, { knowledge: t }
     const { shard } = move.body
     return t.received({ ...shard, node, ownedEpoch: highestEpochOwned(self, shard.shardId) })
   }
-  const { outgoingMove, shards } = self.disk
-  if (outgoingMove === null) return t.shards({ node, count: shards.length })
+  const { outgoingMove } = self.disk
+  if (move === undefined || outgoingMove === null) return t.load({ node, ...loadOf(self) })
   return t.sent({ ...outgoingMove.shard, node, peer: outgoingMove.to, isAcked: unackedShardId(self) === null })
 }
 
@@ -58,9 +61,12 @@ function describeContext(incident: ShardIncident, t: StoryText): Statement<Shard
   if (move === undefined) return []
   const { shard } = move.body
   const values = { ...shard, node: move.node, peer: move.to }
-  const [first = move] = messagesOfMove(facts, shard)
+  const [first = move] = messagesOfMove(facts, move)
   // If the shard still awaited its fsync, the move is told at the decision, which it must precede.
-  const start = { text: t.moved(values), facts: first.n < incident.decision.n ? [first] : [] }
+  const start = {
+    text: t.moved({ ...values, isResent: move.to === node && move !== first }),
+    facts: first.n < incident.decision.n ? [first] : [],
+  }
   if (violation?.invariant === 'no-lost-range' && node === move.to)
     return [start, { text: t.deleted(values), facts: witness }]
   const earlier = findContradicted(witness)
@@ -89,7 +95,7 @@ function describeAlternative(
     if (meanwhile.some(fact => fact.kind === 'stored' && fact.node === move.node && !storesShard(fact, shard.shardId)))
       return null
     const text = t.keep({ ...values, isInstalled: install !== undefined })
-    return { text, facts: [...messagesOfMove(meanwhile, shard), ...(install ? [install] : [])] }
+    return { text, facts: [...messagesOfMove(meanwhile, move), ...(install ? [install] : [])] }
   }
   const harmed = witness.findLast(fact => fact.kind === 'replied')
   const same = replyTo(sequel, harmed)
