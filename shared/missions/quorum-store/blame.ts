@@ -100,7 +100,16 @@ export function involvedFacts(incident: StoreIncident, defaults: readonly StoreF
   if (conflict === undefined) return mistake === null || own.length === 0 ? defaults : [decision, ...own, ...witness]
   const { newer, older } = conflict
   const missing = older.request === incident.request && own.length > 0 ? { ...older, n: decision.n } : older
-  return [decision, older, newer, ...own, ...messagesOf(facts, missing, 'query'), ...latestMessagesOf(facts, newer)]
+  const queries = messagesOf(facts, missing, 'query')
+  // A read ignores the responses that arrive during its write-back. Without those stores, it would seem to be wrong.
+  const news = new Set(
+    queries.filter(sent => isNewerVersion(versionIn(sent), older.reply.version)).map(sent => sent.message),
+  )
+  const hasIgnored =
+    older.reply.kind === 'value' &&
+    facts.some(fact => fact.n < older.n && fact.kind === 'delivered' && news.has(fact.message))
+  const writeBack = hasIgnored ? messagesOf(facts, older, 'store') : []
+  return [decision, older, newer, ...own, ...queries, ...latestMessagesOf(facts, newer), ...writeBack]
 }
 
 /** Returns the messages that would have brought the newer value to the coordinator that missed it, stores first. */

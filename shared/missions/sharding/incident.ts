@@ -87,12 +87,17 @@ export function involvedFacts(incident: ShardIncident, defaults: readonly ShardF
       later.findIndex(({ body }) => body.kind === 'move-ack'),
     ) + 1,
   )
-  const next = past
-    .filter(fact => fact.kind === 'delivered')
+  const arrivals = past.filter(fact => fact.kind === 'delivered')
+  const next = arrivals
     .filter(
       ({ body }) =>
         body.kind === 'move' && body.shard.shardId === shard.shardId && body.shard.epoch === shard.epoch + 1,
     )
-    .slice(0, 1)
-  return [decision, ...replies, ...messagesOfMove(past, move), ...sequel, ...next]
+    .filter((arrival, _, all) => arrival === all.find(other => other.node === arrival.node))
+  // A retransmission that never arrived adds nothing to a violation.
+  const messages = messagesOfMove(past, move).filter(
+    (sent, index) =>
+      violation === null || index === 0 || !isMove(sent) || arrivals.some(({ message }) => message === sent.message),
+  )
+  return [decision, ...replies, ...messages, ...sequel, ...next]
 }

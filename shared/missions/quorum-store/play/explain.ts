@@ -37,7 +37,7 @@ interface Review extends Decision {
   /** The newest value that any replica held. */
   newest: VersionedValue
   /** The value that the pictures follow: the student's, if it was settled, or else the newest. */
-  subject: VersionedValue
+  followed: VersionedValue
 }
 
 type Panel = Omit<QuorumPicture, 'ownId'> & Omit<DebriefPanel, 'board'>
@@ -74,12 +74,12 @@ function reviewOf(decision: Decision): Review {
     active !== undefined &&
     (active.coordination.phase === 'store' ||
       (active.request.operation.kind === 'read' && responseCount(active.coordination) >= sizes.readQuorum))
-  return { ...decision, active, sizes, actual, newest, subject: isSettled ? resultOf(active.coordination) : newest }
+  return { ...decision, active, sizes, actual, newest, followed: isSettled ? resultOf(active.coordination) : newest }
 }
 
-/** Returns whether a read of the replicas that are drawn last would return something older than the subject. */
-const couldReadMiss = ({ actual, sizes, subject }: Review): boolean =>
-  isNewerVersion(subject.version, newestOf(actual.replicas.slice(-sizes.readQuorum)).version)
+/** Returns whether a read of the replicas that are drawn last would return something older than `followed`. */
+const couldReadMiss = ({ actual, sizes, followed }: Review): boolean =>
+  isNewerVersion(followed.version, newestOf(actual.replicas.slice(-sizes.readQuorum)).version)
 
 /** Returns what followed, unless the mistake alone tells that. */
 function consequenceOf(review: Review, { debrief: t }: PlayText): string | undefined {
@@ -90,7 +90,7 @@ function consequenceOf(review: Review, { debrief: t }: PlayText): string | undef
   if (mistake === null) return t.sound
   if (mistake.code === 'delay') return t.delayedClient
   if (mistake.severity === 'wasteful') return undefined
-  return couldReadMiss(review) ? t.nobodyRead : t.replicasAgreed
+  return couldReadMiss(review) ? t.couldMiss : undefined
 }
 
 const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
@@ -144,20 +144,20 @@ function missedWritePanel({ actual, sizes, newest }: Review, t: PlayText): Panel
 
 function truthPanel(review: Review, t: PlayText): Panel {
   if (review.mistake?.code === 'noOverlap') return missedWritePanel(review, t)
-  const { actual, sizes, newest, subject } = review
+  const { actual, sizes, newest, followed } = review
   const { replicas, partitionAfter } = actual
-  const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(subject.version, copy.version))
-  const caption = isNewerVersion(newest.version, subject.version)
+  const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(followed.version, copy.version))
+  const caption = isNewerVersion(newest.version, followed.version)
     ? t.debrief.overwritten({
         count: holders.length,
         total: replicas.length,
-        value: subject.value,
+        value: followed.value,
         newer: newest.value,
       })
     : t.debrief.truth({
         count: holders.length,
         total: replicas.length,
-        value: subject.value,
+        value: followed.value,
         isPartitioned: partitionAfter !== undefined,
       })
   return {
@@ -174,11 +174,11 @@ function nextStepOf(active: ActiveRequest): keyof PlayText['debrief']['advice'] 
 }
 
 /** Returns the value that a write quorum holds once a correct coordinator has completed the request. */
-function completedValueOf({ active, newest, subject }: Review): VersionedValue {
+function completedValueOf({ active, newest, followed }: Review): VersionedValue {
   if (active === undefined) return newest
   const { operation } = active.request
   const isUnstoredWrite = operation.kind === 'write' && active.coordination.phase === 'query'
-  return isUnstoredWrite ? { value: operation.value, version: [newest.version[0] + 1, ''] } : subject
+  return isUnstoredWrite ? { value: operation.value, version: [newest.version[0] + 1, ''] } : followed
 }
 
 /** Shows the completed operation, with quorums that are large enough to overlap. */

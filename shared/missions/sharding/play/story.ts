@@ -8,7 +8,7 @@ import { replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
 import type { ShardFact, ShardIncident } from '../incident.ts'
-import { heldShard, highestEpochOwned, queueOf, storesShard, unackedShardId } from '../protocol.ts'
+import { hasNewEpoch, heldShard, highestEpochOwned, queueOf, storesShard, unackedShardId } from '../protocol.ts'
 import { shardIdOf } from '../state.ts'
 import type { Self, Shard, ShardingTypes } from '../state.ts'
 
@@ -47,7 +47,12 @@ function describeKnowledge(self: Self, incident: ShardIncident, { knowledge: t }
   const move = findMove(incident)
   if (move?.to === node) {
     const { shard } = move.body
-    return t.received({ ...shard, node, ownedEpoch: highestEpochOwned(self, shard.shardId) })
+    return t.received({
+      ...shard,
+      node,
+      isNew: hasNewEpoch(self, shard),
+      ownedEpoch: highestEpochOwned(self, shard.shardId),
+    })
   }
   const { outgoingMove } = self.disk
   if (move === undefined || outgoingMove === null) return t.load({ node, ...loadOf(self) })
@@ -109,7 +114,7 @@ function describeAlternative(
   if (mistake?.code === 'servedAfterMove') {
     const next = sequel.filter(fact => fact.kind === 'replied').find(({ reply }) => shardIdOf(reply) === shard.shardId)
     if (next === undefined) return { text: t.pause(values), facts: [] }
-    return next.node === move.to ? { text: t.handOver(values), facts: [next] } : null
+    return next.node === move.node ? null : { text: t.handOver({ ...values, peer: next.node }), facts: [next] }
   }
   const ack = sequel.find(
     fact => fact.kind === 'acted' && fact.action.kind === 'ack-move' && fact.message === move.message,
