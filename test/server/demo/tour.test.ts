@@ -110,6 +110,9 @@ describe('the tour of the demo class', { tags: 'slow' }, () => {
     expect(elapsedMs - at.split.elapsedMs).toBeLessThan(30_000)
   })
 
+  test('votes on a story from the round that the class played', () =>
+    expect(at.vote.record.question?.story?.source).toBeTruthy())
+
   test('has more right answers in the second vote', () => {
     const { first = {}, answers = {}, right } = at.answer.record.question ?? {}
     const countRight = (votes: typeof answers): number =>

@@ -190,9 +190,16 @@ const describeSource = (session: InstructorSession, { cluster }: ClassStory): st
 function StoryAccount({ session, story }: { session: InstructorSession; story: ClassStory }) {
   return (
     <div class="story-account">
-      <h2 class="frame-label">{describeSource(session, story)}</h2>
+      <h2 class="frame-label">{texts.story.coming}</h2>
       <b>{story.title}</b>
-      {story.account !== null && <IncidentSummary account={story.account} />}
+      {story.account === null ? (
+        <p>
+          <Emphasis text={story.steps.find(({ kind }) => kind === 'rule')?.sentence ?? ''} />
+        </p>
+      ) : (
+        <IncidentSummary account={story.account} />
+      )}
+      <p class="quiet">{describeSource(session, story)}</p>
     </div>
   )
 }

@@ -2,7 +2,6 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import { answerViewOf } from '#shared/review/story/vote.ts'
 import { texts } from '#text/between-rounds'
-import { Button } from '../../../components/index.ts'
 import { SequenceFigure } from '../../../components/sequence/figure.tsx'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { connectProjector } from '../../../link/room/projector-connection.ts'
@@ -58,9 +57,9 @@ export function StoryPreview(props: SessionProps & { played: PlayedRound }) {
         </p>
         {isChart &&
           storyChoices(props).map(({ label, run }) => (
-            <Button key={label} kind="quiet" onClick={run}>
+            <button key={label} type="button" class="link" onClick={run}>
               {label}
-            </Button>
+            </button>
           ))}
       </header>
       <Miniature class="story-preview">{diagram && <SequenceFigure view={answerViewOf(diagram)} />}</Miniature>

@@ -120,7 +120,7 @@ export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
 }
 
 /**
- * Returns the replay of the story under discussion, unless another cluster is selected. The example has no replay, so
+ * Returns the replay of the story under discussion, unless a cluster is selected. The example has no replay, so
  * the class's best incident takes its place.
  */
 function replayPath(session: InstructorSession, played: PlayedRound, selected: number | null): string | null {
@@ -129,6 +129,8 @@ function replayPath(session: InstructorSession, played: PlayedRound, selected: n
   const id = recordingIdOf(session, cluster)
   if (id === undefined) return null
   const incident =
-    story?.cluster === cluster ? story.incident : session.classView.value?.clusters[cluster]?.incidents[0]
+    selected === null && story?.cluster === cluster
+      ? story.incident
+      : session.classView.value?.clusters[cluster]?.incidents[0]
   return `/replay/${id}${incident === undefined ? '' : fragmentOf(incident)}`
 }
