@@ -21,7 +21,7 @@ function describeResult({ counts, right }: PastVote): string {
 /** Shows a vote in one line, which unfolds to the votes for each option. `rounds` are those of its lesson. */
 export function VoteRow({ vote, rounds }: { vote: PastVote; rounds: readonly PastRound[] }) {
   const { topic, right, round } = vote
-  const question = useDescribedQuestion(topic.kind === 'story' ? ballotOf(topic.nodes) : { text: '', ...topic })
+  const question = useDescribedQuestion(topic.kind === 'story' ? ballotOf(topic) : { text: '', ...topic })
   const [latest, firstVote = null] = vote.counts
     .map(counts => ({ tally: counts.map(count => ({ count, confidence: null })), ownAnswer: null }))
     .toReversed()
