@@ -3,6 +3,7 @@ import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/resu
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { texts as resultText } from '#text/results'
+import { IncidentSummary } from '../../../components/incident.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts as all } from '#text/grades'
@@ -58,10 +59,11 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   )
 }
 
-function Summary({ report: { seats, result, causes }, node }: { report: Report; node: string }) {
+function Summary({ report: { seats, result, incidents }, node }: { report: Report; node: string }) {
   if (result === null) return <p class="quiet">{texts.noStars}</p>
-  const moves = seats.find(candidate => candidate.node === node)?.quality?.moves
-  const [first] = causes
+  const seat = seats.find(candidate => candidate.node === node)
+  const moves = seat?.quality?.moves
+  const incident = seat?.incident ?? incidents[0]
   return (
     <>
       <p>
@@ -70,8 +72,9 @@ function Summary({ report: { seats, result, causes }, node }: { report: Report; 
       </p>
       <p class="quiet">
         {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
-        {formatSafety(result.safety)}. {first?.chain.map(({ sentence }) => sentence).join(' ')}
+        {formatSafety(result.safety)}.
       </p>
+      {incident && <IncidentSummary account={incident} />}
     </>
   )
 }
