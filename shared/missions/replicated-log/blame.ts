@@ -32,19 +32,20 @@ export function findStaleRead(facts: readonly LogFact[], witness: readonly LogFa
   return { read, missed, subject: offset < 0 ? null : subjectAt(facts, missed, offset + 1) }
 }
 
-/** Returns the first commit that covers an entry, up to the fact `last`. */
-export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject, last?: Fact): Move | undefined =>
-  facts.find(
-    (fact): fact is Move =>
-      fact.kind === 'acted' &&
-      fact.n <= (last?.n ?? Infinity) &&
-      fact.action.kind === 'commit' &&
-      fact.action.index >= index &&
-      isSameEntry(logAt(facts, fact)[index - 1], entry),
-  )
+/** Returns the commits that cover an index, before the fact `end`. */
+const commitsOf = (facts: readonly LogFact[], index: number, end?: Fact): Move[] =>
+  facts
+    .slice(0, end?.n)
+    .filter(
+      (fact): fact is Move => fact.kind === 'acted' && fact.action.kind === 'commit' && fact.action.index >= index,
+    )
+
+/** Returns the first commit that covers an entry, before the fact `end`. */
+export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject, end?: Fact): Move | undefined =>
+  commitsOf(facts, index, end).find(commit => isSameEntry(logAt(facts, commit)[index - 1], entry))
 
 /** Returns whether a move broke the protocol, as its fact records. */
-export const isMistaken = ({ action }: Move): boolean => 'mistake' in action
+const isMistaken = ({ action }: Move): boolean => 'mistake' in action
 
 /**
  * A read misses a write if either bypassed the log, if a later leader lacks the write's entry, or if an earlier leader
@@ -85,13 +86,43 @@ export function couldCause(
   const index = Number(values['index'])
   if (!couldAffectEntry(move, invariant, index, mistake)) return false
   if (isAboutElection(invariant)) return mistake.code !== 'secondVote' || mistake.values.term === values['term']
-  // If leaders committed different entries, a wrong one of those commits explains it, whatever the followers did.
   const moves = witness.filter(fact => fact.kind === 'acted')
-  if (moves.length < 2) return true
-  const commits = [...new Set(moves.flatMap(fact => findCommit(facts, subjectAt(facts, fact, index), fact) ?? []))]
+  const early = moves.find(fact => isCommit(fact) && isMistaken(fact))
+  if (early !== undefined) {
+    // Committing what only a minority has needs no other mistake to do harm. Losing what a majority has does need one.
+    if (!wasOnMajority(facts, early, index)) return move === early
+    if (invariant === 'leader-completeness' && values['entryTerm'] === values['committedInTerm']) return !isCommit(move)
+  }
+  const commits = [...new Set(moves.flatMap(fact => commitBehind(facts, fact, index) ?? []))]
   if (commits.length < 2) return true
+  // Two leaders committed different entries. If one of them did so wrongly, that explains it.
   const wrong = commits.filter(commit => isMistaken(commit) && moves.some(({ node }) => node === commit.node))
-  return wrong.length === 0 || wrong.includes(move)
+  if (wrong.length > 0) return wrong.includes(move)
+  // A follower that had truncated would have acknowledged the second entry just the same.
+  return mistake.code !== 'keptConflict' || commits.every(({ n }) => move.n < n)
+}
+
+/** Returns a commit itself or, for an apply, the first commit of the command that it applied at `index`. */
+function commitBehind(facts: readonly LogFact[], move: Move, index: number): Move | undefined {
+  if (move.action.kind !== 'apply') return isCommit(move) ? move : undefined
+  const applied = move.action.commands[index - move.action.lastApplied - 1]
+  return commitsOf(facts, index, move).find(commit => {
+    const command = logAt(facts, commit)[index - 1]?.command
+    return command?.client === applied?.client && command?.seq === applied?.seq
+  })
+}
+
+/** Returns the nodes that have an entry on disk at the end of `facts`, sorted. */
+export function holdersOf(facts: readonly LogFact[], { index, entry }: Subject): NodeId[] {
+  const logs = new Map(facts.filter(fact => fact.kind === 'stored').map(({ node, disk }) => [node, disk.log]))
+  return [...logs].flatMap(([node, log]) => (isSameEntry(log[index - 1], entry) ? node : [])).toSorted()
+}
+
+/** Returns whether a majority had a leader's entry on disk when it committed that entry. */
+function wasOnMajority(facts: readonly LogFact[], commit: Move, index: number): boolean {
+  const past = facts.slice(0, commit.n)
+  const nodes = new Set([commit.node, ...sentIn(past).map(({ to }) => to)])
+  return 2 * holdersOf(past, subjectAt(facts, commit, index)).length > nodes.size
 }
 
 /** Returns the entry of the confirmed write that a client complains about, if it does. */

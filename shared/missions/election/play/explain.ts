@@ -227,7 +227,7 @@ function missingVotersOf({ self, truth }: Decision): NodeId[] {
   )
 }
 
-function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefText): string {
+function describeTruth(decision: Decision, t: DebriefText): string {
   const doubleVote = doubleVoteOf(decision)
   if (doubleVote !== null) return t.truth.rivals(doubleVote)
   const voters = decision.mistake?.code === 'noMajority' ? missingVotersOf(decision) : []
@@ -237,7 +237,6 @@ function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefTex
   return [
     newest === undefined ? t.truth.noLeader : t.truth.leader({ node: nameOf(newest), term: newest.disk.term }),
     ...(older === undefined ? [] : [t.truth.alsoLeader({ node: nameOf(older), term: older.disk.term })]),
-    ...(isPartitioned ? [t.truth.partitioned] : []),
   ].join(' ')
 }
 
@@ -344,7 +343,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     saw: { board: drawSeen(decision, advice, context, t), caption: describeKnowledge(decision, t.debrief) },
     truth: {
       board: drawCluster(picture, context, t),
-      caption: describeTruth(decision, picture.partitionAfter !== undefined, t.debrief),
+      caption: describeTruth(decision, t.debrief),
     },
     advice: {
       board: drawAdvice(decision, advice, context, t),

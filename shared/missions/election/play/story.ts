@@ -87,9 +87,11 @@ function describeAlternative(
   firstChanged: number,
   t: Text,
 ): Statement<ElectionTypes> | null {
-  const { decision, violation, witness } = incident
+  const { facts, decision, violation, complaint, witness } = incident
   const changed = fork.slice(firstChanged)
-  const served = replyTo(changed, decision) ?? replyTo(changed, witness.at(-1))
+  // One decision serves all waiting clients.
+  const harmed = facts.find(fact => fact.n > decision.n && fact.kind === 'replied' && fact.client === complaint?.client)
+  const served = replyTo(changed, harmed) ?? replyTo(changed, decision) ?? replyTo(changed, witness.at(-1))
   const term = describeTermInFork(incident, fork, t.raft)
   const wasElected = (reply: NonNullable<typeof served>): boolean =>
     listElections(fork).some(election => election.leader === reply.node && election.term === reply.reply.term)

@@ -45,7 +45,9 @@ function subjectOf(decision: Decision): Subject {
   const { self, action, situation } = decision
   const { message, request: client } = subjectOfDecision(decision)
   const retried = kindOf(action) === 'retry' || situation === null ? pendingAttempts(self)[0] : undefined
-  const flight = message?.body.flight ?? client?.operation.flight ?? retried?.flight ?? flightInFocus(self, situation)
+  const flight = decision.subject
+    ? Number(decision.subject)
+    : (message?.body.flight ?? client?.operation.flight ?? retried?.flight ?? flightInFocus(self, situation))
   return {
     flight,
     request: message !== undefined && isProposerRequest(message.body) ? message.body : undefined,
@@ -175,7 +177,6 @@ function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Pan
     highest === null
       ? captions.nothingAccepted
       : captions.holders({ value: t.gates[highest.value], ballot: highest.ballot, count: holderCount })
-  const state = chosen === null ? holders : captions.chosen({ value: chosen })
   return {
     table: {
       flight,
@@ -184,7 +185,7 @@ function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Pan
       ...(chosen !== null && { ownSet: { members: [], label: t.board.chosen({ value: t.gates[chosen] }) } }),
       ...(far.length > 0 && { partitionAfter: near.length }),
     },
-    caption: far.length > 0 ? `${state} ${captions.partitioned}` : state,
+    caption: chosen === null ? holders : captions.chosen({ value: chosen }),
   }
 }
 

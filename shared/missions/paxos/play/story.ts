@@ -53,7 +53,13 @@ function describeKnowledge(self: Self, incident: PaxosIncident, { knowledge: t, 
   const progress = { ...values, ballot, acceptors, count: acceptors.length }
   if (value !== null) return t.acceptances({ ...progress, value: gates[value] })
   const report = highestReport(reportsOf(self, flight))
-  return t.promises({ ...progress, reportedValue: report && gates[report.value], reportedBallot: ballotOf(report) })
+  const reporter = acceptors.findLast(id => ballotOf(promises[id] ?? null) === ballotOf(report)) ?? self.id
+  return t.promises({
+    ...progress,
+    reporter,
+    reportedValue: report && gates[report.value],
+    reportedBallot: ballotOf(report),
+  })
 }
 
 /** Says which values were chosen, except for one whose choice is itself the harm. */

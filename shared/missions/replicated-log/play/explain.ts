@@ -117,7 +117,7 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
   if (votedFor !== null) return { ...common, saw: t.saw.votedFor({ node: votedFor }), advice: 'one-vote' }
   const committed = lastCommittedEntry(truth)
   const hasCommitted = truth.nodes.some(({ self: node }) => node.id === from && hasEntry(node.disk.log, committed))
-  const harmless = hasCommitted ? t.harmless.candidateWasComplete({ node: from }) : t.harmless.notElected
+  const harmless = hasCommitted ? t.harmless.candidateWasComplete({ node: from }) : t.harmless.couldBeElected
   const own = lastEntryId(self.disk.log)
   return {
     ...common,
@@ -148,7 +148,7 @@ function reviewCommit({ self, action, mistake, truth }: Decision, { debrief: t }
   const replicas = actualReplicaCount(truth, entry)
   const known = t.saw.replicas({ count: replicaCount(self, index), index })
   const wasSafe = replicas >= majority(self) && entry.term === disk.term
-  const harmless = wasSafe ? t.harmless.majorityHadIt : t.harmless.notOverwritten
+  const harmless = wasSafe ? t.harmless.majorityHadIt : t.harmless.couldBeOverwritten
   const reasonToWait = index > majorityIndex ? 'await-majority' : 'await-own-term'
   return {
     decision: chosen === null ? undefined : t.committed(entry),
@@ -256,13 +256,12 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     leader === undefined
       ? t.debrief.truth.noLeader
       : t.debrief.truth.leader({ node: leader.id, term: leader.disk.term })
-  const partition = actual.partitionAfter === undefined ? [] : [t.debrief.truth.partition]
   const advice = t.debrief.advice[review.advice]
   return {
     decision: review.decision ?? messageOrOther(t.debrief.actions, kindOf(decision.action)),
     consequence: describeConsequence(decision, review, t),
     saw: { board: draw(known), caption: review.saw },
-    truth: { board: draw(actual), caption: [review.truth ?? leadership, ...partition].join(' ') },
+    truth: { board: draw(actual), caption: review.truth ?? leadership },
     advice: {
       board: draw({ ...advised, title: decision.mistake?.code === 'notPersisted' ? t.pictures.persist : advice.title }),
       caption: `**${advice.title}.** ${advice.text}`,

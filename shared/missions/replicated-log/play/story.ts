@@ -14,6 +14,7 @@ import {
   findCommit,
   findLogChange,
   findStaleRead,
+  holdersOf,
   logAt,
   replicationOf,
   rivalElections,
@@ -21,16 +22,7 @@ import {
   subjectOf,
 } from '../blame.ts'
 import type { LogFact, LogIncident, Subject } from '../blame.ts'
-import {
-  findConflict,
-  findOperation,
-  hasEntry,
-  isSameEntry,
-  isUpToDate,
-  lastEntryId,
-  lastNewIndex,
-  termAt,
-} from '../log.ts'
+import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId } from '../log.ts'
 import { isCandidate, isLeader, majorityMatchIndex } from '../protocol.ts'
 import type { AppendEntries, Command, ReplicatedLogFactTypes, Self } from '../state.ts'
 import { entriesAfter } from './describe.ts'
@@ -87,7 +79,9 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
     message(body) {
       if (body.kind !== 'append-entries') return formatByKind({ ...t.raft.messages, ...t.answers }, body)
       const { prevLog, commands } = body
-      return commands.length === 0 ? t.heartbeat(prevLog) : t.entries(entriesAfter(prevLog.index, commands.length))
+      const entries = entriesAfter(prevLog.index, commands.length)
+      if (incident.mistake?.code === 'noPreviousEntry') return t.entriesAfter({ ...entries, ...prevLog })
+      return commands.length === 0 ? t.heartbeat(prevLog) : t.entries(entries)
     },
     request: operation => formatByKind(t.command, operation),
     reply: ({ operation, value, index }) => formatByKind(t.replies, { kind: operation.kind, value: value ?? 0, index }),
@@ -95,22 +89,13 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
 }
 
 /** Compares an AppendEntries with the follower's term and log. */
-function describeAppend(
-  { id: node, disk }: Self,
-  from: string,
-  body: AppendEntries,
-  subject: Subject | null,
-  { knowledge: t }: Text,
-): string {
-  const { log } = disk
-  const values = { node, from, length: log.length }
-  if (body.term < disk.term) return t.staleAppend({ ...values, term: body.term, currentTerm: disk.term })
-  const missing = Math.max(log.length + 1, Math.min(subject?.index ?? 0, body.prevLog.index))
-  if (!hasEntry(log, body.prevLog))
-    return t.gap({ ...values, missing, ...body.prevLog, ownTerm: termAt(log, body.prevLog.index) })
+function describeAppend({ id: node, disk }: Self, from: string, body: AppendEntries, { knowledge: t }: Text): string {
+  const { log, term } = disk
+  const { prevLog } = body
+  if (body.term < term) return t.staleAppend({ node, from })
+  if (!hasEntry(log, prevLog)) return t.gap({ node, from, ...prevLog, isMissing: log.length < prevLog.index })
   const index = findConflict(log, body)
-  if (index === null) return t.noConflict({ ...values, last: lastNewIndex(body) })
-  return t.conflict({ ...values, index, term: body.entriesTerm, ownTerm: termAt(log, index) ?? 0 })
+  return index === null ? t.noConflict({ node, from }) : t.conflict({ node, from, index })
 }
 
 function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
@@ -119,11 +104,10 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
   const { node: from = '', body } = findTrigger(incident) ?? {}
   const values = { node, term: disk.term, nodes: peers.length + 1 }
   const subject = subjectOf(incident)
-  if (body?.kind === 'append-entries') return describeAppend(self, from, body, subject, t)
+  if (body?.kind === 'append-entries') return describeAppend(self, from, body, t)
   if (body?.kind === 'request-vote') {
     if (mistake !== null && mistake.code !== 'outdatedCandidate') return describeVoter(self, from, body.term, t.raft)
-    const own = lastEntryId(disk.log)
-    return t.knowledge.logs({ node, from, ...body.lastLog, ownIndex: own.index, ownTerm: own.term })
+    return t.knowledge.logs({ node, from, hasSameTerm: body.lastLog.term === lastEntryId(disk.log).term })
   }
   if (isCandidate(self)) {
     const voters = Object.keys(memory.votes).filter(voter => memory.votes[voter])
@@ -131,7 +115,7 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
   }
   const ownIndex = subject?.holder === node && mistake?.code !== 'uncommittedRead' ? subject.index : null
   const index = decision.kind === 'acted' && decision.action.kind === 'commit' ? decision.action.index : ownIndex
-  if (index === null || !isLeader(self)) return t.knowledge.applied({ ...values, index: memory.lastApplied })
+  if (index === null || !isLeader(self)) return t.knowledge.role({ node, isLeader: isLeader(self) })
   const followers = replicasOf(self, index)
     .filter(replica => replica !== node)
     .toSorted()
@@ -213,10 +197,8 @@ function describeCommitInFork(
   const commit = findCommit(fork, subject)
   if (commit === undefined) return entry === undefined ? null : { text: t.wouldStayUncommitted({ index }), facts: [] }
   const past = fork.slice(0, commit.n)
-  const disks = new Map(past.filter(fact => fact.kind === 'stored').map(({ node, disk }) => [node, disk.log]))
-  const holders = [...disks].flatMap(([node, log]) => (isSameEntry(log[index - 1], entry) ? node : [])).toSorted()
   return {
-    text: t.wouldCommit({ index, holders }),
+    text: t.wouldCommit({ index, holders: holdersOf(past, subject) }),
     facts: [...replicationOf(past, { ...subject, holder: commit.node }), commit],
   }
 }
@@ -237,7 +219,10 @@ function describeFollowerInFork(
   if (write === undefined || holder === null || holder === node)
     return rejections.length === 0 ? null : { text: t.wouldReject, facts: rejections }
   const resent = carriersOf(changed, subject).filter(({ n, to }) => to === node && n < write.n)
-  const facts = [...rejections.filter(({ n }) => n < write.n), ...resent.slice(0, 1), ...resent.slice(-1), write]
+  const accepted = own.filter(
+    fact => fact.n < write.n && fact.kind === 'acted' && resent.some(({ message }) => message === fact.message),
+  )
+  const facts = [...rejections.filter(({ n }) => n < write.n), ...resent.slice(0, 1), ...accepted.slice(-1), write]
   return { text: t.wouldMatch({ node, index, holder, isResent: resent.length > 0 }), facts }
 }
 
