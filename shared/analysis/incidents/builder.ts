@@ -234,7 +234,7 @@ export class IncidentBuilder {
       const proof = violations.find(({ invariant }) => invariant === complaint.invariant) ?? violations[0]
       const claimant = proof === undefined ? this.#findUnsafeCause(complaint, [...outlines.values()]) : undefined
       if (claimant !== undefined) {
-        claimant.complaint ??= complaint
+        claimant.complaint = this.#pickComplaint(claimant.complaint ?? complaint, complaint)
         continue
       }
       const violation = proof ?? this.#findOnlyViolation(complaint, traced)
@@ -263,6 +263,12 @@ export class IncidentBuilder {
   #harmedRequestOf(violation: FactOf<'violated'>): RequestId {
     const witness = witnessOf(this.#round.trace.facts, violation)
     return witness.findLast(fact => fact.kind === 'replied' || fact.kind === 'expired')?.request ?? ''
+  }
+
+  /** Returns the first of two complaints or, if they came together, the one whose request makes the shorter diagram. */
+  #pickComplaint(first: Complaint, second: Complaint): Complaint {
+    const startOf = ({ request }: Complaint): FactNo => this.#round.trace.requests.get(request)?.start.n ?? 0
+    return second.atMs - first.atMs <= ARRIVAL_MS && startOf(second) > startOf(first) ? second : first
   }
 
   /** Returns the unsafe mistake to which the mission traces a complaint about an invariant. */

@@ -133,7 +133,11 @@ export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosF
   const flight = flightOf(incident)
   const messages = messagesOf(historyOf(incident), flight)
   const accepts = relevantChoices(incident).flatMap(choice => acceptsOf(messages, choice))
-  if (move === null) return [...accepts, ...defaults]
+  if (move === null) {
+    const prepares = messages.filter(sent => sent.node === node && sent.body.kind === 'prepare')
+    const latest = prepares.filter(({ body }) => body.ballot === prepares.at(-1)?.body.ballot)
+    return [...accepts, ...latest, ...defaults]
+  }
   const later = messagesOf(defaults, flight).filter(sent => sent.node === node && sent.n > decision.n)
   const respondedAtMs = Math.min(...later.map(({ atMs }) => atMs))
   const response = move.kind === 'reply' ? [] : later.filter(({ atMs }) => atMs === respondedAtMs)

@@ -86,6 +86,11 @@ export function couldCause(
   const index = Number(values['index'])
   if (!couldAffectEntry(move, invariant, index, mistake)) return false
   if (isAboutElection(invariant)) return mistake.code !== 'secondVote' || mistake.values.term === values['term']
+  // Only the leader of a later term can remove an entry from the logs.
+  if (mistake.code === 'outdatedCandidate' && values['conflictingTerm'] === null) {
+    const term = sendingOf<ReplicatedLogFactTypes>(facts, move)?.body.term ?? 0
+    if (term <= Number(values['term'])) return false
+  }
   const moves = witness.filter(fact => fact.kind === 'acted')
   const early = moves.find(fact => isCommit(fact) && isMistaken(fact))
   if (early !== undefined) {

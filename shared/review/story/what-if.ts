@@ -249,6 +249,16 @@ function wasLucky({ incident, scene: { requests, labels } }: Reality, fork: Roun
   )
 }
 
+const outcomeOf = ({ requests, lanes }: SequenceDiagram): string =>
+  JSON.stringify([
+    requests.map(({ node, reply }) => [node, reply]),
+    lanes.map(({ states }) => states.map(({ label }) => label)),
+  ])
+
+/** Returns whether a fork has the same states and replies as the round, only at other times. */
+const hasSameOutcome = ({ incident, diagram }: Reality, other: SequenceDiagram): boolean =>
+  incident.complaint === null && outcomeOf(diagram) === outcomeOf(other)
+
 /** Returns the scene of a fork. It resembles the real one, and includes the facts of the outcome. */
 function forkSceneOf(reality: Reality, fork: RoundTrace, forkMs: SimMs, outcome: readonly Fact[]): Scene {
   const { mission, scene, diagram } = reality
@@ -291,7 +301,7 @@ export function* whatIfInSteps(reality: Reality): Steps<StoryStep | null> {
     kind: 'what-if',
     heading: t.headings.whatIf,
     sentence: t.whatIf.answer({ premise, outcome: text }),
-    note: wasLucky(reality, fork) ? t.whatIf.lucky : null,
+    note: wasLucky(reality, fork) ? t.whatIf.lucky : hasSameOutcome(reality, diagram) ? t.whatIf.sameOutcome : null,
     diagram,
     untilMs: diagram.toMs,
     focus: [

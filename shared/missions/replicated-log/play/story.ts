@@ -70,6 +70,7 @@ function entryState(self: Self, { index, entry }: Subject, detail: Detail, lastI
 
 function createLabels(incident: LogIncident, t: Text): SequenceLabels<ReplicatedLogFactTypes> {
   const subject = subjectOf(incident)
+  const showsIndex = incident.complaint?.invariant === 'state-machine-safety'
   const lastIndex = Number(incident.mistake?.values['index'] ?? 0)
   return {
     state: self =>
@@ -84,7 +85,8 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
       return commands.length === 0 ? t.heartbeat(prevLog) : t.entries(entries)
     },
     request: operation => formatByKind(t.command, operation),
-    reply: ({ operation, value, index }) => formatByKind(t.replies, { kind: operation.kind, value: value ?? 0, index }),
+    reply: ({ operation, value, index }) =>
+      formatByKind(t.replies, { kind: showsIndex ? 'check' : operation.kind, value: value ?? 0, index }),
   }
 }
 
