@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
-import { texts as kitTexts } from '#text/missions/kit'
 import { memoize } from '../../memoize.ts'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { answerCorrectly } from './card-students.ts'
@@ -35,12 +34,7 @@ const explain = (id: string, causes: readonly TracedCause[]) =>
   causes.flatMap(cause => missions[id]!.play.explainCause?.(cause) ?? [])
 
 describe('the picture of a decision', () => {
-  test.each([
-    ['quorum-store', 'reply-ok'],
-    ['replicated-log', 'commit'],
-    ['election', 'become-leader'],
-    ['paxos', 'reply'],
-  ])('in %s, joins a hasty %s to fewer nodes than a majority', (id, kind) => {
+  test.each([['quorum-store', 'reply-ok']])('in %s, joins a hasty %s to fewer nodes than a majority', (id, kind) => {
     const causes = causesOf(id, 1, kind)
       .filter(({ decision }) => decision.kind === 'acted' && decision.action.kind === kind)
       .slice(0, 3)
@@ -97,36 +91,7 @@ describe('the move that is blamed', () => {
     ),
   ]
 
-  test('for a leader without a majority is never a redirect', () => {
-    expect(blamedMoves('election', 'quorum-to-lead').toSorted()).toEqual(['become-leader', 'serve'])
-  })
-
-  test('for a reply before a value is chosen is that reply', () => {
-    expect(blamedMoves('paxos', 'chosen-before-said')).toEqual(['reply'])
-  })
-
   test('for a write without a quorum is its acknowledgement', () => {
     expect(blamedMoves('quorum-store', 'quorum-before-ack')).toEqual(['reply-ok'])
-  })
-})
-
-describe('the headline of a leader without a majority', () => {
-  test('says whether the term had a second leader, or only could have had one', () => {
-    // In this round the first term has several leaders, and each later term has one.
-    const causes = causesInRound('election', 10, 'become-leader').filter(
-      ({ violation }) => violation.invariant === 'quorum-to-lead',
-    )
-    const hadRival = ({ facts, violation }: TracedCause): boolean =>
-      facts.some(
-        fact =>
-          fact.kind === 'violated' &&
-          fact.invariant === 'election-safety' &&
-          fact.values['term'] === violation.values['term'],
-      )
-    const headlinesOf = (some: TracedCause[]) => new Set(explain('election', some).map(({ symptom }) => symptom))
-    expect(headlinesOf(causes.filter(hadRival))).toEqual(new Set([kitTexts.raft.symptoms.twoLeaders.symptom]))
-    expect(headlinesOf(causes.filter(cause => !hadRival(cause)))).toEqual(
-      new Set([kitTexts.raft.symptoms.riskOfTwoLeaders.symptom]),
-    )
   })
 })

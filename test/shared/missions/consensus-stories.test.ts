@@ -4,13 +4,18 @@ import { describe, expect, test } from 'vitest'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { byzantine } from '#shared/missions/byzantine/index.ts'
 import { election } from '#shared/missions/election/index.ts'
+import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { exampleOf } from '#shared/missions/examples.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
+import { memoize } from '../../memoize.ts'
+import { playMessyRound } from '../review/story/messy-round.ts'
 import { analyse, sampleRound } from '../review/story/samples.ts'
 import { recordTestRound } from './test-rounds.ts'
 
@@ -28,16 +33,73 @@ function sentencesOf(mission: Mission, rules: string, options: Partial<HeadlessO
   return analyse(mission, recording).story.steps.map(({ sentence }) => sentence)
 }
 
+const messyRound = memoize((id: string, seed: number) => playMessyRound(missions[id]!, seed))
+
+/** Returns the sentences of the best incident of a messy round that passes a filter. */
+function messySentences(mission: Mission, seed: number, filter: (outline: IncidentOutline) => boolean): string[] {
+  const { recording, results } = messyRound(mission.id, seed)
+  const story = runToCompletion(
+    buildStoryInSteps(mission, recording, { results, incident: results.incidents.best(filter) }),
+  )
+  return story!.steps.map(({ sentence }) => sentence)
+}
+
+/** Returns the mistakes to which a messy round's violations of an invariant are traced. */
+function blamedFor({ id }: Mission, seed: number, invariant: string) {
+  const traced = messyRound(id, seed)
+    .results.occurrences()
+    .filter(({ effect }) => effect.invariant === invariant)
+  return [...new Set(traced.map(({ blamed }) => blamed?.mistake?.code))]
+}
+
 describe('election', () => {
+  test('the lane of a stale leader shows when its lease expired', () => {
+    const { incident, steps } = analyse(election, exampleOf(election)!).story
+    const lane = steps[0]!.diagram.lanes.find(({ node }) => node === incident?.node)
+    expect(lane?.states.map(({ label }) => label)).toEqual(['leader T2, lease', 'T2, lease expired'])
+  })
+
+  test('a double vote is told with the two leaders that it elected', () => {
+    expect(messySentences(election, 12, ({ mistake }) => mistake?.code === 'secondVote')).toMatchInlineSnapshot(`
+      [
+        "Node A had voted for B in term 2, and node E was asking for its vote too.",
+        "Node A voted for E in term 2, although it had already voted for B.",
+        "Node B became the leader of term 2 with the votes of A, B and D.",
+        "Node E became the leader of term 2 with the votes of A, C and E, but node A had voted twice.",
+        "Nodes B and E both acted as the leader of term 2.",
+        "Had node A denied the second vote, node B would have been the only leader of term 2.",
+      ]
+    `)
+  })
+
+  test('an early election is not blamed for two leaders of one term', () => {
+    expect(blamedFor(election, 2, 'election-safety')).toEqual(['notLeader', 'secondVote'])
+  })
+
+  test('a follower that answers a request is no second leader, and a double vote before it is mentioned', () => {
+    expect(messySentences(election, 2, ({ node }) => node === 'C')).toMatchInlineSnapshot(`
+      [
+        "Node A became the leader of term 3 with the votes of A, B and E, but node B had voted twice.",
+        "Node E served a client without being the leader.",
+        "Node C was a follower in term 3. Its last heartbeat had come from node D, 1 s earlier.",
+        "Node C served a client although it was not the leader.",
+        "Node C answered client 10 as the leader of term 3, which it had not won.",
+        "Client 10 complained: “Nodes C and A both served me as the leader of term 3.”",
+        "**Only the leader serves.** Redirect the client, or keep it until there is a leader.",
+      ]
+    `)
+  })
+
   test('a stale leader has a successor, lost heartbeats and an expired lease', () => {
     expect(sentencesOf(election, 'overconfident')).toMatchInlineSnapshot(`
       [
         "Node A became the leader of term 2 with the votes of A, B and D.",
-        "A partition dropped “heartbeat T1” on its way from E to A, B and D.",
+        "The partition dropped the “heartbeat” message from node A to node E.",
+        "Node E served a client without a lease.",
         "Node E still led term 1, but its lease had expired 49 s earlier: no majority had acknowledged a recent heartbeat.",
         "Node E served a client although no majority had answered its recent heartbeats.",
-        "A stale leader: E served a client in term 1, after A had served one in term 2.",
-        "Had E served only with a lease, client 3 would have been served by A, the leader of term 2.",
+        "Node E served a client in term 1, after node A had served one in term 2.",
+        "**Wait** until a majority renews your lease, or you hear a new leader.",
       ]
     `)
   })
@@ -45,11 +107,11 @@ describe('election', () => {
   test('an isolated leader does not serve while another leads', () => {
     expect(sentencesOf(election, 'good')).toMatchInlineSnapshot(`
       [
-        "A partition dropped “heartbeat T1” on its way from E to A, B and D.",
+        "The partition dropped the “heartbeat” message from node E to node A.",
         "Node A became the leader of term 2 with the votes of A, B and D.",
         "Node E still led term 1, but its lease had expired 64 s earlier: no majority had acknowledged a recent heartbeat.",
         "Node E kept its client waiting, because a leader serves only while it holds a lease.",
-        "A lease expires before another leader can be elected, so two leaders never serve at the same time.",
+        "Every lease expires before another leader can be elected, so two leaders never serve at the same time.",
       ]
     `)
   })
@@ -59,8 +121,8 @@ describe('election', () => {
       [
         "Node F was a candidate in term 1, with 2 of 7 votes: those of B and F.",
         "Node F became the leader with 2 of the 4 votes that it needed.",
-        "An unelected leader: F led term 1 with 2 of 7 votes (F and B), but a majority is 4.",
-        "Had F waited for a majority, term 1 would have had no leader for now: unavailable, but safe.",
+        "Unelected leader: node F led term 1 with 2 of 7 votes (F and B), but a majority is 4.",
+        "Had node F waited for a majority, term 1 would have had no leader for now: unavailable, but safe.",
       ]
     `)
   })
@@ -71,29 +133,40 @@ describe('replicated-log', () => {
     expect(sentencesOf(replicatedLog, 'counts-old-terms', { position: 'figure-8', durationMs: 40_000 }))
       .toMatchInlineSnapshot(`
         [
-          "Node A led term 4 and had entry 2, “put z=2”, which B and C had acknowledged: 3 of 5 logs.",
+          "Node A led term 4, and nodes B and C had acknowledged its entry 2: 3 of 5 logs.",
           "Node A, the leader of term 4, committed entry 2 of term 2 by counting its replicas.",
           "Node E became the leader of term 5 without A’s entry 2.",
-          "An unsafe commit: node A committed entry 2 of term 2, but B, D and E lacked it on disk, so it could be lost.",
-          "Had A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
+          "Unsafe commit: node A committed entry 2 of term 2, but B, D and E lacked it on disk, so it could be lost.",
+          "Had node A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
         ]
       `)
   })
 
   test('a stale read is traced to the early commit of the entry that it missed', { tags: 'slow' }, () => {
-    const recording = sampleRound(replicatedLog, 31, 'violation')
-    const results = runToCompletion(computeResultInSteps(recording, replicatedLog))
-    const cause = results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')
-    const story = runToCompletion(buildStoryInSteps(replicatedLog, recording, { results, cause }))
-    expect(story?.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
+    const results = runToCompletion(computeResultInSteps(sampleRound(replicatedLog, 31, 'violation'), replicatedLog))
+    expect(results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')?.decision).toMatchObject({
+      node: 'A',
+      mistake: { code: 'tooFewReplicas', values: { index: 5 } },
+    })
+  })
+
+  test('followers are not blamed for applying what replaced an early commit', () => {
+    expect(blamedFor(replicatedLog, 3, 'state-machine-safety')).toEqual(['tooFewReplicas'])
+  })
+
+  test('an early commit of an entry that a majority had is not blamed for a leader without it', () => {
+    expect(blamedFor(replicatedLog, 4, 'leader-completeness')).toEqual(['outdatedCandidate'])
+  })
+
+  test('the story of a missing write follows that write’s entry', () => {
+    expect(messySentences(replicatedLog, 10, ({ complaint }) => complaint !== null)).toMatchInlineSnapshot(`
       [
-        "A partition dropped “AppendEntries 4–5” on its way from A to B, C, D and E.",
-        "Node E became the leader of term 2 without A’s entry 5.",
-        "Node A led term 1 and had entry 5, “put w=72”, which no follower had acknowledged: 1 of 5 logs.",
-        "Node A committed entry 5 when it knew of only one log with that entry.",
-        "Node A deleted entry 5, “put w=72”, when it overwrote its log with that of the leader E.",
-        "A stale read: client 8 got 0 for key w after 72 had been acknowledged.",
-        "Had A waited for a majority, entry 5 would have stayed uncommitted for now, so losing it would harm no client.",
+        "Node E became the leader of term 2 without D’s entry 8.",
+        "Node D led term 1, and no follower had acknowledged its entry 8: 1 of 5 logs.",
+        "Node D committed entry 8, although it knew of only 1 of the 3 replicas that it needed.",
+        "Incomplete leader: node E led term 2 without entry 8 of term 1, which D committed in term 1.",
+        "Client 11 complained: “Node D confirmed m = 3, but a majority (3 nodes) lacks it.”",
+        "Had node D waited for a majority, entry 8 would have stayed uncommitted for now, so losing it would harm no client.",
       ]
     `)
   })
@@ -101,26 +174,41 @@ describe('replicated-log', () => {
   test('an isolated leader does not commit', () => {
     expect(sentencesOf(replicatedLog, 'good')).toMatchInlineSnapshot(`
       [
-        "A partition dropped “AppendEntries 8” on its way from A to B, C and D.",
+        "The partition dropped the “AppendEntries” message from node A to node B.",
         "Node D became the leader of term 2 without A’s entry 8.",
-        "Node A led term 1 and had entry 8, “get x”, which E had acknowledged: 2 of 5 logs.",
+        "Node A led term 1, and node E had acknowledged its entry 8: 2 of 5 logs.",
         "Node A left entry 8 uncommitted and its client unanswered, because no majority had acknowledged the entry.",
-        "A later leader may overwrite an entry that only a minority has, so no client may rely on it.",
+        "Any later leader may overwrite an entry that only a minority has, so no client may rely on it.",
       ]
     `)
   })
 })
 
 describe('paxos', () => {
+  test('the harm of a broken promise is the second gate, and the what-if keeps the promise', () => {
+    expect(messySentences(paxos, 19, ({ node }) => node === 'E')).toMatchInlineSnapshot(`
+      [
+        "Node E had promised to accept no ballot below 24, and node B was asking it to accept ballot 12.",
+        "Node E accepted ballot 12, although it had promised ballot 24.",
+        "Nodes B, C and E, a majority, accepted west with ballot 12, so west was chosen.",
+        "Two chosen values: for flight 2, B, C and E accepted west #12, and then B, C and D accepted north #24.",
+        "Had node E kept its promise, it would have rejected ballot 12, so the proposer of ballot 24 could rely on that promise.",
+      ]
+    `)
+  })
+
+  test('only the reply is blamed for coming before the value was chosen', () => {
+    expect(blamedFor(paxos, 19, 'chosen-before-said')).toEqual(['earlyReply'])
+  })
+
   test('a proposer that ignores a report overturns a chosen value', () => {
     expect(sentencesOf(paxos, 'my-value')).toMatchInlineSnapshot(`
       [
         "Nodes A, B and D, a majority, accepted north with ballot 14, so north was chosen.",
-        "Node E had promises from C, D and E for ballot 45, and the highest accepted proposal reported was north #33.",
+        "Node E had promises from C, D and E for ballot 45. The highest report was node E’s: north #33.",
         "Node E proposed south, although the highest report was north, with ballot 33.",
-        "Nodes C, D and E, a majority, accepted south with ballot 45, so south was chosen.",
-        "Disagreement: for the same flight, E answered south, and D answered north.",
-        "Had E adopted the reported value, client 5 would have been told north, which A, B and D had chosen by then.",
+        "Two chosen values: for flight 1, A, B and D accepted north #14, and then C, D and E accepted south #45.",
+        "Had node E adopted the reported value, it would have proposed north instead of south.",
       ]
     `)
   })
@@ -128,10 +216,10 @@ describe('paxos', () => {
   test('a correct proposer adopts the reported value', () => {
     expect(sentencesOf(paxos, 'good', { durationMs: 90_000 })).toMatchInlineSnapshot(`
       [
-        "Nodes C, D and E, a majority, accepted south with ballot 15, so south was chosen.",
-        "The network delayed “promise: south #15” on its way from B to D.",
-        "Node D had promises from A, D and E for ballot 24, and the highest accepted proposal reported was south #15.",
-        "Node D proposed south, although its client wanted north, because a proposer must adopt the reported value with the highest ballot.",
+        "Nodes A, B and D, a majority, accepted north with ballot 14, so north was chosen.",
+        "The network delayed the “promise” message from node B to node C.",
+        "Node C had promises from A, C and D for ballot 33. The highest report was node D’s: north #21.",
+        "Node C proposed north, although its client wanted south, because a proposer must adopt the reported value with the highest ballot.",
         "Any two majorities share an acceptor, so once a value is chosen, every higher ballot finds it and proposes it again.",
       ]
     `)

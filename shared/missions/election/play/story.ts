@@ -75,8 +75,10 @@ function findHarm(incident: ElectionIncident) {
   const reply = witness.filter(fact => fact.kind === 'replied').find(fact => fact.node === node)
   if (mistake?.code !== 'notLeader' || violation?.invariant === 'no-stale-serve' || reply === undefined) return null
   const { term } = reply.reply
-  const winner = listElections(historyOf(incident)).find(election => election.term === term && election.leader !== node)
-  const values = { node, term, client: reply.client + 1, leader: winner?.leader ?? null }
+  const [winner, rival] = listElections(historyOf(incident)).filter(
+    other => other.term === term && other.leader !== node,
+  )
+  const values = { node, term, client: reply.client + 1, leader: winner && !rival ? winner.leader : null }
   return { code: 'unelected', values, facts: [reply] }
 }
 

@@ -37,12 +37,12 @@ test('a candidate resends RequestVote only to the peers that have sent nothing i
 
 test('a forgotten term is traced to the vote before the power failure, and to that failure', () => {
   const strategyOf = (seat: number): string => (seat === 1 ? 'forgetful-voter' : 'good')
-  const causes = [1, 2, 3].flatMap(seed =>
-    playPacedClass(mission, { seed, paceMs: 3_000, strategyOf }).watcher.causes(),
+  const incidents = [1, 2, 3].flatMap(
+    seed => playPacedClass(mission, { seed, paceMs: 3_000, strategyOf }).watcher.incidents.best() ?? [],
   )
-  expect(causes.length).toBeGreaterThan(0)
-  for (const { decision, fault, atMs } of causes) {
-    expect({ decision, fault }).toMatchObject({ decision: { node: 'B' }, fault: { type: 'power-cut' } })
-    expect(atMs).toBeLessThan(fault?.atMs ?? 0)
+  expect(incidents.length).toBeGreaterThan(0)
+  for (const { node, decision, fault } of incidents) {
+    expect({ node, fault }).toMatchObject({ node: 'B', fault: { effect: 'power-cut' } })
+    expect(decision.atMs).toBeLessThan(fault?.atMs ?? 0)
   }
 })

@@ -116,7 +116,7 @@ test('a self-paced student votes, wins, serves, is asked without a lease, and on
       return answer
     },
   })
-  expect(cards.join()).toMatch(/grant-vote.*become-leader.*serve,no lease,no lease,D has replaced you/)
+  expect(cards.join()).toMatch(/grant-vote.*become-leader.*serve,no lease,no lease,Node D has replaced you/)
 })
 
 describe('in a class of beginners', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeChain } from '#shared/describe/facts.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -153,12 +153,12 @@ test('agreement is violated for every flight whose clients are told two gates, a
 test.each([
   ['my-value', 'ignoredReport'],
   ['last-letter-wins', 'brokenPromise'],
-])('the chain of a student who believes %s says what was wrong', tierOf(mission), (misconception, code) => {
+])('the incident of a student who believes %s says what was wrong', tierOf(mission), (misconception, code) => {
   const strategyOf = (seat: number): string => (seat === 1 ? misconception : 'good')
-  const [cause] = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.causes()
-  expect(cause).toMatchObject({ decision: { node: 'B', mistake: { code } } })
-  expect(describeChain(cause!, mission)[0].sentence).toMatch(/^Node B .*, although /)
-  expect(inLanguage('es', () => describeChain(cause!, spanishMissions['paxos']!))[0].sentence).toMatch(
+  const incident = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.incidents.best()!
+  expect(incident).toMatchObject({ node: 'B', mistake: { code } })
+  expect(describeIncident(incident, mission).decision?.sentence).toMatch(/^Node B .*, although /)
+  expect(inLanguage('es', () => describeIncident(incident, spanishMissions['paxos']!)).decision?.sentence).toMatch(
     /^El nodo B .*, aunque /,
   )
 })
@@ -170,10 +170,10 @@ test(
     const strategyOf = (): string => 'ack-before-disk'
     const powerCut = { do: 'fault', type: 'power-cut', params: { nodes: ['half'] }, durationMs: 1_000 } as const
     const faultSteps = Array.from({ length: 7 }, (_, n) => ({ ...powerCut, atMs: 12_000 + n * 30_000 }))
-    const causes = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf, faultSteps }).watcher.causes()
-    expect(causes.find(({ effect }) => effect.invariant === 'promise-kept')).toMatchObject({
-      decision: { move: { action: { kind: 'promise', durable: false } } },
-      fault: { type: 'power-cut' },
+    const { incidents } = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf, faultSteps }).watcher
+    expect(incidents.best(({ violation }) => violation?.invariant === 'promise-kept')).toMatchObject({
+      decision: { action: { kind: 'promise', durable: false } },
+      fault: { effect: 'power-cut' },
     })
   },
 )

@@ -39,7 +39,7 @@ test('two-gates: proposing the most common report instead of the highest violate
     const good = playFrom(mission, 'two-gates', seed)
     expect(good.outcome, `seed ${seed}`).toMatchObject({
       verdict: verdicts.safe,
-      story: expect.stringMatching(/^A proposed west/),
+      story: expect.stringMatching(/^Node A proposed west/),
     })
     expect(good.outcome.lostFrom).toEqual({ A: 1, B: 1 })
     expect(playFrom(withFaultyA, 'two-gates', seed).outcome.verdict, `seed ${seed}`).toBe(verdicts.twoValues)
@@ -67,6 +67,9 @@ describe('a violation of agreement', () => {
 
   test('has a witness whose writes name the value and the ballot', () => {
     const steps = violation.because.map(n => describeFact(facts[n]!, mission, violation))
-    expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
+    expect([steps[0], steps[3]]).toEqual([
+      'Node C accepts west #15 for flight 1.',
+      'Node A accepts south #21 for flight 1.',
+    ])
   })
 })

@@ -1,7 +1,7 @@
 // What the witnesses and the chains of root causes say.
 
 import { describe, expect, test } from 'vitest'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import type { Action } from '#shared/missions/replicated-log/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { findEnglishWord } from '../../../english.ts'
@@ -39,16 +39,16 @@ function actedFact(node: ReturnType<typeof createNode>, action: Action): FactOf<
 
 describe('a step of a witness', () => {
   test.each([
-    [[], { index: 2, term: 1 }, 'B’s log on disk is empty.'],
-    [[1], { index: 2, term: 1 }, 'B’s log on disk ends at entry 1, without entry 2.'],
-    [[1, 3], { index: 2, term: 1 }, 'B’s log on disk has an entry of term 3 at index 2, not the one of term 1.'],
+    [[], { index: 2, term: 1 }, 'Node B’s log on disk is empty.'],
+    [[1], { index: 2, term: 1 }, 'Node B’s log on disk ends at entry 1, without entry 2.'],
+    [[1, 3], { index: 2, term: 1 }, 'Node B’s log on disk has an entry of term 3 at index 2, not the one of term 1.'],
     [
       [1, 3],
       { index: 2, term: 3, entryTerm: 2 },
-      'B’s log on disk has an entry of term 3 at index 2, not the one of term 2.',
+      'Node B’s log on disk has an entry of term 3 at index 2, not the one of term 2.',
     ],
-    [[1, 3], { index: 2, term: 3 }, 'B’s log on disk has a no-op as entry 2 of term 3, after an entry of term 1.'],
-    [[1, 3], {}, 'B’s log on disk ends with entry 2 of term 3.'],
+    [[1, 3], { index: 2, term: 3 }, 'Node B’s log on disk has a no-op as entry 2 of term 3, after an entry of term 1.'],
+    [[1, 3], {}, 'Node B’s log on disk ends with entry 2 of term 3.'],
   ])('says what is on a disk with the terms %j, for a violation about %j', (terms, values, sentence) => {
     const fact = { ...header, kind: 'stored', node: 'B', disk: createNode(terms).self.disk } as const
     expect(describeFact(fact, mission, violationWith(values))).toBe(sentence)
@@ -60,21 +60,15 @@ describe('a step of a witness', () => {
     a.self.disk.log[1]!.command = { kind: 'write', client: 1, seq: 1, key: 'x', value: 5 }
     Object.assign(a.self.memory, { lastApplied: 1, commitIndex: 3 })
     expect(describeFact(actedFact(a, { kind: 'apply' }), mission, violationWith({ index: 2 }))).toBe(
-      'A applies “put x=5” as entry 2.',
+      'Node A applies “put x=5” as entry 2.',
     )
   })
 })
 
-test(
-  'the violations of a leader who commits alone have one cause, whose chain names its commit',
-  tierOf(mission),
-  () => {
-    const strategyOf = (seat: number): string => (seat === 0 ? 'commits-alone' : 'good')
-    const causes = playPacedClass(mission, { seed: 5, paceMs: 3_000, strategyOf }).watcher.causes()
-    expect(causes).toHaveLength(1)
-    expect(causes[0]!.violations.length).toBeGreaterThan(3)
-    expect(describeChain(causes[0]!, mission)[0].sentence).toMatch(
-      /^Node A committed entry \d when it knew of only (one log|2 logs) with that entry\.$/,
-    )
-  },
-)
+test('the violations of a leader who commits alone have one cause, which is its commit', tierOf(mission), () => {
+  const strategyOf = (seat: number): string => (seat === 0 ? 'commits-alone' : 'good')
+  const causes = playPacedClass(mission, { seed: 5, paceMs: 3_000, strategyOf }).watcher.causes()
+  expect(causes).toHaveLength(1)
+  expect(causes[0]!.violations.length).toBeGreaterThan(3)
+  expect(causes[0]!.decision).toMatchObject({ node: 'A', mistake: { code: 'tooFewReplicas' } })
+})
