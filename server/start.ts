@@ -22,6 +22,8 @@ import { ReplayPool } from './work/replay/pool.ts'
 import { systemClock } from './infra/clock.ts'
 import type { Clock } from './infra/clock.ts'
 import { ResultBackfill } from './work/result-backfill.ts'
+import { StoryService } from './work/stories/story-service.ts'
+import { runInStoryThread } from './work/stories/threads.ts'
 import { scaleTimeout } from './infra/timeouts.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
@@ -96,6 +98,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   const wallClock = new WallClock(store, options.wallMs)
   const replays = new ReplayPool()
   const backfill = new ResultBackfill(store, replays)
+  const stories = new StoryService(store, runInStoryThread)
   const classes = new ClassRegistry(store, {
     clock: options.clock ?? systemClock,
     gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
@@ -104,6 +107,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     wallClock,
     cluster,
     onResultsMissing: classId => void backfill.fillClass(classId),
+    roundListener: stories,
     mayClaim: () => lock?.isHeld ?? true,
   })
   const server = defineServer({
@@ -133,6 +137,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     classes.dispose()
     endPreflight()
     backfill.stop()
+    stories.stop()
     await replays.close()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
@@ -154,6 +159,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
         store,
         replays,
         backfill,
+        stories,
         dist: options.dist ?? DIST,
         basePath,
         host: options.host,

@@ -62,10 +62,10 @@ export function nextInCourse(entries: readonly CourseEntry[], past: readonly Pas
   return [...entries.slice(latest + 1), ...entries].find(({ id }) => !taught.includes(id))
 }
 
-/** Returns the indices of a round's clusters, the most instructive first: violations, and then the fewest stars. */
-export function rankClusters({ clusters, summary }: PastRound): number[] {
+/** Returns the indices of a round's clusters: the `featured` one, those with violations, and then the fewest stars. */
+export function rankClusters({ clusters, summary }: PastRound, featured?: number): number[] {
   const rankOf = (index: number): number => {
-    if (index === summary?.firstViolation?.cluster) return -2
+    if (index === featured) return -2
     return summary?.unsafeClusters.includes(index) ? -1 : (summary?.stars[index] ?? 0)
   }
   return [...clusters.keys()].toSorted((a, b) => rankOf(a) - rankOf(b))

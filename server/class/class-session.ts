@@ -38,6 +38,7 @@ import type { DiskLimits } from './resources/disk-quota.ts'
 import type { MemoryBudget } from './resources/memory-budget.ts'
 import { RoundLoader } from './resources/round-loader.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
+import type { RoundListener } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
 import { Seats } from './attendance/seats.ts'
 import { isFirstLinkUse, recordLinkUse } from '#shared/classroom/tokens.ts'
@@ -69,6 +70,7 @@ export interface ClassSessionOptions {
   wallMs?: () => number
   /** Called when a round of the class has ended without its results being stored. */
   onResultsMissing?: (classId: string) => void
+  roundListener?: RoundListener
 }
 
 /** Callbacks to the Colyseus room that holds the class's connections. */
@@ -180,6 +182,9 @@ export class ClassSession implements CommandContext {
   }
   get studentResultsStored(): Promise<void> {
     return this.#rounds.studentResultsStored
+  }
+  get roundListener(): RoundListener | undefined {
+    return this.#config.roundListener
   }
   get factsCached(): Promise<void> {
     return this.#rounds.factsCached

@@ -1,9 +1,9 @@
 import { logger, missions, nextTurn } from '#platform'
-import { compareCauses, isUnsafe } from '#shared/analysis/root-cause.ts'
+import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
-import type { FirstViolation } from '#shared/classroom/history.ts'
-import { withResults, withShortlist } from '#shared/classroom/round-results.ts'
+import { isPracticeRound } from '#shared/classroom/practice.ts'
+import { withResults } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { ABANDONED_AFTER_MS } from '#shared/lesson/sessions/clock.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
@@ -15,6 +15,7 @@ import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundDependencies } from '../round/round.ts'
 import type { ClusterLog } from '../round/round-log.ts'
+import type { RoundKey } from '../store/types.ts'
 import { initialPlanOf } from './commands/plan-commands.ts'
 import type { ClassContext } from './context.ts'
 import type { FailureHandler } from './failures.ts'
@@ -30,16 +31,16 @@ interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly scores: Scores
   readonly idle: IdleStudents
   readonly seats: Seats
+  readonly roundListener: RoundListener | undefined
   requestBackfill(): void
 }
 
-function findFirstViolation(round: Round | null): FirstViolation | undefined {
-  const [first] = (round?.clusters ?? [])
-    .flatMap(({ results }, cluster) => results.causes().map(({ atMs, effect }) => ({ cluster, atMs, effect })))
-    .toSorted(compareCauses)
-  if (first === undefined || !isUnsafe(first.effect)) return undefined
-  const { invariant, atMs, n } = first.effect
-  return { cluster: first.cluster, invariant, atMs, fact: n }
+/** Follows the rounds of all classes on a server. */
+export interface RoundListener {
+  /** Called when a round starts, or is reloaded before its end. */
+  onRoundStarted?(missionId: string): void
+  /** Called with each cluster's results when a round that was not practice has ended in memory. */
+  onRoundEnded(round: RoundKey, results: readonly ResultWatcher[]): void
 }
 
 /** Creates, activates and finishes the successive rounds of a class. */
@@ -112,6 +113,8 @@ export class RoundLifecycle {
     this.#class.seats.standIns.clear()
     this.#class.idle.clear()
     this.current = round
+    const { phase, setup } = this.#class.record
+    if (phase === 'round') this.#class.roundListener?.onRoundStarted?.(setup.missionId)
     this.#class.scores.follow(round)
     for (const page of this.#class.connections.instructors.values()) round.subscribeInstructor(page)
     for (const id of this.#class.connections.students.keys()) this.#class.seats.sendSnapshot(id)
@@ -178,20 +181,21 @@ export class RoundLifecycle {
     const { playing } = this.#class.record
     const hadQuestion = this.#class.record.question !== undefined
     const results = this.#class.scores.chartResults()
-    const shortlist = this.#class.scores.shortlist()
     const { commandedAtMs = Infinity } = this.#class.record
     const details = {
       // The server may notice only days later that a round was abandoned.
       endedAtMs: Math.min(this.#class.recordStore.wallMs(), commandedAtMs + ABANDONED_AFTER_MS),
-      firstViolation: findFirstViolation(this.current),
       mistakes: this.#class.scores.mistakeCounts(),
     }
     await createRecordings(this.#class, playing)
-    await this.#class.recordStore.change(record =>
-      startDebrief(withResults(withShortlist(record, shortlist), results, details)),
-    )
+    await this.#class.recordStore.change(record => startDebrief(withResults(record, results, details)))
     this.onResultsStored()
     const clusters = round?.clusters ?? []
+    if (playing !== null && !isPracticeRound(this.#class.record, playing.round))
+      this.#class.roundListener?.onRoundEnded(
+        { classId: this.#class.id, round: playing.round },
+        clusters.map(cluster => cluster.results),
+      )
     this.studentResultsStored = storeResults(this.#class.store, playing, clusters)
       .then(isComplete => (isComplete ? undefined : this.#class.requestBackfill()))
       .catch((error: unknown) => this.#class.failures.reportBug('The round', error))
@@ -240,11 +244,7 @@ export class RoundLifecycle {
     }
     const isRecipient = (page: Page): boolean => only === undefined || page === only
     for (const page of [...this.#class.connections.instructors.values()].filter(isRecipient))
-      page.send('recordings', {
-        ...roundInfo,
-        recordings: all,
-        ...(playing.shortlist && { shortlist: playing.shortlist }),
-      })
+      page.send('recordings', { ...roundInfo, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       if (!isRecipient(page)) continue
       const place = seatOf(this.#class.record, id)

@@ -7,7 +7,6 @@ import { setScoresLive } from '#shared/classroom/questions/questions.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { shortlistClusters } from '#shared/review/story/shortlist.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange } from './commands/apply-change.ts'
@@ -226,13 +225,6 @@ export class Scores {
     const clusters = this.#context.round?.clusters ?? []
     const students = clusters.flatMap(({ results }) => results.quality.studentMistakes())
     return clusters[0] === undefined ? [] : countMistakes(clusters[0].mission.id, students)
-  }
-
-  /** Returns the clusters that the debrief analyses, to be stored when the round ends. Null without a round. */
-  shortlist(): number[] | null {
-    const clusters = this.#context.round?.clusters ?? []
-    const finished = clusters.map(cluster => ({ results: cluster.results, result: cluster.result() }))
-    return clusters[0] === undefined ? null : shortlistClusters(clusters[0].mission, finished)
   }
 
   /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */

@@ -7,6 +7,7 @@ import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { suggestName } from '#shared/classroom/names.ts'
 import { toRoster } from '#shared/classroom/students.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { STORY_RESOURCES } from '#shared/review/story/stored-story.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -22,7 +23,10 @@ import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { historyOf, roundsFor } from '../http/played-rounds.ts'
 import { buildProjectorView } from '../http/projector.ts'
+import { runInSlices } from '../infra/time-slices.ts'
 import type { Page } from '../round/page.ts'
+import { runStoryJob } from '../work/stories/jobs.ts'
+import { StoryService } from '../work/stories/story-service.ts'
 import type { ManualClock } from './clock.ts'
 import { MemoryStore } from './memory-store.ts'
 import { createUnseenPage, SimulatedStudent } from './students.ts'
@@ -48,6 +52,10 @@ const rosterWithoutWork = (record: ClassRecord): ClassWork => ({
 export class DemoClass {
   readonly session: ClassSession
   readonly store = new MemoryStore()
+  /** Its stories are in the page's language, because they do not outlive the page. */
+  readonly stories = new StoryService(this.store, job =>
+    runStoryJob(missions[job.missionId] ?? fail('the mission is not loaded'), job, runInSlices),
+  )
   /** In the order of joining. The first plays the visitor's node while the visitor does not. */
   readonly students: SimulatedStudent[] = []
   readonly #options: DemoClassOptions
@@ -70,6 +78,7 @@ export class DemoClass {
       clock,
       wallMs: () => clock.nowMs + wallOffsetMs,
       gracePeriodMs: 0,
+      roundListener: { onRoundEnded: (round, results) => this.stories.onRoundEnded(round, results) },
       newSeed: () => draw(seed, 'round', seedCount++, 0),
     })
   }
@@ -128,6 +137,10 @@ export class DemoClass {
       return json({ rounds: roundsFor(played, record, { role: 'instructor' }) })
     if (path === `/api/classes/${DEMO_CODE}/history`) return json(historyOf(played, record))
     if (path === `/api/classes/${DEMO_CODE}/work`) return json(rosterWithoutWork(record))
+    for (const resource of STORY_RESOURCES) {
+      const row = played.find(({ recordingId }) => path.endsWith(`/stories/${recordingId}/${resource}`))
+      if (row !== undefined) return json(await this.stories.read(row, record, resource))
+    }
     const recording = store.recordingOf(path.replace('/api/recordings/', ''))
     if (recording !== null) return { status: 200, body: encodeRecording(recording) }
     const reason = { code: 'not-in-demo' } as const

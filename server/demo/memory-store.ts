@@ -1,11 +1,21 @@
 import type { Recording, RecordingHeader } from '#shared/recording/format.ts'
 import { entriesOf } from '../class/resources/round-loader.ts'
-import type { ClassStore, NewRecord, NewRecording, RecordFilter, StoredRecord } from '../store/types.ts'
+import type {
+  ClassStore,
+  NewRecord,
+  NewRecording,
+  RawRecord,
+  RecordFilter,
+  RoundKey,
+  StoredRecord,
+  StoryStore,
+} from '../store/types.ts'
 
-/** Holds the log and the recordings of one class in memory. */
-export class MemoryStore implements ClassStore {
+/** Holds the log, the recordings and the stories of one class in memory. */
+export class MemoryStore implements ClassStore, StoryStore {
   readonly #records: StoredRecord[] = []
   readonly #recordings: NewRecording[] = []
+  readonly #stories = new Map<string, string>()
 
   async append(_classId: string, _ownerEpoch: number, firstSeq: number, records: readonly NewRecord[]) {
     this.#records.push(...records.map((record, index) => ({ ...record, seq: firstSeq + index })))
@@ -43,6 +53,25 @@ export class MemoryStore implements ClassStore {
     if (row === undefined) return null
     // The cast is safe because only this program writes the store.
     return { header: row.header as RecordingHeader, entries: entriesOf(this.#records, row.round, row.cluster) }
+  }
+
+  async readRecorded(recordingId: string, fromSeq: number, limit: number): Promise<RawRecord[]> {
+    const row = this.#recordings.find(other => other.recordingId === recordingId)
+    return this.#records
+      .filter(
+        ({ seq, round, cluster }) => seq >= fromSeq && round === row?.round && (cluster ?? row.cluster) === row.cluster,
+      )
+      .slice(0, limit)
+      .map(({ seq, body }) => ({ seq, body: JSON.stringify(body) }))
+  }
+
+  async saveStories({ round }: RoundKey, batch: string, body: string): Promise<string> {
+    this.#stories.set(`${round} ${batch}`, body)
+    return body
+  }
+
+  async readStories({ round }: RoundKey, batch: string): Promise<string | null> {
+    return this.#stories.get(`${round} ${batch}`) ?? null
   }
 
   // The class is never restored and has no worksheets or term table, so nobody would read what these calls write.

@@ -7,7 +7,7 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { questionOn } from '#shared/review/story/vote.ts'
-import { classStoriesInSteps } from '#shared/review/story/class-stories.ts'
+import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
@@ -18,7 +18,6 @@ import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.
 import type { DemoKeys, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
-import { runInSlices } from '../infra/time-slices.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import { TICK_MS } from './clock.ts'
 import { DemoClass } from './demo-class.ts'
@@ -354,17 +353,17 @@ export class Tour {
 
   /** Shows the chosen story's diagram and opens the vote on it, with the command that the instructor view would send. */
   async #startVote(): Promise<void> {
-    const { session, store } = this.demo
+    const { session, stories } = this.demo
     await this.#goToCue(resultCue('cause'))
     // The views load the same stories meanwhile.
     this.views.resume()
     const mission = (await missionRegistry[DEMO_MISSION_ID]?.load()) ?? fail('the demo has no mission')
-    const recordings = session.record.playing?.clusters.flatMap(
-      ({ recordingId }) => store.recordingOf(recordingId) ?? [],
-    )
     const index = session.record.playing?.chosenStory ?? 0
-    const stories = await runInSlices(classStoriesInSteps(mission, recordings ?? []))
-    const story = stories[index] ?? fail('round 1 has no story')
+    const round = { classId: session.id, round: session.record.round }
+    const stored = []
+    for (const batch of STORY_BATCHES)
+      if (stored.length <= index) stored.push(...(await stories.read(round, session.record, batch)).stories)
+    const story = formatStoredStory(stored[index] ?? fail('round 1 has no story'), mission)
     const question = questionOn(story, index)
     if (question !== null) await this.demo.command({ kind: 'ask', ...question })
     this.#lastFrame = story.steps.length - 1

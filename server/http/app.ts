@@ -23,9 +23,11 @@ import { retentionRoutes } from './retention-routes.ts'
 import { isSameOrigin, refuseOrigin } from './site/same-origin.ts'
 import { securityHeaders } from './site/security-headers.ts'
 import { shareRoutes } from './shares.ts'
+import { storyRoutes } from './stories.ts'
 import { workRoutes } from './work/routes.ts'
 import type { ReplayPool } from '../work/replay/pool.ts'
 import type { ResultBackfill } from '../work/result-backfill.ts'
+import type { StoryService } from '../work/stories/story-service.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
@@ -46,6 +48,7 @@ export interface AppOptions {
   store: Store
   replays: ReplayPool
   backfill: Pick<ResultBackfill, 'fillClass'>
+  stories: StoryService
   /** Directory of the built pages. */
   dist: string
   /**
@@ -64,7 +67,7 @@ export interface AppOptions {
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
 export function createApp(settings: AppOptions): Express {
-  const { classes, store, replays, dist, basePath, host, openClassKey, wallMs, trust } = settings
+  const { classes, store, replays, stories, dist, basePath, host, openClassKey, wallMs, trust } = settings
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
@@ -124,10 +127,11 @@ export function createApp(settings: AppOptions): Express {
     response.status(201).setHeader('Cache-Control', 'no-store').json(result.opened)
   })
 
-  const dependencies = { classes, store, access, recordings: new RecordingFinder(store), json, wallMs }
+  const dependencies = { classes, store, access, recordings: new RecordingFinder(store), stories, json, wallMs }
   joinRoutes(router, dependencies, basePath)
   recordingRoutes(router, dependencies)
   roundRoutes(router, dependencies, settings.backfill)
+  storyRoutes(router, dependencies)
   resultUploadRoute(router, dependencies)
   lessonRoutes(router, dependencies)
   shareRoutes(router, dependencies)

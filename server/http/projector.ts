@@ -87,7 +87,6 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
       ...scores.projectorView(cluster),
       ...faultsOf(session, cluster),
     })),
-    ...(phase === 'debrief' && record.playing?.shortlist && { shortlist: record.playing.shortlist }),
     previous: phase === 'debrief' ? previousResults(record) : null,
     question: session.questions.viewFor({ role: 'projector' }),
     ...(record.shown?.slide.kind === 'home' && {

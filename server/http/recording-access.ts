@@ -5,6 +5,7 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { networkOf } from '../infra/networks.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { NewRecording, ShareLink, Store } from '../store/types.ts'
+import type { StoryService } from '../work/stories/story-service.ts'
 import type { ClassAccess } from './class-access.ts'
 import { sendError } from './errors.ts'
 import { FairLookups } from './fair-lookups.ts'
@@ -16,6 +17,7 @@ export interface RouteDependencies {
   store: Store
   access: ClassAccess
   recordings: RecordingFinder
+  stories: StoryService
   /** The JSON body parser. */
   json: ReturnType<typeof json>
   /** The wall clock, in ms since 1970. */

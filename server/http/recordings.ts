@@ -11,6 +11,7 @@ import type { NewRecording, ShareLink } from '../store/types.ts'
 import { findRecording } from './recording-access.ts'
 import type { RecordingLookup, RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
+import { findOpeningStory } from './stories.ts'
 import { recordOf } from '../class/record-store.ts'
 import { RecordingDownloads } from './downloads/downloads.ts'
 
@@ -140,13 +141,17 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     if (row === null) return sendError(response, 404, { code: 'recording-not-found' })
     const record = recordOf(row)
     response.setHeader('Cache-Control', 'no-store')
+    const send = async (info: RecordingInfo): Promise<void> => {
+      const story = await findOpeningStory(ports, stored, record, info.viewer === 'instructor')
+      response.json({ ...info, story })
+    }
     // A share link gives every requester the same response, so keys are ignored.
-    if (share !== null) return void response.json(metadataForShare(share, stored, record))
+    if (share !== null) return send(metadataForShare(share, stored, record))
     const requester = await access.authenticateIn(row, request, response)
     if (requester === null) return
     const recordings = requester.role === 'instructor' ? await store.listRecordings(stored.classId) : [stored]
     const round = recordings.filter(recording => recording.round === stored.round)
-    response.json(metadataFor({ stored, record, round }, requester))
+    await send(metadataFor({ stored, record, round }, requester))
   })
 }
 

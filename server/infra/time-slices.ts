@@ -24,3 +24,13 @@ export async function runInSlices<R>(steps: Iterator<unknown, R>, signal?: Abort
     if (step.done === true) return step.value
   }
 }
+
+/** Returns a function for asynchronous code to await between its steps. It yields to the event loop after each slice. */
+export function createSliceBreak(): () => Promise<void> {
+  let endMs = -Infinity
+  return async () => {
+    if (performance.now() < endMs) return
+    await slices.run(() => nextTurn())
+    endMs = performance.now() + SLICE_MS
+  }
+}

@@ -74,7 +74,7 @@ interface LoadedClass {
 
 export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
-export interface RegistryOptions extends ClassTimingOptions, Pick<SharedOptions, 'onResultsMissing'> {
+export interface RegistryOptions extends ClassTimingOptions, Pick<SharedOptions, 'onResultsMissing' | 'roundListener'> {
   /** Days after its last use until a class is deleted. */
   retentionDays?: number | undefined
   wallClock?: WallClock

@@ -24,7 +24,8 @@ export interface ClassTimingOptions {
 }
 
 /** The dependencies that all classes on a server share. */
-export type SharedOptions = ClassTimingOptions & Pick<ClassSessionOptions, 'memory' | 'disk' | 'onResultsMissing'>
+export type SharedOptions = ClassTimingOptions &
+  Pick<ClassSessionOptions, 'memory' | 'disk' | 'onResultsMissing' | 'roundListener'>
 
 /** The options of a class's room. They are plain JSON, because another server may be the one to create the room. */
 export type ClassRoomOptions = {

@@ -58,6 +58,7 @@ export function createStore(
     saveFacts: async (recordingId, facts) =>
       groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
+    saveStories: async (...args) => groups.submit({ name: 'saveStories', args }, args[2].length),
     saveLesson: async (...args) => groups.submit({ name: 'saveLesson', args }, args[1].body.length),
 
     createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, processId) =>

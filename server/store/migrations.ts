@@ -75,6 +75,10 @@ const migrations: readonly Migration[] = [
      class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, title TEXT NOT NULL, ordinal INTEGER NOT NULL,
      body TEXT NOT NULL, PRIMARY KEY (class_id, title)
    ) STRICT;`,
+  `CREATE TABLE stories (
+     class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, round INTEGER NOT NULL, batch TEXT NOT NULL,
+     body TEXT NOT NULL, PRIMARY KEY (class_id, round, batch)
+   ) STRICT;`,
 ]
 
 /**

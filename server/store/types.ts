@@ -252,6 +252,18 @@ export interface ResultStore {
   listClassesLackingResults(): Promise<string[]>
 }
 
+export type RoundKey = Pick<NewRecording, 'classId' | 'round'>
+
+/**
+ * The store's calls for the stories of finished rounds, as JSON text. They name no student, and are deleted with their
+ * class. The write takes no epoch, because a batch never changes, and may be built for a closed class.
+ */
+export interface StoryStore {
+  /** Stores a batch unless the round has one of that name, and returns the stored one. Rejects with 'unknown-class'. */
+  saveStories(round: RoundKey, batch: string, body: string): Promise<string>
+  readStories(round: RoundKey, batch: string): Promise<string | null>
+}
+
 /**
  * The store's calls for the lessons that instructors save. They are no part of the class's body, which is rewritten on
  * every change, but are erased with it. The writes take no epoch, because no server holds lessons in memory.
@@ -311,7 +323,7 @@ export interface OperatorStore {
  * `findOwner`, `listOwned` and `ping` are exempt from that order: they may overtake other calls. Text outside JSON that
  * contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
-export interface Store extends RetentionStore, WorkStore, ResultStore, LessonStore, OperatorStore {
+export interface Store extends RetentionStore, WorkStore, ResultStore, StoryStore, LessonStore, OperatorStore {
   /**
    * Creates an open class with epoch 1, owned by `processId` if given. Rejects with 'class-taken' if a class with this
    * id exists, even a closed one.

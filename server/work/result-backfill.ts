@@ -4,15 +4,15 @@
 // because they compute the same results and the first write wins.
 
 import { isUnscored } from '#shared/analysis/stored-metrics.ts'
-import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { recordOf } from '../class/record-store.ts'
 import { entriesOf } from '../class/resources/round-loader.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
 import { RECORDS_PER_READ } from '../store/limits.ts'
-import { readInBatches } from '../store/read-in-batches.ts'
 import type { NewRecording, Store } from '../store/types.ts'
 import type { ReplayPool } from './replay/pool.ts'
+import { readRawRecording } from './replay/raw-recording.ts'
 
 const isEnd = (entry: RecordingEntry): boolean =>
   entry.t === 'closed' || (entry.t === 'input' && entry.input.kind === 'end')
@@ -83,15 +83,10 @@ export class ResultBackfill {
     return lacking.filter(({ round, cluster }) => round < record.round || entriesOf(tail, round, cluster).some(isEnd))
   }
 
-  async #score({ recordingId, classId, round, cluster, header }: NewRecording): Promise<void> {
+  async #score(recording: NewRecording): Promise<void> {
+    const { recordingId, classId, round, cluster } = recording
     const store = this.#store
-    const metrics = await this.#replays.score(classId, async () => {
-      const entries: string[] = []
-      for await (const batch of readInBatches(({ fromSeq, limit }) => store.readRecorded(recordingId, fromSeq, limit)))
-        entries.push(...batch.map(({ body }) => body))
-      // The cast is safe because the worker validates the recording.
-      return { header: header as RecordingHeader, entries }
-    })
+    const metrics = await this.#replays.score(classId, () => readRawRecording(store, recording))
     if (metrics === null)
       logger.warn({ class: classId, round, cluster }, 'A recording is unreadable and stays unscored.')
     await store.saveResult({ recordingId, body: JSON.stringify(metrics) }, !isUnscored(metrics))

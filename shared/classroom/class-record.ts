@@ -182,8 +182,6 @@ export interface RoundRecord {
   chaos: boolean
   plan?: FaultPlan
   clusters: readonly RoundCluster[]
-  /** Once the round is over, the clusters that the class's debrief analyses. Absent means all of them. */
-  shortlist?: readonly number[]
 }
 
 interface RoundCluster {

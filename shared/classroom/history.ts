@@ -1,7 +1,7 @@
 // What a class remembers of its term: a summary of each finished round, and the lessons that have ended. Both are part
 // of the class record, which is rewritten on each change, so they hold only numbers and codes.
 
-import type { SimMs, Stage } from '../sim/model/types.ts'
+import type { Stage } from '../sim/model/types.ts'
 import type { MistakeCount } from './mistake-counts.ts'
 import type { SessionPlan } from './session/plan.ts'
 
@@ -10,15 +10,6 @@ import type { SessionPlan } from './session/plan.ts'
  * be replayed, but has no summary.
  */
 export const HISTORY_LENGTH_MAX = 200
-
-/** The violation of safety whose cause came first in any cluster of a round. */
-export interface FirstViolation {
-  cluster: number
-  invariant: string
-  atMs: SimMs
-  /** The index of its fact, at which the replay opens. */
-  fact: number
-}
 
 /** A finished round that was not practice. A summary of a round of an earlier version has no optional field. */
 export interface RoundSummary {
@@ -34,7 +25,10 @@ export interface RoundSummary {
   unsafeClusters: readonly number[]
   /** Set if the round was ended before it had tested any cluster. */
   isTooShort?: true
-  firstViolation?: FirstViolation | undefined
+  /** The indices of the stories that were projected, the latest last. */
+  projected?: readonly number[]
+  /** Only version 1.1, which stored no stories, wrote this: the violation at whose fact the replay opens. */
+  firstViolation?: { cluster: number; fact: number }
   mistakes?: readonly MistakeCount[]
 }
 

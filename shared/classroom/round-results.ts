@@ -68,7 +68,7 @@ export const countedSummariesOf = (record: ClassRecord): RoundSummary[] =>
 export function withResults(
   record: ClassRecord,
   clusters: readonly ClusterResult[],
-  details: Pick<RoundSummary, 'endedAtMs' | 'firstViolation' | 'mistakes'> = {},
+  details: Pick<RoundSummary, 'endedAtMs' | 'mistakes'> = {},
 ): ClassRecord {
   const { playing, results = [] } = record
   if (playing === null || clusters.length === 0 || isPracticeRound(record, playing.round)) return record
@@ -84,6 +84,20 @@ export function withResults(
   }
 }
 
-/** Stores which clusters of the round that has just ended are analysed for the debrief. */
-export const withShortlist = (record: ClassRecord, shortlist: readonly number[] | null): ClassRecord =>
-  record.playing === null || shortlist === null ? record : { ...record, playing: { ...record.playing, shortlist } }
+/** Returns the summary of a round, given its number in the log, which counts practice rounds. */
+export function summaryOf(record: ClassRecord | null, loggedRound: number): RoundSummary | undefined {
+  if (record === null || isPracticeRound(record, loggedRound)) return undefined
+  const number = roundNumberOf(record, loggedRound)
+  return record.summaries?.find(({ round }) => round === number)
+}
+
+/** Notes that the class has seen the story with this index of its latest round. */
+export function withProjectedStory(record: ClassRecord, story: number): ClassRecord {
+  const summary = summaryOf(record, record.round)
+  if (summary === undefined) return record
+  const projected = [...(summary.projected ?? []).filter(index => index !== story), story]
+  return {
+    ...record,
+    summaries: summariesOf(record).map(other => (other === summary ? { ...summary, projected } : other)),
+  }
+}

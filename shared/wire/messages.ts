@@ -238,8 +238,6 @@ export interface MessagesToClient extends SeatMessages {
     stage?: Stage
     position?: string
     recordings: { cluster: number; name: string; id: string }[]
-    /** For instructors, the clusters that the class's debrief analyses. Absent means all. */
-    shortlist?: readonly number[]
   }
   /** To everyone, on joining and on change: the current question, or null. */
   question: { question: QuestionView | null }
@@ -355,8 +353,6 @@ export interface ProjectorView {
   clusters: readonly ProjectorCluster[]
   /** In the debrief, the results of the latest comparable round, if there is one. */
   previous: RoundResults | null
-  /** In the debrief, the clusters that it analyses. Absent means all. */
-  shortlist?: readonly number[]
   question: QuestionView | null
   /** While the homework slide is shown, the homework that is due. */
   homework?: readonly Exercise[]

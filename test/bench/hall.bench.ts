@@ -29,7 +29,7 @@ const ROWS: { key: Measured; title: string }[] = [
   { key: 'addedP99Ms', title: 'added to a delivery, ms, 99%' },
   { key: 'uncertaintyP99Ms', title: "the scripted students' own delay, ms, 99%" },
   { key: 'chartMs', title: 'end of the round to the chart, ms' },
-  { key: 'causeMs', title: 'to the slide about the cause, ms' },
+  { key: 'causeMs', title: 'to the vote, ms' },
   { key: 'studentMs', title: "to one student's debrief, ms" },
   { key: 'downloadsMs', title: "to the last student's download, ms" },
   { key: 'serverCpuPercent', title: 'server, % of one core' },
@@ -46,12 +46,13 @@ async function measure(): Promise<void> {
     .addOption(
       integerOption('--seconds <n>', 'how long each class plays', SECONDS.min, SECONDS.max).default(SECONDS.max),
     )
+    .addOption(integerOption('--mistakes <percent>', 'how many answers are careless', 0, 100).default(10))
     .parse()
   const { seconds } = command.opts()
   // The server's process runs this file too, and must not start the load generator's timer.
   const { ARRIVALS_MS, measureClass, SHOTS_FOLDER } = await import('./hall/measure-class.ts')
-  const reference = await measureClass(forkBenchProcess(import.meta.url), REFERENCE_SIZE, seconds)
-  const hall = await measureClass(forkBenchProcess(import.meta.url), STUDENTS_MAX, seconds)
+  const reference = await measureClass(forkBenchProcess(import.meta.url), REFERENCE_SIZE, command.opts())
+  const hall = await measureClass(forkBenchProcess(import.meta.url), STUDENTS_MAX, command.opts())
   const format = (value: number): string => String(Number(value.toFixed(value < 100 ? 1 : 0)))
   const ratio = (name: string, key: Measured, tolerance: Required<Metric>['tolerance'], goal?: number): Metric => ({
     name: `${name}, to a class of ${REFERENCE_SIZE}`,

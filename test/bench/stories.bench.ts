@@ -2,23 +2,22 @@
 // counts the clusters that have a story for the projector. With `PRINT=1` it prints every story, to be read by eye.
 
 import { isCentral } from '#shared/analysis/incidents/ranking.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { projectableStoriesInSteps } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStoryErrors, storiesToCheck } from '../shared/review/story/checks.ts'
 import { playMessyRound } from '../shared/review/story/messy-round.ts'
 import { printStory } from '../shared/review/story/print-story.ts'
+import { findProjectedStory } from '../shared/review/story/story-source.ts'
 import type { Metric } from './baseline.ts'
 import { parsePlayCommand, report } from './command.ts'
 
 const { command, missions, seeds } = parsePlayCommand('stories', 20)
 const notes: string[] = []
 
-function measure(mission: Mission) {
+async function measure(mission: Mission) {
   const counts = { stories: 0, faulty: 0, clean: 0, projectable: 0, central: 0 }
   for (const seed of seeds) {
     const round = playMessyRound(mission, seed)
-    const [projected] = runToCompletion(projectableStoriesInSteps(mission, [round], 1))
+    const projected = await findProjectedStory(mission, [round])
     counts.clean += Number(round.results.incidents.best()?.isClean === true)
     counts.projectable += Number(projected !== undefined)
     if (projected?.incident && isCentral(mission, projected.incident)) counts.central++
@@ -34,7 +33,8 @@ function measure(mission: Mission) {
   return { mission: mission.id, ...counts }
 }
 
-const results = missions.map(measure)
+const results = []
+for (const mission of missions) results.push(await measure(mission))
 report(command, {
   data: { results },
   table: [

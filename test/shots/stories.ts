@@ -4,14 +4,14 @@
 
 import { parseArgs } from 'node:util'
 import { exampleOf } from '#shared/missions/examples.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { projectableStoriesInSteps } from '#shared/review/story/class-stories.ts'
+import type { Recording } from '#shared/recording/format.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { inLanguage } from '../in-language.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
 import { playMessyRound } from '../shared/review/story/messy-round.ts'
 import { printStory } from '../shared/review/story/print-story.ts'
 import { analyse, sampleRound } from '../shared/review/story/samples.ts'
+import { findProjectedStory } from '../shared/review/story/story-source.ts'
 import { openStoryPage } from './open-story-page.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
 
@@ -30,18 +30,18 @@ const [width = 0, height = fail('expected a size such as 1366x768')] = values.si
 const language = values.es ? 'es' : 'en'
 const seed = Number(values.seed)
 
-function findStory(id: string) {
+async function findStory(id: string) {
   const mission = missionsIn[language][id] ?? fail(`there is no mission ${id}`)
-  if (values.kind === 'safe')
-    return { name: `${id}-safe`, story: analyse(mission, sampleRound(mission, seed, 'safe')).story }
+  const storyOf = (recording: Recording) => inLanguage(language, () => analyse(mission, recording).story)
+  if (values.kind === 'safe') return { name: `${id}-safe`, story: storyOf(sampleRound(mission, seed, 'safe')) }
   const length = values.kind === 'class' ? Number(values.clusters) : 0
   const rounds = Array.from({ length }, (_, index) => playMessyRound(mission, seed + index))
-  const [story] = runToCompletion(projectableStoriesInSteps(mission, rounds, 1))
+  const story = await findProjectedStory(mission, rounds, language)
   if (story !== undefined) return { name: `${id}-${story.cluster}`, story }
-  return { name: `${id}-example`, story: analyse(mission, exampleOf(mission) ?? fail(`${id} has no example`)).story }
+  return { name: `${id}-example`, story: storyOf(exampleOf(mission) ?? fail(`${id} has no example`)) }
 }
 
-const stories = ids.split(',').map(id => inLanguage(language, () => findStory(id)))
+const stories = await Promise.all(ids.split(',').map(findStory))
 await drawPictures(folder, { width, height }, async (page, shoot) => {
   await openStoryPage(page, language, values.light ? 'light' : 'dark')
   for (const { name, story } of stories) {

@@ -1,29 +1,37 @@
+import { useEffect, useMemo } from 'preact/hooks'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import { fetchRecordings } from '../../link/api/recordings.ts'
-import { LONG_SLICE_MS, runInSlices } from '../../model/run-in-slices.ts'
+import type { StoryResource } from '#shared/review/story/stored-story.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
+import { fetchStories } from '../../link/api/stories.ts'
+import { formatStories } from '../../localized/stories.ts'
 import { useLoaded } from './use-loaded.ts'
 
-/** The recordings of a class's round. */
-export interface ClassRecordings {
-  /** In cluster order. */
-  ids: readonly string[]
+/** Returns stories of the round to which a recording belongs, in the page's language. Null until they have arrived. */
+export function useStoredStories(
+  access: ClassAccess,
+  recordingId: string | undefined,
+  resource: StoryResource,
+): readonly ClassStory[] | null {
+  const request = useMemo(() => new AbortController(), [access.key, recordingId, resource])
+  useEffect(() => () => request.abort(), [request])
+  return useLoaded(
+    () =>
+      recordingId === undefined
+        ? undefined
+        : fetchStories(access, recordingId, resource, request.signal).then(formatStories),
+    [request],
+  )
 }
 
 /**
- * Returns the stories that the instructor may project, in the page's language and the order of `classStoriesInSteps`.
- * The list may grow, but an index never changes. It is empty if no story could be built.
+ * Returns the stories that the instructor may project, in the order of `shared/review/story/choose.ts`. The list grows
+ * once, and an index never changes. It is empty if no story could be built.
  */
 export function useClassStories(
-  mission: Mission | undefined,
-  { ids }: ClassRecordings,
+  access: ClassAccess,
+  recordingId: string | undefined,
 ): readonly ClassStory[] | 'pending' {
-  const stories = useLoaded(async () => {
-    if (mission === undefined || ids.length === 0) return null
-    const { classStoriesInSteps } = await import('#shared/review/story/class-stories.ts')
-    const { signal } = new AbortController()
-    const steps = classStoriesInSteps(mission, await fetchRecordings(mission, ids, signal))
-    return runInSlices(steps, signal, () => undefined, LONG_SLICE_MS)
-  }, [mission, ids.join()])
-  return stories ?? 'pending'
+  const first = useStoredStories(access, recordingId, 'first')
+  const further = useStoredStories(access, first === null ? undefined : recordingId, 'further')
+  return useMemo(() => (first === null ? 'pending' : [...first, ...(further ?? [])]), [first, further])
 }

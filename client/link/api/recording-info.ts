@@ -1,3 +1,4 @@
+import type { StoredStory } from '#shared/review/story/stored-story.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { getKeyHeaders } from '../storage/key-headers.ts'
 import { pathTo } from '../page/paths.ts'
@@ -6,6 +7,9 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /** URL fragment that opens a report at the reader's own seat. */
 export const OWN_SEAT_HASH = '#own'
+
+/** `story` is the one that the class discussed, if it came from this recording. */
+type InfoWithStory = RecordingInfo & { story?: StoredStory }
 
 const timeoutMs = 8_000
 const TOO_MANY_REQUESTS = 429
@@ -17,7 +21,7 @@ const hasKeyBatch = (batch: number): boolean => getKeyHeaders(batch)[KEYS_HEADER
  * batches, until one is recognised. If the server refuses them, because of too many wrong guesses from this network,
  * retries without them. Returns null on failure.
  */
-export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | null> {
+export async function fetchRecordingInfo(id: string): Promise<InfoWithStory | null> {
   const request = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
     fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/about`), {
       headers: { ...headers },
@@ -32,7 +36,7 @@ export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | nu
       const response = keyedResponse.status === TOO_MANY_REQUESTS ? await request({}) : keyedResponse
       if (!response.ok) return null
       // The response comes from our own server, so its type is trusted.
-      const info = (await response.json()) as RecordingInfo
+      const info = (await response.json()) as InfoWithStory
       const savedClass = findSavedClass(info.classCode ?? '')
       // Move the class to the front of the saved classes, so that later requests send its key in the first batch.
       if (batch > 0 && savedClass !== undefined) saveClass(savedClass)

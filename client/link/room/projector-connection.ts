@@ -24,6 +24,7 @@ export interface ProjectorKey {
 type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
 
 export interface ProjectorConnection {
+  readonly access: ProjectorKey
   readonly view: ReadonlySignal<ProjectorView | null>
   /** When the view arrived, by `performance.now()`. */
   readonly readAtMs: ReadonlySignal<number>
@@ -77,6 +78,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
   }
   pollOnce()
   return {
+    access: { code, key },
     view,
     readAtMs,
     state,

@@ -1,5 +1,6 @@
 // What a link says about how a replay starts. A replay normally opens on a story, and the link can choose which.
 
+import type { Story } from '#shared/review/story/story.ts'
 import type { IncidentId, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from './replay.ts'
@@ -12,6 +13,8 @@ export interface ReplayStart {
   incident: IncidentOutline | null
   /** Whether the link names an incident that the round does not have, so that `incident` is the default. */
   isUnknown: boolean
+  /** The story that the class discussed, as it was stored. */
+  featured: Story | null
   /** The reader's node. */
   ownNode: NodeId | null
   /** The press that the story of a correct decision is about. Null leaves the choice to the story. */
@@ -41,7 +44,7 @@ function idOfViolation({ evaluation, incidents, replayed }: ReplayRound, fact: n
 }
 
 /**
- * Reads a URL's fragment.
+ * Reads a URL's fragment. If it names neither an incident nor a node, the replay opens on the `featured` story.
  *
  * - `incident=ID` names an incident. `violation=FACT` and `cause=FACT` name the incident of a violation.
  * - `incident=none` asks for a correct decision, which `correct=FACT` can name.
@@ -49,7 +52,7 @@ function idOfViolation({ evaluation, incidents, replayed }: ReplayRound, fact: n
  * - `t=MS` names the time at which "All messages" starts. `move=MS` also opens it.
  * - `above` names the view of the cluster.
  */
-export function findReplayStart(round: ReplayRound, fragment: string): ReplayStart {
+export function findReplayStart(round: ReplayRound, fragment: string, featured: Story | null = null): ReplayStart {
   const { evaluation, replayed } = round
   const params = new URLSearchParams(fragment.slice(1))
   const ownNode = replayed.recording.header.nodes.find(node => node === params.get('node')) ?? null
@@ -57,9 +60,13 @@ export function findReplayStart(round: ReplayRound, fragment: string): ReplaySta
   const fact = params.get('violation') ?? params.get('cause')
   const id = params.get('incident') ?? (fact === null ? null : idOfViolation(round, toNumber(fact) ?? -1))
   const outlines = evaluation?.incidents.outlines() ?? round.incidents
-  const named = id === NO_INCIDENT ? null : outlines.find(outline => outline.id === id)
+  const named =
+    id === NO_INCIDENT ? null : [featured?.incident, ...outlines].find(outline => outline && outline.id === id)
+  const findDefault = () =>
+    featured !== null && ownNode === null ? featured.incident : defaultIncidentOf(round, ownNode)
   return {
-    incident: named === undefined ? defaultIncidentOf(round, ownNode) : named,
+    incident: named === undefined ? findDefault() : named,
+    featured,
     isUnknown: id !== null && named === undefined,
     ownNode,
     correctPress: toNumber(params.get('correct')),

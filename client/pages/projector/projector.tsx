@@ -82,9 +82,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   const slide = view.activeSlide?.slide ?? null
   const isAboutRound = slide === null || slide.kind === 'result'
   // The stories are loaded as soon as the round ends, while the class looks at the chart.
-  const recordingIds = view.clusters.flatMap(({ recording }) => recording ?? [])
-  const mission = getMissionIfLoaded(view.mission) ?? undefined
-  const stories = useClassStories(mission, { ids: recordingIds })
+  const stories = useClassStories(link.access, view.clusters[0]?.recording ?? undefined)
   const isStoryVote = phase === 'debrief' && question?.story !== undefined
 
   if (view.isBlank === true) return <ProjectorSlide slide={{ kind: 'blank' }} view={view} link={link} />

@@ -8,6 +8,10 @@ import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFro
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
+import { StoredStoryView } from './story.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
+import { formatStories } from '../../localized/stories.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { currentPath } from '../../link/page/paths.ts'
 
@@ -36,10 +40,20 @@ function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failu
 /** Progress text appears only after this delay, so that fast loads do not flash it. */
 const PROGRESS_DELAY_MS = 400
 
+/** Fetches a recording's metadata, and the story that its class discussed. Never rejects. */
+async function fetchDetails(id: string) {
+  const info = await fetchRecordingInfo(id)
+  const [featured = null] = await formatStories(info?.story ? [info.story] : []).catch(() => [])
+  return { info, featured }
+}
+
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
   const id = recordingIdFromPath(currentPath())
   const [loading, setLoading] = useState<LoadState>({ state: 'idle' })
+  // Null once a local file has replaced the server's recording.
+  const [request, setRequest] = useState<{ id: string } | null>(null)
+  const details = useLoaded(() => (request === null ? undefined : fetchDetails(request.id)), [request])
   const running = useRef<AbortController | null>(null)
   const startLoading = (load: (onState: (next: LoadState) => void, signal: AbortSignal) => Promise<void>): void => {
     running.current?.abort()
@@ -50,11 +64,14 @@ export function App() {
     }, controller.signal)
   }
   const openId = (): void => {
-    if (id !== null) startLoading((onState, signal) => loadRecordingById(id, onState, signal))
+    if (id === null) return
+    setRequest({ id })
+    startLoading((onState, signal) => loadRecordingById(id, onState, signal))
   }
   const openFile = (file: File): void => {
     // The fragment names an incident of the previous recording.
     if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
+    setRequest(null)
     startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
   }
 
@@ -74,6 +91,8 @@ export function App() {
     return () => removeEventListener('hashchange', onHashChange)
   }, [])
 
+  const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)
+  if (isFinal && request !== null && details === null) return <LoadingPage text={texts.story.pending} />
   switch (loading.state) {
     case 'idle':
       return <OpenFilePage onFile={openFile} />
@@ -81,6 +100,15 @@ export function App() {
     case 'replaying':
       return <LoadingPage text={loading.statusText} />
     case 'failed':
+      if (isFinal && details?.featured)
+        return (
+          <div class="replay">
+            <TopBar left={<h1 class="replay-name">{texts.title}</h1>} />
+            <main>
+              <StoredStoryView story={details.featured} />
+            </main>
+          </div>
+        )
       return (
         <FailedPage text={loading.statusText} onFile={openFile} {...(loading.canRetry ? { onRetry: openId } : {})} />
       )
@@ -90,6 +118,7 @@ export function App() {
           key={`${loading.loadCount} ${linkCount}`}
           round={loading.round}
           id={loading.id}
+          {...details}
           text={loading.text}
           name={loading.name}
           onFile={openFile}

@@ -4,12 +4,13 @@ import { useMemo, useState } from 'preact/hooks'
 import { formatSafety } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { displayedRound } from '#shared/recording/format.ts'
+import type { Story } from '#shared/review/story/story.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { Button, FilePicker, InvariantStatusIcon, SegmentedControl, TopBar } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
-import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { enterFullScreen } from '../../link/page/full-screen.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { recordingStem } from '../../link/storage/document-name.ts'
@@ -27,6 +28,9 @@ interface RoundPageProps {
   round: ReplayRound
   /** The recording's id on the server; null for a local file. */
   id: string | null
+  info?: RecordingInfo | null
+  /** The story that the class discussed. */
+  featured?: Story | null
   /** The recording's text. `name` is its file name. */
   text: string
   name: string
@@ -68,13 +72,12 @@ function Warnings({ round, isUnknown }: { round: ReplayRound; isUnknown: boolean
   )
 }
 
-export function RoundPage({ round, id, text, name: fileName, onFile }: RoundPageProps) {
-  const start = useMemo(() => findReplayStart(round, currentFragment()), [round])
+export function RoundPage({ round, id, info = null, featured = null, text, name: fileName, onFile }: RoundPageProps) {
+  const start = useMemo(() => findReplayStart(round, currentFragment(), featured), [round])
   const state = useStory(round, start)
   const moments = useMoments(round)
   const [tab, setTab] = useState<(typeof TABS)[number]>(start.opensAllMessages ? 'allMessages' : 'story')
   const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
-  const info = useLoaded(() => (id === null ? undefined : fetchRecordingInfo(id)), [id])
   const allMessages = useLoaded(
     () => (tab === 'allMessages' ? import('./all-messages/all-messages.tsx') : undefined),
     [tab],

@@ -40,6 +40,7 @@ export interface StoryState {
   incident: IncidentOutline | null
   /** Whether the link names an incident that the round does not have, until the reader chooses one. */
   isUnknown: boolean
+  featured: Story | null
   ownNode: NodeId | null
   index: number
   /** The time of the current step. */
@@ -55,8 +56,10 @@ export interface StoryState {
 function* tryStory(
   round: ReplayRound,
   incident: IncidentOutline | null,
-  { ownNode, correctPress }: ReplayStart,
+  { featured, ownNode, correctPress }: ReplayStart,
 ): Steps<Story | 'none'> {
+  // A reader with a node gets a correct decision of their own.
+  if (featured?.incident === incident && (incident !== null || ownNode === null)) return featured
   const { mission, replayed, evaluation: results } = round
   if (results === null || replayed.facts.length >= REPLAY_FACTS_MAX) return 'none'
   try {
@@ -92,6 +95,7 @@ export function useStory(round: ReplayRound, start: ReplayStart): StoryState {
     isPending: result === null,
     incident,
     isUnknown,
+    featured: start.featured,
     ownNode: start.ownNode,
     index: index ?? 0,
     atMs,
@@ -129,12 +133,19 @@ function Witness({ round: { mission, replayed }, violation }: { round: ReplayRou
   )
 }
 
-/** Offers the round's best incidents, the reader's own and the one on show. */
+/** Offers the class's story, the round's best incidents, the reader's own and the one on show. */
 function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState }) {
   const { mission, incidents } = round
-  const choices = [...incidents, defaultIncidentOf(round, state.ownNode), state.incident].filter(
-    (choice, index, all) => all.findIndex(other => other?.id === choice?.id) === index,
-  )
+  const { featured } = state
+  // The mission may no longer know the mistake of a stored story.
+  const titleOf = (choice: IncidentOutline) =>
+    choice === featured?.incident ? featured.title : incidentTitle(choice, mission)
+  const choices = [
+    ...(featured ? [featured.incident] : []),
+    ...incidents,
+    defaultIncidentOf(round, state.ownNode),
+    state.incident,
+  ].filter((choice, index, all) => all.findIndex(other => other?.id === choice?.id) === index)
   if (choices.length < 2) return null
   return (
     <Menu label={texts.story.others}>
@@ -144,7 +155,7 @@ function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState 
             texts.story.correct
           ) : (
             <span>
-              <time class="mono">{formatClock(choice.decision.atMs, 'm:ss')}</time> {incidentTitle(choice, mission)}{' '}
+              <time class="mono">{formatClock(choice.decision.atMs, 'm:ss')}</time> {titleOf(choice)}{' '}
               {choice.node !== null && choice.violation && (
                 <small class="quiet">({invariantName(mission, choice.violation.invariant)})</small>
               )}
@@ -183,7 +194,7 @@ interface StoryViewProps {
   name: string
 }
 
-function StepButtons({ story, state: { index, goTo } }: { story: Story; state: StoryState }) {
+function StepButtons({ story, state: { index, goTo } }: { story: Story; state: Pick<StoryState, 'index' | 'goTo'> }) {
   const back = (): void => goTo(index - 1)
   const next = (): void => goTo(index + 1)
   const restart = (): void => goTo(0)
@@ -210,6 +221,26 @@ function StepButtons({ story, state: { index, goTo } }: { story: Story; state: S
         {primary.label}
       </Button>
     </div>
+  )
+}
+
+/** The stored story of a round of which this version can show nothing else. */
+export function StoredStoryView({ story }: { story: Story }) {
+  const [index, setIndex] = useState(0)
+  const goTo = (next: number): void => setIndex(Math.max(0, Math.min(next, story.steps.length - 1)))
+  return (
+    <>
+      <div class="replay-toolbar">
+        <h2>{story.title}</h2>
+      </div>
+      <div class="replay-story">
+        <StoryStepView steps={story.steps} index={index} />
+      </div>
+      <div class="replay-footer">
+        <p class="quiet">{texts.story.onlyStored}</p>
+        <StepButtons story={story} state={{ index, goTo }} />
+      </div>
+    </>
   )
 }
 

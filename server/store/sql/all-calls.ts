@@ -9,6 +9,7 @@ import { resultCalls } from './results.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
+import { storyCalls } from './stories.ts'
 import { deleteOneStudentsWork, workCalls } from './work.ts'
 
 const SELECT_OWNER =
@@ -98,6 +99,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   ...operatorCalls,
   ...resultCalls,
   ...retentionCalls,
+  ...storyCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* requireOwner(classId, ownerEpoch)

@@ -185,6 +185,7 @@ const nameOf = (language: string): string =>
 /** Writes each catalogue's module and types, the languages and the warning. Leaves unchanged files untouched. */
 export function writeModules({ languages, catalogues, problems }: Locales): void {
   const names = Object.fromEntries(languages.map(language => [language, nameOf(language)]))
+  const loaders = catalogues.map(({ name }) => `'${name}': () => import('./${name}.js'),\n`)
   const files = new Map([
     [
       'languages.js',
@@ -196,6 +197,15 @@ export const RIGHT_TO_LEFT_LANGUAGES = ${JSON.stringify(languages.filter(isRight
       'languages.d.ts',
       `export declare const LANGUAGES: { readonly [language: string]: string }
 export declare const RIGHT_TO_LEFT_LANGUAGES: readonly string[]
+`,
+    ],
+    ['catalogues.js', `export const CATALOGUE_LOADERS = {\n${loaders.join('')}}\n`],
+    [
+      'catalogues.d.ts',
+      `/** Loads a catalogue's module by its name. A built page cannot import this. */
+export declare const CATALOGUE_LOADERS: {
+  readonly [name: string]: () => Promise<{ texts: object; textsIn: (language: string) => object }>
+}
 `,
     ],
     // `setup.js` repeats the warning when it has nothing to build.

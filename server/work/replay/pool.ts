@@ -10,7 +10,7 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { tooManyRequestsError, unavailableError } from '../refusal.ts'
 import { FairQueue } from './fair-queue.ts'
-import type { ScoreJob } from './score-worker.ts'
+import type { RawRecording } from './raw-recording.ts'
 import type { ReplayJob, ReplayVerdict } from './worker.ts'
 
 /**
@@ -118,7 +118,7 @@ export class ReplayPool {
    * Computes the metrics of a recording of the class `code`. Resolves to null if it is unreadable or exceeds the memory
    * limit. `read` is called when a thread is free, so that waiting jobs hold no recordings.
    */
-  score(code: string, read: () => Promise<ScoreJob>): Promise<RoundMetrics | null> {
+  score(code: string, read: () => Promise<RawRecording>): Promise<RoundMetrics | null> {
     const { signal } = this.#closing
     return this.#queue.run({ ...SCORING_TICKET, group: `${code} scoring` }, signal, async () => {
       const job = await read()

@@ -4,16 +4,11 @@ import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
-
-/** A stored recording. Each entry is JSON text. */
-export interface ScoreJob {
-  readonly header: RecordingHeader
-  readonly entries: readonly string[]
-}
+import type { RecordingEntry } from '#shared/recording/format.ts'
+import type { RawRecording } from './raw-recording.ts'
 
 /** Returns the metrics of a recording, or null if it is unreadable. Rejects only if the mission fails to load. */
-export default async function score({ header, entries }: ScoreJob): Promise<RoundMetrics | null> {
+export default async function score({ header, entries }: RawRecording): Promise<RoundMetrics | null> {
   const mission = await missionRegistry[header.missionId]?.load()
   if (mission === undefined) return null
   try {

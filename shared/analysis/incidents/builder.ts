@@ -26,7 +26,7 @@ import { hasHeadline, isCentral, isNotable, rankIncidents } from './ranking.ts'
 /** Two quorum reads need this many messages. */
 export const CLEAN_MESSAGES_MAX = 16
 /** How many of the best outlines are examined for a clean incident. */
-const EXAMINED_MAX = 24
+export const EXAMINED_MAX = 24
 const RELATED_MAX = 40
 /** How long before a complaint about a cost its cause is looked for. */
 const COMPLAINT_LOOK_BACK_MS = 90_000

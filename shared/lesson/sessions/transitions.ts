@@ -20,7 +20,7 @@ import type {
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
-import { countedSummariesOf } from '../../classroom/round-results.ts'
+import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
 import {
   cueAt,
@@ -74,7 +74,9 @@ export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: numbe
   if (slide.kind !== 'result' || story === undefined || playing === null)
     return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs } })
   const shown = { slide: { ...slide, story }, sinceMs: nowMs }
-  return acceptChange({ ...rest, playing: { ...playing, chosenStory: story }, shown })
+  const changed = { ...rest, playing: { ...playing, chosenStory: story }, shown }
+  // Beside the chart, only the instructor sees the story.
+  return acceptChange(slide.part === 'chart' ? changed : withProjectedStory(changed, story))
 }
 
 /** Blanks or restores the projector view. */

@@ -125,6 +125,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
     ...parts,
     stages: { ...parts.stages, challenge: { ...parts.stages.challenge, ...text.challenge } },
     title: text.title,
+    catalogues: { [`missions/${parts.id}`]: text, 'missions/kit': kit },
     lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },
     view: {
       ...view,

@@ -239,4 +239,6 @@ export interface Mission<S extends MissionTypes = MissionTypes> extends MissionM
   view: MissionView<S>
   play: MissionPlay<S> & { counterfactual?: Counterfactual<Mission> }
   story: MissionStory<S>
+  /** The catalogues from which it was built, by name. Stored stories refer to their messages. */
+  catalogues: { readonly [name: string]: object }
 }

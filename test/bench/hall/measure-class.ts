@@ -26,7 +26,6 @@ export const SHOTS_FOLDER = join('.cache', 'shots')
 export const ARRIVALS_MS = 20_000
 /** Every fourth student mistypes the code first. In a full class, that exceeds the limit on wrong codes. */
 const TYPO_EVERY = 4
-const MISTAKE_PERCENT = 10
 const CLUSTER_SIZE = 5
 /** Browsers open this many connections to a server. */
 const SOCKETS_PER_BROWSER = 6
@@ -34,15 +33,21 @@ const SOCKETS_PER_BROWSER = 6
 const PRESS_EVERY_MS = 4_000
 const TIMEOUT_MS = 120_000
 
+interface PlayOptions {
+  seconds: number
+  /** The percentage of careless answers. */
+  mistakes: number
+}
+
 export type ClassReport = Awaited<ReturnType<typeof playClass>>
 
-/** Measures a class of `size` students that plays for `seconds`, and then stops its `server`. */
-export async function measureClass(server: ChildProcess, size: number, seconds: number): Promise<ClassReport> {
+/** Measures a class of `size` students, and then stops its `server`. */
+export async function measureClass(server: ChildProcess, size: number, play: PlayOptions): Promise<ClassReport> {
   let browser: Browser | undefined
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(server)}`
     browser = await launchBrowser()
-    return await playClass({ server, url, browser }, size, seconds)
+    return await playClass({ server, url, browser }, size, play)
   } finally {
     await browser?.close()
     if (server.connected) {
@@ -92,7 +97,7 @@ const appears = (page: Page, selector: string): Promise<unknown> =>
 async function playClass(
   { server, url, browser }: { server: ChildProcess; url: string; browser: Browser },
   size: number,
-  seconds: number,
+  { seconds, mistakes }: PlayOptions,
 ) {
   const opened = await openClassAt(url)
   const { code, secret } = opened
@@ -126,7 +131,7 @@ async function playClass(
     if (number % TYPO_EVERY === 0) await download([classUrl.replace(/.$/, last => (last === 'A' ? 'B' : 'A'))])
     if (!(await download(pageFiles))) throw new Error('a file of the page did not arrive')
     const joined: LoadStudent = await joinLoadStudent(url, code, `Student ${number}`, {
-      strategy: answerCarelessly(MISTAKE_PERCENT),
+      strategy: answerCarelessly(mistakes),
       onMessage({ type, body }, frame) {
         frameLog.add(number, frame)
         if (type === 'ack') pressCount++

@@ -23,7 +23,7 @@ async function timeFigure(page: Page, trigger: () => Promise<unknown>): Promise<
 /**
  * Plays eight clusters for four minutes, seven with mistakes. The projector's times include its wait for a poll.
  *
- * - `readyMs`: from the end of the round, if the story is due at once.
+ * - `readyMs`: from the end of the round, if the story is due at once and the server has built it.
  * - `pressMs`: from the instructor's press, `CHART_MS` after the end of the round.
  * - `otherClusterMs`: from the instructor's choice of another cluster.
  * - `replayMs`: from the navigation to the replay page, with an empty cache.

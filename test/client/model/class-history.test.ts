@@ -64,12 +64,11 @@ describe('nextInCourse', () => {
 })
 
 describe('rankClusters', () => {
-  test('puts the first violation first, then other violations, then the fewest stars', () => {
+  test('puts the featured cluster first, then other violations, then the fewest stars', () => {
     const stars = [3, 2, 0, 2]
-    const firstViolation = { cluster: 3, invariant: '', atMs: 0, fact: 0 }
-    const summary = { round: 1, stars, unsafeClusters: [1, 3], firstViolation }
-    expect(rankClusters({ ...roundsOn(1)[0]!, clusters: stars.map(() => ({ id: '', name: '' })), summary })).toEqual([
-      3, 1, 2, 0,
-    ])
+    const summary = { round: 1, stars, unsafeClusters: [1, 3] }
+    expect(rankClusters({ ...roundsOn(1)[0]!, clusters: stars.map(() => ({ id: '', name: '' })), summary }, 3)).toEqual(
+      [3, 1, 2, 0],
+    )
   })
 })

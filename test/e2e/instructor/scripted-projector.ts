@@ -1,19 +1,24 @@
 // Shows the projector view of a scripted class. The class plays without a server, and the page's requests are answered
-// with its recordings, so that every mission has a real violation within seconds.
+// with its recordings and stories, so that every mission has a real violation within seconds.
 
 import type { Page } from 'playwright-core'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 import type { Slide } from '#shared/classroom/session/slides.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { chooseFirstStories, chooseFurtherStories } from '#shared/review/story/choose.ts'
+import type { StorySource } from '#shared/review/story/choose.ts'
+import type { AnalysedRound } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { playPacedClass } from '../../shared/analysis/paced-class.ts'
+import { buildStoredStory, storySourceOf } from '../../shared/review/story/story-source.ts'
 
 const CODE = 'K7M4QX'
 
 interface PlayedCluster {
   recording: string
+  round: AnalysedRound
   result: ClusterResult
 }
 
@@ -27,7 +32,7 @@ export function playRound(mission: Mission, strategies: readonly string[], first
       strategyOf: () => strategy,
     })
     const result = { ...watcher.result(), name: CLUSTER_NAMES[index] ?? '', addedFaultCount: 0 }
-    return { recording: encodeRecording(recording), result }
+    return { recording: encodeRecording(recording), round: { cluster: index, recording, results: watcher }, result }
   })
 }
 
@@ -66,6 +71,17 @@ export const showing = (slide: Slide): Pick<ProjectorView, 'activeSlide'> => ({
   activeSlide: { slide, sinceMs: 0, elapsedMs: 0, submissionCount: null },
 })
 
+/** Answers the requests for the stories of a class as the server would. */
+async function routeStories(page: Page, mission: Mission, rounds: readonly AnalysedRound[]): Promise<void> {
+  const source: StorySource = {
+    ...storySourceOf(mission, rounds),
+    build: request => buildStoredStory(rounds[request === 'example' ? 0 : request.cluster]!.recording, request),
+  }
+  const first = await chooseFirstStories(source)
+  for (const [name, json] of Object.entries({ first, further: await chooseFurtherStories(source, first) }))
+    await page.route(`**/stories/*/${name}`, route => route.fulfill({ json }))
+}
+
 /** Opens the projector view on a finished round. `show` changes its state and waits for a selector. */
 export async function openProjector(
   page: Page,
@@ -81,6 +97,12 @@ export async function openProjector(
   await page.route('**/api/recordings/*', route =>
     route.fulfill({ body: clusters[Number(route.request().url().split('/').at(-1))]?.recording ?? '' }),
   )
+  if (clusters.length > 0)
+    await routeStories(
+      page,
+      mission,
+      clusters.map(({ round }) => round),
+    )
   await page.goto(`${url}/projector?lang=${lang}#${CODE}.key`)
   async function show(changes: Partial<ProjectorView>, selector: string): Promise<void> {
     view = { ...initial, ...changes }

@@ -103,8 +103,7 @@ describe('the instructor view after a round', () => {
       const { view, instructor, command, openProjector } = await openDebrief()
       await command({ kind: 'session-go', ...cuePositionsOf(missionLesson('election')).at(-1)! })
       await pressSpaceFor(view, sessionText.next.end)
-      const invariant = electionText.invariants['quorum-to-lead'].name
-      await view.waitForText(homeText.firstViolation({ invariant, cluster: 'Plover', atMs: 0 }))
+      await view.find('.past-incident summary', 'Plover')
       const projector = await openProjector()
       instructor.clearReceived()
       await pressSpaceFor(view, homeText.start)

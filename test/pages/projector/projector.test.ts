@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { missions } from '#shared/missions/index.ts'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as playText } from '#text/play'
@@ -7,7 +6,6 @@ import { texts as projectorText } from '#text/projector'
 import { texts as resultText } from '#text/results'
 import { texts as debriefText } from '#text/student-debrief'
 import { startRound } from '../../server/harness/classroom.ts'
-import { debriefView, playRound, showing } from '../../e2e/instructor/scripted-projector.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, openPausedRound } from '../instructor/steps.ts'
 
@@ -101,27 +99,6 @@ describe('the projector view', () => {
       await projector.find('.is-answer', projectorText.story.example)
       await command({ kind: 'show', slide: { kind: 'result', part: 'story' } })
       await projector.find('.projector-story', projectorText.story.example)
-    })
-
-    test('fetches only the shortlisted recordings, and another when its story is asked for', async () => {
-      const mission = missions['election']!
-      const played = playRound(mission, ['agreeing'])[0]!
-      const view = { ...debriefView(mission, Array(60).fill(played)), shortlist: [7, 41] }
-      let slide = showing({ kind: 'result', part: 'cause' })
-      const fetched: number[] = []
-      const profile = site.newProfile()
-      profile.intercept = ({ url }) => {
-        if (url.includes('/api/projector/')) return Response.json({ ...view, ...slide })
-        if (!url.includes('/api/recordings/')) return undefined
-        fetched.push(Number(url.split('/').at(-1)))
-        return new Response(played.recording)
-      }
-      const projector = await profile.visit(`/projector#${view.code}.key`)
-      await projector.find('.is-question')
-      expect(fetched).toEqual([7, 41])
-      slide = showing({ kind: 'result', part: 'story', subject: 59 })
-      await projector.find('.projector-story')
-      expect(fetched).toEqual([7, 41, 59])
     })
   })
 })

@@ -4,7 +4,7 @@ import { ClusterMetrics, LiveMetrics } from '#server/class/live-metrics.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { partial } from '../../partial.ts'
-import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
+import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 import { holdNext } from '../store/hold.ts'
 import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
 
@@ -143,17 +143,6 @@ describe('the end of a round', () => {
     expect(instructor.received.recordings).toMatchObject([{ recordings: [{ cluster: 0 }, { cluster: 1 }] }])
     for (const { id, received } of students)
       expect(received.recordings).toMatchObject([{ recordings: [{ cluster: seatOf(session.record, id)?.cluster }] }])
-  })
-
-  test.each([
-    ['severe', { cluster: 1, atMs: 5, fact: 5, invariant: 'one-vote' }],
-    ['liveness', undefined],
-  ] as const)('stores the first violation of any cluster only if it cost a star (%s)', async (severity, first) => {
-    const { session, end } = await openSmallClass('round', { studentCount: 4 })
-    for (const { index, results } of session.round!.clusters)
-      vi.spyOn(results, 'causes').mockReturnValue([causeAt(6 - index, severity)])
-    await end()
-    expect(session.record.summaries?.map(({ firstViolation }) => firstViolation)).toEqual([first])
   })
 
   test('caches all facts of a cluster, although those of another could not be stored', async () => {

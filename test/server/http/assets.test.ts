@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { createApp } from '#server/http/app.ts'
 import { listAssets } from '#server/http/site/assets.ts'
 import { computeBuildId } from '#server/http/site/pages.ts'
+import { StoryService } from '#server/work/stories/story-service.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
@@ -29,6 +30,7 @@ describe('assets', () => {
         classes: new ClassRegistry(store, { clock: { ...systemClock, now: () => 0 }, gracePeriodMs: 0 }),
         store,
         replays: new ReplayPool(),
+        stories: new StoryService(store, async () => ({})),
         backfill: { fillClass: async () => 0 },
         dist,
         host: '127.0.0.1',

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { SHORTLIST_LENGTH } from '#shared/review/story/shortlist.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
@@ -55,16 +54,4 @@ describe('the faults in the projector view', () => {
     await expectOk(again.command({ kind: 'projector-faults', hidden: true }))
     expect(await faults()).toEqual([undefined])
   })
-})
-
-test('the projector view and the instructor view get the same shortlist, also after a restart', async () => {
-  const { server, instructor, students, view, restart } = await startClass(30)
-  await server.apply(students[29]!.act({ kind: 'start-election' }))
-  await server.apply(students[29]!.act({ kind: 'become-leader' }))
-  await server.apply(instructor.command({ kind: 'end' }))
-  const { shortlist } = await instructor.first('recordings')
-  expect(shortlist).toHaveLength(SHORTLIST_LENGTH)
-  expect(shortlist).toContain(9)
-  expect((await (await restart()).first('recordings')).shortlist).toEqual(shortlist)
-  expect((await view()).shortlist).toEqual(shortlist)
 })

@@ -38,7 +38,7 @@ describe('the end of a lesson', () => {
   }
   const ELECTION = {
     lessons: [{ missionId: 'election', earlierRounds: 0, roundCount: 1 }],
-    rounds: [{ round: 1, summary: { unsafeClusters: [1], firstViolation: { cluster: 1 } } }],
+    rounds: [{ round: 1, summary: { unsafeClusters: [1] } }],
   }
 
   beforeEach(() => {

@@ -445,6 +445,17 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
       },
     )
 
+    contractTest('retains the first write of a batch of stories, until its class is deleted', async () => {
+      const round = { classId: 'C', round: 1 }
+      await store.createClass(aClass('C'))
+      const written = ['a', 'b'].map(body => store.saveStories(round, 'first', body))
+      const others = [store.saveStories(round, 'further', 'c'), store.saveStories({ ...round, round: 2 }, 'first', 'd')]
+      expect(await Promise.all([...written, ...others])).toEqual(['a', 'a', 'c', 'd'])
+      await store.deleteClass('C', 1)
+      expect(await store.readStories(round, 'first')).toBeNull()
+      await expectRefusal(store.saveStories(round, 'first', 'a'), 'unknown-class')
+    })
+
     lessonContract(contractTest, () => store)
     resultContract(contractTest, () => store)
     retentionContract(contractTest, () => store)

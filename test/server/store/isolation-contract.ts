@@ -18,6 +18,7 @@ export async function fillClass(store: Store, classId: string, usedAtMs = 1_000)
     store.append(classId, 1, 1, [anInput(1)]),
     store.createRecording({ recordingId: classId, classId, round: 1, cluster: 0, header: {} }, 1),
     store.saveFacts(classId, Uint8Array.of(1)),
+    store.saveStories({ classId, round: 1 }, 'first', classId),
     store.createShare(aShare(classId, 5_000, classId)),
     store.putWork(classId, 1, aPiece('ada'), usedAtMs, { archive: [{ bytes: 10, head: classId, content: classId }] }),
   ])
@@ -34,6 +35,7 @@ const readEverything = (store: Store, id: string): Promise<unknown[]> =>
     store.listRecordings(id, [{ round: 1, cluster: 0 }]),
     store.readRecorded(id, 1, 9),
     store.readFacts(id),
+    store.readStories({ classId: id, round: 1 }, 'first'),
     store.listShares(id),
     store.listWork(id, null),
     store.listWork(id, 'ada'),

@@ -1,24 +1,25 @@
 import { useState } from 'preact/hooks'
 import { language } from '#language'
 import type { RoundSummary } from '#shared/classroom/history.ts'
-import { invariantName } from '#shared/describe/invariant-name.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
 import { texts } from '#text/class-home'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
 import { ClusterLinks } from '../../../components/class/round-list.tsx'
+import { useStoredStories } from '../../../components/hooks/use-class-stories.ts'
+import { IncidentSummary } from '../../../components/incident.tsx'
 import { Button, Icon } from '../../../components/index.ts'
 import { Stars } from '../../../components/stars.tsx'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
 import { rankClusters } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
+import { fragmentOf } from '../../../model/replay/replay-start.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { missionName, planName } from '../session/names.ts'
 import { VoteRow } from './vote-row.tsx'
 
-/** Earlier lessons are listed on request. Each downloads its mission, for the names of its invariants. */
+/** Earlier lessons are listed on request. Each downloads its mission, for the text of its stories. */
 const RECENT_LESSONS_MAX = 3
 
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'full' })
@@ -64,11 +65,14 @@ export function PastLessons({ lessons, ...props }: ClassProps & { lessons: reado
 function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound }) {
   const [isOpen, setIsOpen] = useState(false)
   const { round, stage, summary, isUncounted } = played
-  const ranked = rankClusters(played).flatMap(index => {
+  const firstViolation = summary?.firstViolation
+  const hasStories = summary !== undefined && firstViolation === undefined
+  const [story] = useStoredStories(access, hasStories ? played.clusters[0]?.id : undefined, 'featured') ?? []
+  const ranked = rankClusters(played, story?.cluster ?? firstViolation?.cluster).flatMap(index => {
     const cluster = played.clusters[index]
     return cluster === undefined ? [] : [{ ...cluster, isUnsafe: summary?.unsafeClusters.includes(index) }]
   })
-  const fragment = summary?.firstViolation === undefined ? '' : `#cause=${summary.firstViolation.fact}`
+  const fragment = story ? fragmentOf(story.incident) : firstViolation ? `#cause=${firstViolation.fact}` : ''
   return (
     <div class="past-round" role="group" aria-label={common.rounds.round({ n: round })}>
       <p>
@@ -77,7 +81,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       {summary === undefined ? (
         <p class="past-safety quiet">{isUncounted ? common.rounds.uncounted : texts.noSummary}</p>
       ) : (
-        <Result played={played} summary={summary} />
+        <Result summary={summary} />
       )}
       <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />
       <a
@@ -92,6 +96,12 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       <button type="button" class="button button-quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
         {texts.clusters({ count: ranked.length })} <Icon name="down" sizePx={14} />
       </button>
+      {story?.account && (
+        <details class="past-incident">
+          <summary>{texts.incident({ cluster: ranked[0]?.name ?? '', title: story.title })}</summary>
+          <IncidentSummary account={story.account} />
+        </details>
+      )}
       {isOpen && (
         <ul>
           {ranked.map(({ id, name, stars, isUnsafe }) => (
@@ -112,8 +122,8 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
   )
 }
 
-function Result({ played: { mission, clusters }, summary }: { played: PastRound; summary: RoundSummary }) {
-  const { stars, unsafeClusters, firstViolation, isTooShort } = summary
+function Result({ summary }: { summary: RoundSummary }) {
+  const { stars, unsafeClusters, isTooShort } = summary
   const average = stars.reduce((sum, count) => sum + count, 0) / stars.length
   return (
     <>
@@ -123,16 +133,7 @@ function Result({ played: { mission, clusters }, summary }: { played: PastRound;
       <p class="past-safety">
         <span class={unsafeClusters.length > 0 ? 'past-violated' : undefined}>
           {isTooShort && unsafeClusters.length === 0 ? texts.tooShort : texts.unsafe({ count: unsafeClusters.length })}
-        </span>{' '}
-        {firstViolation !== undefined && !isMissionLoading(mission) && (
-          <small>
-            {texts.firstViolation({
-              invariant: invariantName(getMissionIfLoaded(mission), firstViolation.invariant),
-              cluster: clusters[firstViolation.cluster]?.name ?? '',
-              atMs: firstViolation.atMs,
-            })}
-          </small>
-        )}
+        </span>
       </p>
     </>
   )

@@ -7,6 +7,7 @@ import { exampleOf } from '#shared/missions/examples.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { isProjectable } from '#shared/review/story/class-stories.ts'
+import { formatStoredStory } from '#shared/review/story/stored-story.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
@@ -17,6 +18,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { STORY_CHECKS, storiesToCheck } from '../../review/story/checks.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 import { analyse } from '../../review/story/samples.ts'
+import { buildStoredStory } from '../../review/story/story-source.ts'
 import { LENGTH_MAX } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import type { RoundSet } from './round-set.ts'
@@ -42,10 +44,30 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
   const messy = memoize(() => seedsUpTo(sampleSize({ test: 1, soak: 20 })).map(seed => playMessyRound(mission, seed)))
   const checked = memoize(() => [example(), ...messy()].flatMap(round => storiesToCheck(mission, round)))
   const safe = memoize(() => analyse(mission, rounds.faultlessClass().recording, rounds.faultlessClass().watcher).story)
+  /** The story of each kind of round, in English and in Spanish. */
+  const translated = memoize(() =>
+    [example(), ...messy(), { ...rounds.faultlessClass(), results: rounds.faultlessClass().watcher }].map(
+      ({ recording, results }) => ({
+        recording,
+        en: analyse(mission, recording, results).story,
+        es: inLanguage('es', () => analyse(spanish, recording).story),
+      }),
+    ),
+  )
+  const stored = memoize(() =>
+    Promise.all(
+      translated().map(async ({ recording, en }) => {
+        const request = { cluster: 0, incident: en.incident?.id ?? null, mustBeProjectable: isProjectable(en) }
+        return (await buildStoredStory(recording, request)) ?? expect.fail('the server built no story')
+      }),
+    ),
+  )
   const stories = memoize(() => [
     safe(),
     ...checked().map(({ story }) => story),
-    ...[example(), messy()[0]!].map(({ recording }) => inLanguage('es', () => analyse(spanish, recording).story)),
+    ...translated()
+      .slice(0, 2)
+      .map(({ es }) => es),
   ])
   const errorsOf = (find: (story: Story) => readonly string[]): string[] =>
     stories().flatMap(story => find(story).map(error => `${story.title}, fact ${story.decision.n}: ${error}`))
@@ -61,6 +83,18 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
     expect(missionVersion).toBe(mission.version)
     expect(recordInputs(mission, seed, settings, inputsOf(recording)).entries).toEqual(recording.entries)
     expect([isProjectable(story), isCentral(mission, story.incident!)]).toEqual([true, true])
+  })
+
+  test.each([
+    ['en', mission],
+    ['es', spanish],
+  ] as const)('a stored story reads like one that was built in %s', async (language, reader) => {
+    const formatted = (await stored()).map(story => inLanguage(language, () => formatStoredStory(story, reader)))
+    expect(formatted).toEqual(translated().map(built => ({ ...built[language], cluster: 0 })))
+  })
+
+  test('a stored story holds no sentence', async () => {
+    expect(JSON.stringify(await stored()).match(/\b[a-z]+ [a-z]+ [a-z]+\b/g)).toBeNull()
   })
 
   test('every invariant of safety has a symptom, and every symptom fits the projector', () => {

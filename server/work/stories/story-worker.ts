@@ -1,0 +1,38 @@
+// The program of the threads that build stories. Their catalogues are in the pseudo-language of `coded-text.ts`.
+
+import { toPseudoLanguage } from '#shared/i18n/coded-text.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
+import { STORY_CATALOGUES } from '#shared/review/story/stored-story.ts'
+import { CATALOGUE_LOADERS } from '#text/catalogues'
+import { LANGUAGES } from '#text/languages'
+import { runStoryJob } from './jobs.ts'
+import type { StoryJob, StoryJobResult } from './jobs.ts'
+
+/** A typical job takes under a second. */
+const JOB_MS_MAX = 60_000
+
+const pendingCatalogues = new Map(Object.entries(CATALOGUE_LOADERS))
+
+async function switchToPseudoLanguage(name: string): Promise<void> {
+  const catalogue = await pendingCatalogues.get(name)?.()
+  if (catalogue === undefined) return
+  Object.assign(catalogue.texts, toPseudoLanguage(name, Object.keys(LANGUAGES).map(catalogue.textsIn)))
+  pendingCatalogues.delete(name)
+}
+
+/** Runs a job. Rejects if it takes too long. */
+export default async function run(job: StoryJob): Promise<StoryJobResult> {
+  // A mission reads its catalogues while it loads. The shared modules read theirs only when they format.
+  for (const name of [...Object.keys(STORY_CATALOGUES), 'missions/kit', `missions/${job.missionId}`])
+    await switchToPseudoLanguage(name)
+  const mission = await missionRegistry[job.missionId]?.load()
+  if (mission === undefined) return {}
+  const endMs = performance.now() + JOB_MS_MAX
+  return runStoryJob(mission, job, steps => {
+    while (performance.now() < endMs) {
+      const step = steps.next()
+      if (step.done === true) return step.value
+    }
+    throw new Error('Building a story took too long.')
+  })
+}

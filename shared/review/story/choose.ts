@@ -1,0 +1,138 @@
+// Chooses the stories that an instructor may project after a round. Examining an incident searches its round, and
+// building a story replays it several times, so both happen lazily, in the order of `rankIncidents`.
+
+import { EXAMINED_MAX } from '../../analysis/incidents/builder.ts'
+import { isCentral, isNotable, rankByCriteria, rankIncidents } from '../../analysis/incidents/ranking.ts'
+import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { IncidentId, IncidentOutline } from '../../sim/model/incident.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
+import type { StoredStory, StoryBatch } from './stored-story.ts'
+
+/** How many stories are built in search of the default, and then of the alternatives. */
+const ATTEMPTS_MAX = { first: 12, further: 6 }
+const ALTERNATIVES_MAX = 3
+
+/** What the choice needs to know about a cluster's round. */
+export interface ClusterSurvey {
+  cluster: number
+  result: RoundResult
+  /** The best notable incidents. */
+  outlines: readonly IncidentOutline[]
+}
+
+/** Names a story of a cluster: that of an incident or, with null, of a correct decision. */
+export interface StoryRequest {
+  cluster: number
+  incident: IncidentId | null
+  mustBeProjectable: boolean
+}
+
+/** A class's round. The caller decides where and when the costly work runs. */
+export interface StorySource {
+  mission: Mission
+  surveys: readonly ClusterSurvey[]
+  isClean(cluster: number, outline: IncidentOutline): Promise<boolean>
+  /** Resolves to null if there is no such story. */
+  build(request: StoryRequest | 'example'): Promise<StoredStory | null>
+}
+
+type Candidate = IncidentOutline & { cluster: number; outline: IncidentOutline }
+
+/** Returns the survey of a finished round. It examines no incident. */
+export function surveyOf(mission: Mission, cluster: number, results: ResultWatcher): ClusterSurvey {
+  const best = results.incidents.outlines().slice(0, EXAMINED_MAX)
+  return { cluster, result: results.result(), outlines: best.filter(outline => isNotable(mission, outline)) }
+}
+
+const candidatesOf = ({ mission, surveys }: StorySource): Candidate[] =>
+  rankIncidents(
+    mission,
+    surveys.flatMap(({ cluster, outlines }) => outlines.map(outline => ({ ...outline, cluster, outline }))),
+  )
+
+/** Removes candidates from the front of `queue` up to the first clean one, and returns that. */
+async function takeClean(source: StorySource, queue: Candidate[]): Promise<Candidate | undefined> {
+  for (let next = queue.shift(); next !== undefined; next = queue.shift())
+    if (await source.isClean(next.cluster, next.outline)) return next
+  return undefined
+}
+
+const requestOf = ({ cluster, id }: Candidate): StoryRequest => ({ cluster, incident: id, mustBeProjectable: true })
+
+/**
+ * Returns the class's best projectable story, and then the mission's example unless that story is central. A class
+ * without one gets the example, and then a story in which nobody is to blame.
+ */
+export async function chooseFirstStories(source: StorySource): Promise<StoryBatch> {
+  const queue = candidatesOf(source)
+  let best: StoredStory | null = null
+  for (let attempt = 0; attempt < ATTEMPTS_MAX.first && best === null; attempt++) {
+    const candidate = await takeClean(source, queue)
+    if (candidate === undefined) break
+    best = await source.build(requestOf(candidate))
+  }
+  const example = best?.incident && isCentral(source.mission, best.incident) ? null : await source.build('example')
+  const stories = best === null ? [example, await chooseBlameless(source)] : [best, example]
+  return { stories: stories.filter(story => story !== null) }
+}
+
+/** Returns a few more projectable stories. Another mistake is preferred, and then another cluster. */
+async function chooseAlternatives(source: StorySource, best: StoredStory): Promise<StoryBatch> {
+  const ranked = candidatesOf(source)
+  // Those before the best have been tried.
+  let queue = ranked.slice(
+    ranked.findIndex(({ cluster, id }) => cluster === best.cluster && id === best.incident?.id) + 1,
+  )
+  const chosen = [best]
+  const noveltyOf = ({ mistake, cluster }: Candidate): number =>
+    rankByCriteria([
+      chosen.every(({ incident }) => incident?.mistake?.code !== mistake?.code),
+      chosen.every(story => story.cluster !== cluster),
+    ])
+  for (let attempt = 0; attempt < ATTEMPTS_MAX.further && chosen.length <= ALTERNATIVES_MAX; attempt++) {
+    queue = rankIncidents(source.mission, queue).toSorted((a, b) => noveltyOf(b) - noveltyOf(a))
+    const candidate = await takeClean(source, queue)
+    const story = candidate && (await source.build(requestOf(candidate)))
+    if (story) chosen.push(story)
+  }
+  return { stories: chosen.slice(1) }
+}
+
+/** Ranks rounds without a clean incident: a broken assumption first, then safety earned without luck and under test. */
+const storyRankOf = ({ safety, moves }: RoundResult): number =>
+  rankByCriteria([
+    safety.causes === 0,
+    safety.brokenAssumption !== undefined,
+    moves.right > 0,
+    safety.isLucky !== true,
+    safety.isExercised,
+  ])
+
+/** Returns the story of a cluster's broken assumption or correct decision. */
+async function chooseBlameless(source: StorySource): Promise<StoredStory | null> {
+  const [survey] = source.surveys.toSorted((a, b) => storyRankOf(b.result) - storyRankOf(a.result))
+  if (survey === undefined) return null
+  const assumption = survey.result.safety.causes === 0 ? survey.outlines.find(({ node }) => node === null) : undefined
+  return source.build({ cluster: survey.cluster, incident: assumption?.id ?? null, mustBeProjectable: false })
+}
+
+/** Returns alternatives to the default or, if the class has no incident to project, the story of its best one. */
+export async function chooseFurtherStories(source: StorySource, first: StoryBatch): Promise<StoryBatch> {
+  const best = first.stories.find(({ cluster, incident }) => cluster !== null && incident?.isClean)
+  if (best !== undefined) return chooseAlternatives(source, best)
+  const ranked = candidatesOf(source)
+  const top = (await takeClean(source, [...ranked])) ?? ranked[0]
+  const unprojectable = top && (await source.build({ ...requestOf(top), mustBeProjectable: false }))
+  return { stories: [], ...(unprojectable && { unprojectable }) }
+}
+
+/**
+ * Returns the story by which a class remembers a round: the last of its own that was projected, or else that of its
+ * best incident. `projected` has the indices of the projected stories, the latest last.
+ */
+export function featuredStoryOf(batches: readonly StoryBatch[], projected: readonly number[] = []): StoredStory | null {
+  const stories = batches.flatMap(batch => batch.stories)
+  const own = [0, ...projected].map(index => stories[index]).findLast(story => story && story.cluster !== null)
+  return own ?? batches.at(-1)?.unprojectable ?? null
+}
