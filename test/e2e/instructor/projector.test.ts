@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { PAGE_SCREENS } from '../../shots/layout-problems.ts'
 import { expectLayoutFits, setUpApp } from '../browser.ts'
 import { walkHall } from './scripted-hall.ts'
+import { openProjector, playRound, showing } from './scripted-projector.ts'
 
 const SIZES = [
   { width: 1920, height: 1080 },
@@ -28,6 +30,17 @@ describe.skipIf(isMissing('chromium'))('the projector view', () => {
       expect(notes).toContain('safe by luck')
       expect(notes).toContain('idle or away')
     }
+  })
+
+  test('gives the diagram of a vote at least 1300 by 500 pixels of a small projector', async () => {
+    const mission = missions['election']!
+    const page = await app.visit('/privacy')
+    await page.setViewportSize(SIZES[1]!)
+    const { show } = await openProjector(page, app.served.url, mission, playRound(mission, ['good']), 'es')
+    await show(showing({ kind: 'result', part: 'cause' }), '.is-question .seq-drawing')
+    expect(await page.locator('.sequence-figure').boundingBox()).toSatisfy(
+      ({ width, height }) => width >= 1300 && height >= 500,
+    )
   })
 
   test('fits the widest class code beside the QR code', async () => {

@@ -165,7 +165,7 @@ describe('a lesson', () => {
     await view.click('radio', texts.activities.single[0])
     await pressSpaceFor(view, next.brief, next.start)
     await until('the round', () => instructor.lobby.phase === 'round')
-    // Nobody has made a mistake, so the class discusses a bot's.
+    // Nobody has made a mistake, so the class discusses the example.
     await endRound()
     await pressSpaceFor(view, results.cause)
     await view.waitForText(betweenText.answerAloud)
@@ -177,7 +177,7 @@ describe('a lesson', () => {
     await view.waitForText(betweenText.areRight({ right: 1, total: 2 }))
     await pressSpaceFor(view, voteText.again, next.answer)
     await students[0]!.first('question', message => message.question?.correctAnswer?.option === right)
-    expect((await stepThroughStory(view, view, next.round)).join(' ')).toMatch(/what-if .* result$/)
+    expect((await stepThroughStory(view, view, next.round)).join(' ')).toMatch(/what-if result$/)
     await pressSpaceFor(view, next.round)
     await view.find('.frame-next', next.start)
   })

@@ -5,7 +5,6 @@ import { nextTurn } from '#platform'
 import { ManualClock, TICK_MS } from '#server/demo/clock.ts'
 import { Tour, TOUR_SEED } from '#server/demo/tour.ts'
 import type { Cluster } from '#server/round/cluster/cluster.ts'
-import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
 import type { Self } from '#shared/missions/quorum-store/state.ts'
 import { DEMO_CODE, MOMENTS } from '#shared/wire/demo.ts'
@@ -63,9 +62,8 @@ function observe(tour: Tour) {
     idleSeats: idle.report.seats,
     digests: digestsOf(tour),
     results: clusters.map(({ results }) => results.result()),
-    causes: clusters.flatMap(({ header, results }) =>
-      results.causes().map(cause => ({ ...cause, cluster: header.cluster })),
-    ),
+    causes: clusters.flatMap(({ results }) => results.causes()),
+    incidents: new Map(clusters.map(({ header, results }) => [header.cluster, results.incidents.best()])),
     visitorRequests: clusters.slice(0, 1).flatMap(({ sim }) => structuredClone(activeRequests(sim.self(0) as Self))),
   }
 }
@@ -101,11 +99,11 @@ describe('the tour of the demo class', { tags: 'slow' }, () => {
   test('has an idle student for the instructor to notice', () => expect(at.split.idleSeats).not.toEqual([]))
 
   test('shows a stale read within 30 s of the partition, caused by the node that it names', () => {
-    const { culprit, causes, elapsedMs } = at.violation
-    expect(causes.find(({ cluster, effect }) => cluster === culprit?.cluster && isUnsafe(effect))).toMatchObject({
-      decision: { node: culprit?.node },
-      fault: { type: 'partition' },
-      effect: { invariant: 'linearizable' },
+    const { culprit, incidents, elapsedMs } = at.violation
+    expect(incidents.get(culprit?.cluster ?? '')).toMatchObject({
+      node: culprit?.node,
+      fault: { isPartition: true },
+      violation: { invariant: 'linearizable' },
     })
     expect(elapsedMs - at.split.elapsedMs).toBeLessThan(30_000)
   })
