@@ -31,12 +31,20 @@ describe.skipIf(isMissing('chromium'))('the sequence figure', () => {
   }
   const drawn = (text: string) => page.locator('svg').getByText(text, { exact: true })
 
-  async function save(format: 'svg' | 'png'): Promise<Buffer> {
+  async function save(format: 'svg' | 'png', step?: (typeof steps)[number]): Promise<Buffer> {
     await show(1)
     const download = page.waitForEvent('download')
-    await page.evaluate(chosen => storyPage.saveFigure(document.querySelector('svg')!, chosen, 'figure'), format)
+    await page.evaluate(
+      args => storyPage.saveFigure(document.querySelector('svg')!, args.format, 'figure', args.step),
+      { format, step },
+    )
     return readFileSync(await (await download).path())
   }
+
+  test("saves a step's sentence, and says that a what-if did not happen", async () => {
+    const svg = String(await save('svg', { ...steps[1]!, kind: 'what-if', sentence: 'Had it **waited**.' }))
+    expect(svg).toMatch(/Not what happened.*>Had it waited\.</)
+  })
 
   test('stays still while it is uncovered', async () => {
     await show(0)

@@ -157,7 +157,7 @@ function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState 
             <span>
               <time class="mono">{formatClock(choice.decision.atMs, 'm:ss')}</time> {titleOf(choice)}{' '}
               {choice.node !== null && choice.violation && (
-                <small class="quiet">({invariantName(mission, choice.violation.invariant)})</small>
+                <small>({invariantName(mission, choice.violation.invariant)})</small>
               )}
             </span>
           )}

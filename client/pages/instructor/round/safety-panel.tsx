@@ -42,12 +42,12 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
   const statuses = cluster.invariantStatuses(nowMs)
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
     mission.scoring.invariants[invariant]?.severity === 'liveness'
-  /** Returns an invariant's status or, if another incident than the one on show violated it, the way there. */
+  /** Returns an invariant's status or, if its best incident is not the one on show, the way there. */
   const noteOf = (item: InvariantStatusView) => {
-    const incident = [shownIncident, ...incidents].find(other => other?.invariants.includes(item.invariant))
-    if (!incident) return describeStatus(item, nowMs)
-    // The button stays when its incident is shown, so that it keeps the focus.
+    const incident = incidents.find(other => other.invariants.includes(item.invariant))
     const isShown = incident === shownIncident
+    // Among several incidents, the button of the one on show stays, so that it keeps the focus.
+    if (incident === undefined || (isShown && incidents.length === 1)) return describeStatus(item, nowMs)
     return (
       <button
         type="button"

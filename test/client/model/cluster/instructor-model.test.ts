@@ -242,6 +242,15 @@ describe('InstructorModel', () => {
     expect(model.clusters[0]!.badges[1]).toMatchObject({ summary })
   })
 
+  test('keeps the incident that the instructor has chosen across an update', () => {
+    const model = openModel([])
+    const update = { cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(1), incidentAt(2)] }
+    model.applyResult(update)
+    model.showIncident(0, incidentAt(2))
+    model.applyResult(update)
+    expect(model.clusters[0]!.shownIncident?.id).toBe('2')
+  })
+
   test('replaces a violation of liveness at once', () => {
     const model = openModel([])
     for (const incident of [incidentAt(1, 'liveness'), incidentAt(2)])
