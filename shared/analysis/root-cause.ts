@@ -28,27 +28,6 @@ const isExcused = (violation: Pick<Violation, 'values'>): boolean => brokenAssum
 export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boolean =>
   violation.severity !== 'liveness' && !isExcused(violation)
 
-/** Orders causes for every list: those that cost a star first, and the earliest of them first. */
-export const compareCauses = (a: Pick<RootCause, 'atMs' | 'effect'>, b: Pick<RootCause, 'atMs' | 'effect'>): number =>
-  Number(isUnsafe(b.effect)) - Number(isUnsafe(a.effect)) || a.atMs - b.atMs
-
-/** The number of violations that are listed under a cause. The replay lists all. */
-const CONSEQUENCES_LISTED_MAX = 10
-
-/** A root cause of bounded size: `violations` holds only the first few. */
-export interface CauseSummary extends RootCause {
-  violationCount: number
-}
-
-/** Returns a cause's earliest violation. Its `effect` may be a later one that a client saw. */
-export const firstViolationOf = ({ violations, effect }: RootCause): Violation => violations[0] ?? effect
-
-export const summarizeCause = (cause: RootCause): CauseSummary => ({
-  ...cause,
-  violations: cause.violations.slice(0, CONSEQUENCES_LISTED_MAX),
-  violationCount: cause.violations.length,
-})
-
 const SUSPECTS_MAX = 40
 
 const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
@@ -74,9 +53,8 @@ export class RootCauseFinder {
   readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
   readonly #untraced: Violation[] = []
-  readonly #groups = new Map<string, TracedViolation[]>()
+  readonly #causes = new Map<string, { decision: Blame; violations: Violation[] }>()
   readonly #traced: TracedViolation[] = []
-  #causes: readonly RootCause[] = []
 
   constructor(mission: Mission, trace: RoundTrace) {
     this.#mission = mission
@@ -91,12 +69,9 @@ export class RootCauseFinder {
     if (fact.kind === 'violated') this.#untraced.push(fact)
   }
 
-  /**
-   * Returns the causes so far, in the order of `compareCauses`. The array is replaced only after a new violation, and
-   * only then is `getDecisions` called.
-   */
+  /** Returns the causes so far, by their first violation. `getDecisions` is called only after a new violation. */
   causes(getDecisions: () => readonly NodeDecision[]): readonly RootCause[] {
-    if (this.#untraced.length === 0) return this.#causes
+    if (this.#untraced.length === 0) return [...this.#causes.values()]
     const decisions = getDecisions().toSorted((a, b) => a.atMs - b.atMs || a.fact - b.fact)
     const { actions } = this.#mission.protocol
     const wrongMoves = decisions
@@ -111,13 +86,12 @@ export class RootCauseFinder {
     for (const violation of this.#untraced.splice(0)) {
       const traced = { effect: violation, ...this.#trace(violation, wrongMoves, lateDecisions) }
       const key = groupKeyOf(violation, traced.decision)
-      const group = this.#groups.get(key) ?? []
-      group.push(traced)
+      const cause = this.#causes.get(key) ?? { decision: traced.decision, violations: [] }
+      cause.violations.push(violation)
       this.#traced.push(traced)
-      this.#groups.set(key, group)
+      this.#causes.set(key, cause)
     }
-    this.#causes = [...this.#groups.values()].flatMap(group => this.#toCause(group)).toSorted(compareCauses)
-    return this.#causes
+    return [...this.#causes.values()]
   }
 
   /** Returns every violation that `causes` has traced so far, in order. */
@@ -165,14 +139,6 @@ export class RootCauseFinder {
         return { decision: { kind: 'late', node, atMs, trigger, mistake }, blamed, suspects }
     }
     return { decision: { kind: 'unknown' }, blamed: null, suspects }
-  }
-
-  #toCause(group: readonly TracedViolation[]): RootCause[] {
-    const first = group.find(({ effect }) => isUnsafe(effect)) ?? group[0]
-    if (first === undefined) return []
-    const { decision, effect } = first
-    const atMs = 'atMs' in decision ? decision.atMs : effect.atMs
-    return [{ atMs, decision, fault: null, effect, violations: group.map(traced => traced.effect) }]
   }
 }
 

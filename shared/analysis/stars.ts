@@ -188,7 +188,7 @@ export interface ResultWatcher {
    * not lower them, but an outcome is the whole cluster's. A student who plays alone has the stars of `result()`.
    */
   studentScore(seat: number): StudentScore | null
-  /** Returns the root causes of all violations so far. The array is replaced only after a new violation. */
+  /** Returns the root causes of all violations so far, which the result counts. */
   causes(): readonly RootCause[]
   /** Returns each violation so far with its blame, in order. */
   occurrences(): readonly TracedViolation[]

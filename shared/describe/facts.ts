@@ -7,26 +7,8 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { describeFault, describeFaultRefusal, faultTitle } from './faults.ts'
-import { assumptionName } from './invariant-name.ts'
-import { DELAY } from '../sim/model/mistake.ts'
-import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { Interference, RootCause } from '../sim/model/results.ts'
-import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { isCardNote, isWait } from '../sim/model/wait.ts'
 import { describeRefusal } from './refusals.ts'
-
-const isWaitFact = (fact: Fact): fact is FactOf<'acted'> & { rule: null } =>
-  fact.kind === 'acted' && isWait(fact.action)
-
-/** One step of the chain that explains a root cause. `atMs` and `fact` are null if the step did not occur. */
-interface ChainStep {
-  atMs: SimMs | null
-  fact: FactNo | null
-  sentence: string
-}
-
-/** The decision, the fault that exposed it, and what a client saw. The fault may have begun before the decision. */
-export type Chain = readonly [decision: ChainStep, fault: ChainStep, effect: ChainStep]
 
 /** Returns the name that a message has on all screens. */
 export function messageName(mission: Mission | null, body: FactOf<'sent'>['body']): string {
@@ -157,43 +139,4 @@ export function describeFact(fact: Fact, mission: Mission, violation?: FactOf<'v
     return isWait(fact.action) ? t.decidesToWait(fact) : t.isWarned(fact)
   const sentence = mission.view.describeFact(fact, violation) ?? describeGeneric(fact, mission)
   return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
-}
-
-/** Explains a root cause in three sentences that can be read aloud. */
-export function describeChain(
-  { decision, fault, interference, effect }: Omit<RootCause, 'violations'>,
-  mission: Mission,
-): Chain {
-  const stepAt = ({ atMs, n }: Fact, sentence: string): ChainStep => ({ atMs, fact: n, sentence })
-  const missingStep = (sentence: string): ChainStep => ({ atMs: null, fact: null, sentence })
-  const describeDecision = (): ChainStep => {
-    if (decision.kind === 'late' && decision.mistake.code !== DELAY.code)
-      return stepAt(decision.trigger, mission.view.describeMistake(decision.node, decision.mistake).sentence)
-    if (decision.kind === 'late' && isWaitFact(decision.trigger))
-      return stepAt(decision.trigger, t.decidesToWait(decision))
-    if (decision.kind === 'late')
-      return stepAt(
-        decision.trigger,
-        t.chain.late({ node: decision.node, trigger: describeFact(decision.trigger, mission) }),
-      )
-    if (decision.kind !== 'wrong-move') {
-      const code = brokenAssumptionOf(effect)
-      return missingStep(
-        code === undefined ? t.chain.unknown : t.chain.assumption({ name: assumptionName(mission, code) }),
-      )
-    }
-    return stepAt(decision.move, mission.view.describeMistake(decision.node, decision.mistake).sentence)
-  }
-  const describeExposure = (): ChainStep => {
-    if (interference !== undefined) return stepAt(interference, describeInterference(interference))
-    return fault === null ? missingStep(t.chain.noFault) : stepAt(fault, describeFact(fault, mission))
-  }
-  return [describeDecision(), describeExposure(), stepAt(effect, describeViolation(effect, mission))]
-}
-
-/** Says what the adversary or the instructor did to a message. */
-function describeInterference(fact: Interference): string {
-  if (fact.kind === 'caught') return t.chain.instructor(fact)
-  const isByHand = fact.kind === 'lost' && fact.reason === 'caught'
-  return isByHand ? t.chain.instructor({ ...fact, how: 'lose' }) : t.chain.adversary[fact.kind](fact)
 }

@@ -1,8 +1,7 @@
 // The wording of a round's result, shared by all pages, reports and the command line.
 
 import { texts } from '#text/results'
-import { formatByKind } from '../i18n/message.ts'
-import type { MoveCounts, RoundResult, Blame } from '../sim/model/results.ts'
+import type { MoveCounts, RoundResult } from '../sim/model/results.ts'
 
 const THREE_STAR_KEYS = { answers: 'none-answers', outcome: 'none-outcome', earlier: 'none' } as const
 
@@ -51,6 +50,3 @@ export function formatSafety(safety: RoundResult['safety'], form: 'long' | 'shor
 /** Summarises moves, e.g. `4 of 5 moves right, 1 late`. */
 export const formatMoves = ({ right, wrong, late }: MoveCounts): string =>
   texts.moves({ right, total: right + wrong, late })
-
-/** Returns the headline of a root cause. */
-export const describeBlame = (blame: Blame): string => formatByKind(texts.blame, blame)

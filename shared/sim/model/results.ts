@@ -94,23 +94,10 @@ export type Blame =
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
 
-/** The fact that a fault or the instructor dropped, held or duplicated a message. */
-export type Interference = FactOf<'lost' | 'held' | 'caught'>
-
-/**
- * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
- * which `describeChain` in `shared/describe/facts.ts` turns into three sentences.
- */
+/** Violations that the result counts as one cause. Screens explain them as incidents. */
 export interface RootCause {
-  /** The time of the decision, or of the first violation if no decision is to blame. */
-  atMs: SimMs
+  /** The blame for the first of them. */
   decision: Blame
-  /** The fault that exposed the decision. Null if none did. */
-  fault: FactOf<'fault-started'> | null
-  /** What the adversary, whose start explains nothing, did to a message. Without `fault`, what the instructor did. */
-  interference?: Interference | undefined
-  /** The first violation by that decision that a client saw, or else the first. */
-  effect: FactOf<'violated'>
   /** All violations with this cause, in order. */
   violations: readonly FactOf<'violated'>[]
 }

@@ -58,9 +58,6 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     wasteful: (node: string) =>
       decide(node, add(node, { kind: 'acted', action: { kind: 'query' }, request: null }), 'query', NEEDLESS),
     late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
-    fault: (fault: string, node: string, type = 'pause') =>
-      add(null, { kind: 'fault-started', fault, type, nodes: [node], links: [] }),
-    heal: (fault: string) => add(null, { kind: 'fault-ended', fault }),
     violate: (because: FactNo[], fields: object = {}) =>
       add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
     causes: () => finder.causes(() => decisions),
@@ -149,53 +146,5 @@ describe('the list of causes', () => {
     history.causes()
     history.violate([history.wrong('A')])
     expect([history.blamed(), history.causes()[0]?.violations.length]).toEqual([[first], 2])
-  })
-
-  test('leads with the earliest decision, even if its violation comes last, and ends with liveness', () => {
-    const history = createHistory()
-    const [harmless, early, late] = [history.wrong('C'), history.wrong('A'), history.wrong('B')]
-    history.violate([harmless], { severity: 'liveness' })
-    history.violate([late])
-    history.violate([early])
-    expect(history.blamed()).toEqual([early, late, harmless])
-  })
-
-  test('takes as the effect the first violation that a client saw', () => {
-    const history = createHistory()
-    const move = history.wrong('A')
-    history.violate([move])
-    const seen = history.violate([history.reply('B', 'c0/1', move)])
-    expect(history.causes()[0]?.effect.n).toBe(seen)
-  })
-
-  test('names a fault that was active and hit a node that is involved', () => {
-    const history = createHistory()
-    history.fault('over', 'A')
-    history.heal('over')
-    history.fault('elsewhere', 'C')
-    const relevant = history.fault('relevant', 'A')
-    history.violate([history.wrong('A')])
-    expect(history.causes()[0]?.fault?.n).toBe(relevant)
-  })
-
-  test('names the fault that is closest to the effect', () => {
-    const history = createHistory()
-    const move = history.wrong('A')
-    history.fault('early', 'A')
-    history.heal('early')
-    const latest = history.fault('latest', 'A')
-    history.violate([history.reply('A', 'c0/1', move)])
-    expect(history.causes()[0]?.fault?.n).toBe(latest)
-  })
-
-  test.each([
-    ['reply-ok', 'pause'],
-    ['store-with-timestamp', 'clock-bump'],
-  ])('names only a fault that the mission considers relevant to %s', (kind, type) => {
-    const history = createHistory()
-    for (const other of ['pause', 'clock-bump', 'pause', 'clock-bump']) history.fault(other, 'A', other)
-    history.fault('last', 'A', type === 'pause' ? 'clock-bump' : 'pause')
-    history.violate([history.wrong('A', kind)])
-    expect(history.causes()[0]?.fault?.type).toBe(type)
   })
 })

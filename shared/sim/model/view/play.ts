@@ -226,8 +226,6 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * debrief is about the costliest decision.
    */
   costOf?(decision: ReviewedDecision<S>): number
-  /** For a complaint's code, the codes of the only mistakes beside which the debrief may show it. Default: any. */
-  complaintCauses?: { readonly [complaint: string]: readonly string[] }
   /**
    * Set if `explain` can picture a violation that followed from a broken assumption. It is then reviewed in place of a
    * good decision, as a sound `nothing` without a situation, with the violation and the states at that moment.

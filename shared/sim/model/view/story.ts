@@ -74,8 +74,6 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
    * marked as wrong. Like `describeContext`, it runs on the server during the round, and reads no fact after the harm.
    */
   findHarm?(incident: IncidentContext<S>): (HarmDetail & { facts: readonly Fact<S>[] }) | null
-  /** No longer called. */
-  describeHarm?(incident: IncidentContext<S>): Statement<S> | null
   /**
    * Completes "Had node A waited, …" from the facts of a fork without the violation, in which those before `firstChanged`
    * are the round's own. After null, the story says what the harmed client got instead, or that the violation is gone.

@@ -56,5 +56,5 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
   const { facts, violations } = replay(recording)
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
-  expect(runToCompletion(computeResultInSteps(recording, mission)).causes()[0]?.atMs).toBe(commit?.atMs)
+  expect(runToCompletion(computeResultInSteps(recording, mission)).occurrences()[0]?.blamed?.atMs).toBe(commit?.atMs)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import { INITIAL_SHARE } from '#shared/missions/cap/protocol.ts'
@@ -62,12 +62,13 @@ test('explains an overdraft with the payment that exceeded a share, and the ledg
     minutes: 1,
     strategyOf: () => 'pays-everywhere',
   })
-  const cause = watcher.causes()[0]!
-  const [decision, , effect] = describeChain(cause, cap)
-  expect(cause.decision).toMatchObject({ mistake: { code: 'overspending' } })
-  expect(effect.sentence).toMatch(/^An overdraft: after [A-E]’s payment, 105 had been paid out and only 100 paid in/)
-  expect(cause.effect.because).toContain(decision.fact)
-  expect(describeFact(facts[cause.effect.because.at(-1)!]!, cap)).toMatch(
+  const incident = watcher.incidents.find(watcher.incidents.idOfViolation(watcher.occurrences()[0]!.effect.n))!
+  expect(incident).toMatchObject({ mistake: { code: 'overspending' } })
+  expect(describeViolation(incident.violation!, cap)).toMatch(
+    /^An overdraft: after [A-E]’s payment, 105 had been paid out and only 100 paid in/,
+  )
+  expect(incident.violation!.because).toContain(incident.decision.n)
+  expect(describeFact(facts[incident.violation!.because.at(-1)!]!, cap)).toMatch(
     /on disk shows \d+ deposited and \d+ paid out/,
   )
 })

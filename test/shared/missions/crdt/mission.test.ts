@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
-import { describeChain } from '#shared/describe/facts.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import { crdt } from '#shared/missions/crdt/index.ts'
 import { contentOf } from '#shared/missions/crdt/metrics.ts'
 import { add, nextTag, remove, tagName } from '#shared/missions/crdt/or-set.ts'
@@ -201,12 +201,11 @@ describe('the default plan', tierOf(mission), () => {
     }
   })
 
-  test('exposes last-writer-wins through the partition that has just healed', () => {
-    const [cause] = playRound({ rules: 'last-writer-wins' }).results.causes()
-    expect(cause).toMatchObject({
-      decision: { mistake: { code: 'droppedNewTag', values: { tag: expect.stringMatching(/^.2$/) } } },
-      fault: { type: 'partition' },
-      effect: { values: { item: 'milk' } },
+  test('traces the violation of last-writer-wins to the dropped tag', () => {
+    const { incidents } = playRound({ rules: 'last-writer-wins' }).results
+    expect(incidents.best(({ subject }) => subject === 'milk')).toMatchObject({
+      mistake: { code: 'droppedNewTag', values: { tag: expect.stringMatching(/^.2$/) } },
+      violation: { values: { item: 'milk' } },
     })
   })
 })
@@ -232,6 +231,8 @@ describe('the start position', tierOf(mission), () => {
     expect(contents).toEqual(['A1,C1'])
     expect(outcome?.verdict).toBe(texts.positions.lastSeat.verdicts.oversold)
     expect(results.result()).toMatchObject({ stars: 3, safety: { violations: 0, brokenAssumption: 'no-coordination' } })
-    expect(describeChain(results.causes()[0]!, mission)[0].sentence).toContain(texts.assumptions['no-coordination'])
+    expect(describeIncident(results.incidents.best()!, mission).decision?.sentence).toContain(
+      texts.assumptions['no-coordination'],
+    )
   })
 })

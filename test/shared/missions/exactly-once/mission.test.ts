@@ -228,7 +228,7 @@ describe('the root cause', tierOf(mission), () => {
   /** Plays a round in which all students hold a misconception, and describes its first cause. */
   function firstCauseOf(misconception: string) {
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 1_000, strategyOf: () => misconception })
-    const cause = watcher.causes()[0]!
+    const cause = watcher.occurrences()[0]!
     return {
       decision: cause.decision,
       witness: cause.effect.because.map(n => describeFact(facts[n]!, mission, cause.effect)).join(' '),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import { tunedPolicy } from '#shared/missions/latency-budget/state.ts'
 import type { ClusterPolicy } from '#shared/missions/latency-budget/state.ts'
@@ -60,7 +60,7 @@ describe('the third star at L3', () => {
 describe('root causes', () => {
   test('a timeout costs no star for safety', () => {
     const watcher = watch({ seed: 1, level: 'L2', strategy: 'idle', minutes: 2, chaos: false })
-    expect(watcher.causes().map(({ effect }) => effect.invariant)).toEqual(['bounded-wait'])
+    expect(watcher.causes().map(({ violations }) => violations[0]?.invariant)).toEqual(['bounded-wait'])
     expect(watcher.result().safety.violations).toBe(0)
   })
 
@@ -90,8 +90,8 @@ describe('root causes', () => {
   test('the witness of a long queue gives its length at each step', () => {
     const strategyOf = (seat: number) => (seat === 0 ? 'endless-line' : null)
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 500, strategyOf, minutes: 1 })
-    const cause = watcher.causes().find(({ effect }) => effect.invariant === 'short-line')!
-    expect(describeChain(cause, mission)[0].sentence).toBe(
+    const cause = watcher.occurrences().find(({ effect }) => effect.invariant === 'short-line')!
+    expect(mission.view.describeMistake(cause.blamed!.node, cause.blamed!.mistake!).sentence).toBe(
       texts.mistakes.queueOverflow.sentence({ node: 'A', count: 3 }),
     )
     expect(describeFact(facts[cause.effect.because.at(-1)!]!, mission, cause.effect)).toBe(

@@ -28,7 +28,7 @@ describe('a student who does not persist', tierOf('quorum-store'), () => {
   test('is named as the cause of the early acknowledgement, and the witness says what each disk has', () => {
     const strategyOf = (seat: number): string => (seat === 1 ? 'ack-volatile' : 'slipping')
     const { watcher, facts } = playPacedClass(store, { seed: 12, paceMs: 3_000, strategyOf })
-    const cause = watcher.causes()[0]!
+    const cause = watcher.occurrences()[0]!
     expect(cause.decision).toMatchObject({ node: 'B', mistake: { code: 'notPersisted' } })
     const steps = cause.effect.because.map(n => describeFact(facts[n]!, store, cause.effect))
     expect(steps).toContainEqual(expect.stringMatching(/^[A-E] has persisted [xy] = \d+ \(version \d+\)\.$/))

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { texts } from '#text/missions/sharding'
-import { texts as factTexts } from '#text/facts'
 import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { B, E, sharding, startCluster } from './students.ts'
@@ -17,9 +17,10 @@ describe('the root cause of a lost shard', tierOf('sharding'), () => {
     wait(31_000)
     const [cause, ...others] = watcher.causes()
     expect([cause?.violations.length, others]).toEqual([2, []])
-    expect(describeChain(cause!, sharding).map(({ sentence }) => sentence)).toEqual([
+    const { decision, fault, harm } = describeIncident(watcher.incidents.best()!, sharding)
+    expect([decision?.sentence, fault, harm?.sentence]).toEqual([
       texts.mistakes.earlyDelete.sentence({ node: 'B', shardId: 3, peer: 'E' }),
-      factTexts.chain.noFault,
+      null,
       texts.invariants['no-lost-range'].sentence({ node: 'B', shardId: 3, lostShardGraceMs: 30_000 }),
     ])
     expect(cause!.effect.because.map(n => describeFact(facts[n]!, sharding, cause!.effect))).toEqual([
@@ -52,7 +53,12 @@ describe('the root cause of a lost shard', tierOf('sharding'), () => {
 
 test('a lost write is traced to the missing forwarding for the shard of its key', tierOf('sharding'), () => {
   const causes = [1, 2, 3].flatMap(seed =>
-    playPacedClass(sharding, { seed, paceMs: 3_000, strategyOf: () => 'no-forwarding', minutes: 2 }).watcher.causes(),
+    playPacedClass(sharding, {
+      seed,
+      paceMs: 3_000,
+      strategyOf: () => 'no-forwarding',
+      minutes: 2,
+    }).watcher.occurrences(),
   )
   expect(causes).not.toEqual([])
   for (const cause of causes) {
