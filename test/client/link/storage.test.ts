@@ -492,6 +492,7 @@ describe('ShareSheet', () => {
         id,
         info: viewer === null ? null : { viewer, clusters: [], seats: [] },
         text,
+        fragment: '',
         name: 'id.jsonl',
         onClose: () => {},
       }),

@@ -88,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     for (const name of [links.withNames, links.days({ days: 30 })]) await page.getByRole('radio', { name }).click()
     await click(page, links.make)
     await page.getByText(links.created).waitFor()
-    const shareId = /\/replay\/([\w-]{24})$/.exec(await page.getByRole('textbox').inputValue())![1]!
+    const shareId = /\/replay\/([\w-]{24})#incident=[\w-]+$/.exec(await page.getByRole('textbox').inputValue())![1]!
     expect(shareId).not.toBe(id)
     expect(namesIn(await fetchRecordingInfo(url, shareId))).toEqual(['Student 1', 'Student 2', null])
     await expectLayoutFits(page, EXTREME_VIEWPORTS, false)

@@ -23,7 +23,7 @@ describe('the root cause of a lost shard', tierOf('sharding'), () => {
       null,
       texts.invariants['no-lost-range'].sentence({ node: 'B', shardId: 3, lostShardGraceMs: 30_000 }),
     ])
-    expect(cause!.effect.because.map(n => describeFact(facts[n]!, sharding, cause!.effect))).toEqual([
+    expect(cause!.violations[0]!.because.map(n => describeFact(facts[n]!, sharding, cause!.violations[0]!))).toEqual([
       texts.evidence.lacks({ node: 'B', shard: 3 }),
     ])
   })
