@@ -136,6 +136,7 @@ export function causedComplaint(incident: HeartbeatIncident, complaint: FactOf<'
   const end = sequel.find(fact => isBeliefChange(fact, 'suspect', focus) || isHeartbeatArrival(fact, focus))
   const [attempt, ...others] = jobMessagesOf(facts, focus, complaint).filter(({ to }) => to === subject)
   if (end?.kind !== 'acted' || attempt?.node !== focus.node || others.length > 0) return false
+  if (mistake?.values['isLate'] === true && attempt.atMs < decision.atMs) return false
   return end === facts.slice(attempt.n, complaint.n).find(fact => isBeliefChange(fact, 'suspect', focus))
 }
 

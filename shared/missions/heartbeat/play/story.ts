@@ -48,7 +48,15 @@ function describeKnowledge(self: Self, incident: HeartbeatIncident, t: StoryText
     const arrival = [...incident.witness, ...latestFirst].find(fact => isHeartbeatArrival(fact, focus))
     return t.newHeartbeat({ node, peer, suspectedMs: suspicion.atMs, atMs: (arrival ?? incident.decision).atMs })
   }
-  return t.silence({ node, peer, seconds: wholeSeconds(silenceMs(self, peer)), limitMs: silenceLimitMs(self, peer) })
+  // A stage opens in the middle of a silence.
+  const isOpening = silenceMs(self, peer) > incident.decision.atMs
+  return t.silence({
+    node,
+    peer,
+    isOpening,
+    seconds: wholeSeconds(silenceMs(self, peer)),
+    limitMs: silenceLimitMs(self, peer),
+  })
 }
 
 function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement[] {

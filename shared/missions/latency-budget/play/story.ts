@@ -56,7 +56,7 @@ function describeKnowledge(self: Self, incident: PageIncident, text: Text): stri
 }
 
 /** Says where a missing part was, if a replica still had its GET in the queue. That needs no fault. */
-function describeContext(incident: PageIncident, { story: t, view }: Text): PageStatement[] {
+function describeQueuing(incident: PageIncident, { story: t, view }: Text): PageStatement[] {
   const { facts, decision } = incident
   const page = pageOf(incident)
   if (page === undefined) return []
@@ -74,6 +74,13 @@ function describeContext(incident: PageIncident, { story: t, view }: Text): Page
       return [{ text: t.queued({ replica: to, part: view.theParts[body.part] }), facts: [queuing] }]
   }
   return []
+}
+
+/** Says that a node which left its card unanswered did not reply either. A missed hedge alone causes no timeout. */
+function describeSilence(incident: PageIncident, { story: t }: Text): PageStatement[] {
+  const page = pageOf(incident)
+  if (page === undefined || incident.mistake?.code !== 'missedHedge' || incident.violation === null) return []
+  return [{ text: t.noPartialPage({ node: page.node, ...page.operation }), facts: incident.witness }]
 }
 
 /** Says how the sender of the GET that overfilled a queue fares in a fork. */
@@ -148,7 +155,7 @@ export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
   },
   drawsEveryAttempt: true,
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, text),
-  describeContext: incident => describeContext(incident, text),
+  describeContext: incident => [...describeQueuing(incident, text), ...describeSilence(incident, text)],
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork, firstChanged, text),
   safeguardOf: (self, fact) => safeguardOf(self, fact, text),
 })
