@@ -60,7 +60,10 @@ export function findObstacle(
       JSON.stringify(sent.body) === body &&
       endings.some(ending => ending.kind === 'delivered' && isInTime(ending)),
   )
-  const obstacles = message.disturbances.filter(({ kind, fact }) => kind !== 'duplicated' && fact.n < harm.n)
+  const obstacles = message.disturbances
+    .filter(({ kind, fact }) => kind !== 'duplicated' && fact.n < harm.n)
+    // A pause dates its delay from the sending, even if it began much later.
+    .filter(({ fault }) => fault === null || isInTime(fault.start))
   const last = obstacles.at(-1)
   if (hasArrived || last === undefined || message.dueMs > deadline.atMs) return null
   return obstacles.some(({ fact }) => isInTime(fact)) ? exposureOfMessage(trace, last, harm) : null

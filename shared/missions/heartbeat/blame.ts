@@ -7,7 +7,8 @@ import type { NodeId } from '../../sim/model/types.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sentIn } from '../kit/incident-messages.ts'
-import type { HeartbeatTypes } from './state.ts'
+import { isNewerHeartbeat } from './state.ts'
+import type { HeartbeatId, HeartbeatTypes } from './state.ts'
 
 export type HeartbeatFact = Fact<HeartbeatTypes>
 export type HeartbeatIncident = IncidentContext<HeartbeatTypes>
@@ -115,18 +116,27 @@ const COMPLAINTS: { readonly [mistake: string]: string } = {
   staleTrust: 'stuck',
 }
 
-/** Returns the arrival of the peer's first heartbeat between a decision and a complaint. */
-const findReturn = ({ facts, decision }: HeartbeatIncident, focus: Focus, complaint: Fact) =>
-  facts.slice(decision.n, complaint.n).find(fact => isHeartbeatArrival(fact, focus))
+/** Returns the arrival of the peer's first new heartbeat between a decision and a complaint. */
+function findReturn({ facts, decision }: HeartbeatIncident, focus: Focus, complaint: Fact): HeartbeatFact | undefined {
+  let newest: HeartbeatId | null = null
+  for (const fact of facts.slice(0, complaint.n)) {
+    if (fact.kind !== 'delivered' || fact.body.kind !== 'heartbeat') continue
+    if (!isHeartbeatArrival(fact, focus) || !isNewerHeartbeat(fact.body, newest)) continue
+    if (fact.n > decision.n) return fact
+    newest = fact.body
+  }
+  return undefined
+}
 
 /**
  * Returns whether a mistake took the client's job from a peer that was heard again before the timeout, or left it there
  * until the same silence had grown too long.
  */
 export function causedComplaint(incident: HeartbeatIncident, complaint: FactOf<'complained'>): boolean {
-  const { facts, decision, mistake, subject } = incident
+  const { facts, node, decision, mistake, subject } = incident
   const { code, values } = complaint.complaint
-  if (COMPLAINTS[mistake?.code ?? ''] !== code || values['worker'] !== subject) return false
+  if (COMPLAINTS[mistake?.code ?? ''] !== code || values['worker'] !== subject || !complaint.nodes.includes(node ?? ''))
+    return false
   const focus = focusOf({ ...incident, complaint })
   if (code === 'ranTwice') {
     const timeoutAtMs = decision.atMs + Number(mistake?.values['limitMs']) - Number(mistake?.values['silenceMs'])

@@ -6,7 +6,7 @@ import { createHeader } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
-import { runDecisionCards } from './card-students.ts'
+import { answerCorrectly, classRound, judgeOption, runDecisionCards } from './card-students.ts'
 import type { DecisionCardRoundOptions } from './card-students.ts'
 
 /** What fits on the projector, in characters. */
@@ -39,3 +39,13 @@ export function playCardClass(
 /** Plays a round in which every student holds a misconception. */
 export const playMisledClass = (mission: Mission, misconception: string, seed: number, nodes: number): Round =>
   playPacedClass(mission, { seed, nodes, paceMs: 3_000, strategyOf: () => misconception })
+
+/** Plays the start of a guided round, in which the students make one kind of mistake whenever a card offers it. */
+export const playRepeatedMistake = (mission: Mission, code: string, untilMs: number): Round =>
+  playCardClass(mission, {
+    ...classRound(mission, 'guided', 1),
+    untilMs,
+    strategy: turn =>
+      turn.situation.options.flatMap(option => judgeOption(turn, option)).find(({ mistake }) => mistake?.code === code)
+        ?.answer ?? answerCorrectly(turn),
+  })

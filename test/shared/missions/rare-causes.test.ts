@@ -6,8 +6,6 @@ import { buildCauseSlide } from '#shared/review/debrief/cause/slide.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as capTexts } from '#text/missions/cap'
-import { texts as latencyTexts } from '#text/missions/latency-budget'
-import { texts as clockTexts } from '#text/missions/logical-clocks'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import type { PacedClassOptions } from '../analysis/paced-class.ts'
 import { findBoardErrors } from './board-errors.ts'
@@ -26,40 +24,11 @@ function firstSlide(mission: Mission, invariant: string, options: Partial<PacedC
 }
 
 describe('explainCause', { tags: 'slow' }, () => {
-  test('pictures a client that timed out at an idle node', () => {
-    const slide = firstSlide(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
-    expect(slide).toMatchObject({
-      mistake: latencyTexts.mistakes.unboundedWait.headline({ node: slide.node }),
-      errors: [],
-    })
-  })
-
   test('pictures a loan that the lender did not subtract', () => {
     const slide = firstSlide(missions['cap']!, 'no-overdraft', {
       level: 'L1',
       strategyOf: () => 'lends-and-keeps',
     })
     expect(slide).toMatchObject({ mistake: capTexts.mistakes.undebitedLoan.headline({ node: slide.node }), errors: [] })
-  })
-
-  test('pictures a vector that a student computed wrongly', () => {
-    const clocks = missions['logical-clocks']!
-    const apply = clocks.protocol.rules['apply']!
-    const withoutMerge: typeof apply.act = (...args) =>
-      apply.act(...args).map(action => {
-        const [clock, own, ...others] = (action as typeof action & { timestamp: number[] }).timestamp
-        return { ...action, timestamp: [clock!, own!, ...others.map(() => 0)] }
-      })
-    const misconception = {
-      ...clocks.protocol.misconceptions['no-tick']!,
-      replaces: { apply: { ...apply, act: withoutMerge } },
-    }
-    const mission = { ...clocks, protocol: { ...clocks.protocol, misconceptions: { 'no-merge': misconception } } }
-    const slide = firstSlide(mission, 'vector-exactness', {
-      level: 'L0',
-      minutes: 2,
-      strategyOf: seat => (seat === 0 ? 'no-merge' : 'good'),
-    })
-    expect(slide).toMatchObject({ mistake: clockTexts.mistakes.wrongVector.headline({ node: 'A' }), errors: [] })
   })
 })

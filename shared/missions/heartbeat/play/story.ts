@@ -127,7 +127,7 @@ function describeAlternative(
     if (!wasTooTrusting && attempts.length === 1) return { text: t.ranOnce(values), facts }
   }
   if (peer === null) return null
-  if (code === 'staleTrust') return { text: t.unused({ peer }), facts: [] }
+  if (wasTooTrusting) return { text: t.unused({ peer }), facts: [] }
   if (invariant === 'accuracy-returns') {
     const job = sequel.find(
       fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer,

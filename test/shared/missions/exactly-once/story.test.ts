@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { tierOf } from '../../../missions.ts'
 import { sampleRound } from '../../review/story/samples.ts'
-import { sentencesOf } from '../../review/story/sentences.ts'
+import { sentencesOf, storyWhere } from '../../review/story/sentences.ts'
+import { playRepeatedMistake } from '../cause-samples.ts'
 
 const mission = missions['exactly-once']!
 
@@ -10,7 +11,7 @@ describe('the story', tierOf(mission), () => {
   test('names the lost confirmation behind a hidden charge', () => {
     const recording = sampleRound(mission, 2, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-hidden-charge')
-    expect(sentences['fault']).toBe('The network dropped “charged c3-2” on its way from A to B.')
+    expect(sentences['fault']).toBe('The network dropped the “charged” message from node A to node B.')
     expect(sentences['context']).toBe(
       'Node A, the bank, charged client 3 $12 and recorded the idempotency key c3-2 in its ledger.',
     )
@@ -20,7 +21,14 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-double-charge')
     expect(sentences['what-if']).toBe(
-      'Had A kept to the key c1-1, purchase c1-1 would have been charged exactly once, before client 1 was told “paid”.',
+      'Had node A kept to the key c1-1, purchase c1-1 would have been charged exactly once, before client 1 was told “paid”.',
     )
+  })
+
+  test('draws every retry, because each can be charged', () => {
+    const round = playRepeatedMistake(mission, 'needlessRetry', 30_000)
+    const { steps } = storyWhere(mission, round, () => true)
+    const charges = steps[0]!.diagram.messages.filter(({ family }) => family === 'order')
+    expect(charges.length).toBeGreaterThan(2)
   })
 })

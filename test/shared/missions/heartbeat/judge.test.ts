@@ -34,7 +34,11 @@ describe('judge', () => {
   test('finds a missed suspicion in waiting beyond the timeout', () => {
     const event = { on: 'timer', name: timeoutTimer('B'), dueMs: 0 } as const
     const mistake = mission.protocol.judge(after(request, { afterMs: 20_000 }), event, 'nothing')
-    expect(mistake).toEqual({ code: 'missedSuspicion', severity: 'wasteful', values: { peer: 'B', jobCount: 1 } })
+    expect(mistake).toEqual({
+      code: 'missedSuspicion',
+      severity: 'wasteful',
+      values: { peer: 'B', jobCount: 1, isLate: false, limitMs: 20_000 },
+    })
   })
 
   test('finds a lasting suspicion in ignoring a heartbeat from a suspect', () => {

@@ -123,9 +123,9 @@ describe('the idle status', () => {
   const onlyB = [...silenceOfB(10), { afterMs: 10_000 }, ...PEERS.slice(1).map(peer => from(peer, 10))]
 
   test.each([
-    ['B answered after 20 s: it was only slow.', [setTimeouts(24), ...onlyB, from('B', 6)]],
-    ['B is back after 20 s: it had not crashed.', [setTimeouts(12), ...onlyB, from('B', 6)]],
-    ['B is back after 20 s: it had crashed.', [...onlyB, from('B', 1, 50_000)]],
+    ['Node B answered after 20 s: it was only slow.', [setTimeouts(24), ...onlyB, from('B', 6)]],
+    ['Node B is back after 20 s: it had not crashed.', [setTimeouts(12), ...onlyB, from('B', 6)]],
+    ['Node B is back after 20 s: it had crashed.', [...onlyB, from('B', 1, 50_000)]],
     ['You suspect B.', [...onlyB, suspect('B'), from('B', 4)]],
     ['Every peer is silent.', [{ afterMs: 12_000 }]],
     ['Every peer is back.', [...silenceOfB(30), from('B', 6)]],
@@ -187,7 +187,7 @@ describe('the board', () => {
       [0, 0, 14_000],
     ])
     expect(play.situations(slow, 'L2')[0]?.facts).toBe(cardText.falseSuspicion({ peer: 'B', seconds: 17 }))
-    expect(play.situations(restarted, 'L2')[0]?.facts).toBe('B has restarted, and sent heartbeat #1.')
+    expect(play.situations(restarted, 'L2')[0]?.facts).toBe('Node B has restarted, and sent heartbeat #1.')
   })
 
   test('moves the client of a suspected peer to its new worker', () => {

@@ -3,7 +3,8 @@ import { missions } from '#shared/missions/index.ts'
 import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { sampleRound } from '../../review/story/samples.ts'
-import { sentencesOf } from '../../review/story/sentences.ts'
+import { sentencesOf, storyWhere } from '../../review/story/sentences.ts'
+import { playRepeatedMistake } from '../cause-samples.ts'
 
 const mission = missions['heartbeat']!
 
@@ -11,9 +12,11 @@ describe('the story', tierOf(mission), () => {
   test('shows the job that a false suspicion restarted', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'suspicion-earned')
-    expect(sentences['harm']).toBe('A false suspicion: B was alive, but E cancelled job 114 and started it again on D.')
+    expect(sentences['harm']).toBe(
+      'The suspicion was false: node B was alive, but node E cancelled job 114 and restarted it on node D.',
+    )
     expect(sentences['what-if']).toBe(
-      'Had E waited for its timeout, B would have returned the result, and job 114 would have run only once.',
+      'Had node E waited for its timeout, node B would have returned the result, and job 114 would have run only once.',
     )
   })
 
@@ -28,7 +31,33 @@ describe('the story', tierOf(mission), () => {
     expect(sentences['fault']).toBe('Node C crashed and lost its memory.')
     expect(sentences['decision']).toBe('Node D did not suspect node C when the timeout expired.')
     expect(sentences['what-if']).toBe(
-      'Had D suspected C, job 122 would have restarted on B, and client 23 would have got its result.',
+      'Had node D suspected node C then, it would have sent node C no further job during that silence.',
+    )
+  })
+
+  test('names the crash behind a suspicion that was never retracted', () => {
+    const round = playRepeatedMistake(mission, 'lastingSuspicion', 110_000)
+    const peer = round.facts.find(({ kind }) => kind === 'crashed')!.node
+    const { sentences } = storyWhere(
+      mission,
+      round,
+      ({ subject, violation }) => subject === peer && Number(violation?.values['suspectedAtMs']) > 30_000,
+    )
+    expect(sentences['fault']).toBe(`Node ${peer} crashed and lost its memory.`)
+  })
+
+  test('relates a wasteful mistake about the same peer', () => {
+    const round = playRepeatedMistake(mission, 'lastingSuspicion', 110_000)
+    const { node, related } = round.watcher.incidents.best()!
+    expect(related.filter(other => other.node !== node)).not.toEqual([])
+  })
+
+  test('blames a job that ran twice on a hasty suspicion only if waiting would have avoided it', () => {
+    const round = playRepeatedMistake(mission, 'hastySuspicion', 70_000)
+    const blamed = round.watcher.incidents.outlines().filter(({ complaint }) => complaint !== null)
+    const whatIfs = blamed.map(outline => storyWhere(mission, round, other => other === outline).sentences['what-if'])
+    expect(new Set(whatIfs.flatMap(sentence => sentence?.endsWith('would have run only once.') ?? []))).toEqual(
+      new Set([true]),
     )
   })
 })

@@ -95,7 +95,7 @@ describe('root causes', () => {
       texts.mistakes.queueOverflow.sentence({ node: 'A', count: 3 }),
     )
     expect(describeFact(facts[cause.effect.because.at(-1)!]!, mission, cause.effect)).toBe(
-      'A adds a GET to its queue, which now holds 4. The limit is 3.',
+      'Node A adds a GET to its queue, which now holds 4. The limit is 3.',
     )
   })
 })

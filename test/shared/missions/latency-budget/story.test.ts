@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { tierOf } from '../../../missions.ts'
 import { sampleRound } from '../../review/story/samples.ts'
-import { sentencesOf } from '../../review/story/sentences.ts'
+import { sentencesOf, storyWhere } from '../../review/story/sentences.ts'
+import { classRound } from '../card-students.ts'
+import { playCardClass, playRepeatedMistake } from '../cause-samples.ts'
 
 const mission = missions['latency-budget']!
 
@@ -10,15 +12,33 @@ describe('the story', tierOf(mission), () => {
   test('says where the missing part of a page was', () => {
     const recording = sampleRound(mission, 4, 'violation')
     const sentences = sentencesOf(mission, recording, 'whole-means-whole')
-    expect(sentences['context']).toBe(
-      'A page needs three parts, and the GET for the picture had to wait in the queue of node E.',
+    expect(sentences['context']).toBe('The GET for the picture had to wait in the queue of node E.')
+    expect(sentences['what-if']).toBe(
+      'Had node A kept fetching, client 1 would have got all 3 parts, 26 s after asking.',
     )
-    expect(sentences['what-if']).toBe('Had A kept fetching, client 1 would have got all 3 parts, 26 s after asking.')
   })
 
   test('shows the failover that load shedding allows', () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'short-line')
-    expect(sentences['what-if']).toBe('Had A shed the load, C would have got BUSY and asked the other replica, B.')
+    expect(sentences['what-if']).toBe(
+      'Had node A shed the load, node C would have got BUSY and asked the other replica, node B.',
+    )
+  })
+
+  test('lets the hedge save the page, while the late part stays late', () => {
+    const round = playRepeatedMistake(mission, 'missedHedge', 70_000)
+    const { steps } = storyWhere(mission, round, ({ complaint }) => complaint !== null)
+    const late = steps[0]!.diagram.messages.filter(({ isDelayed }) => isDelayed).map(({ id }) => id)
+    const { messages, requests } = steps.at(-1)!.diagram
+    const fates = messages.filter(({ id }) => late.includes(id)).map(({ fate }) => fate)
+    expect([requests[0]?.reply, ...new Set(fates)]).toEqual(['complete', 'in-flight'])
+  })
+
+  test('tells an unanswered card as it was when it became overdue', () => {
+    const round = playCardClass(mission, { ...classRound(mission, 'guided', 1), untilMs: 65_000, strategy: () => null })
+    const { steps, sentences } = storyWhere(mission, round, ({ mistake }) => mistake?.code === 'missedHedge')
+    expect(steps[0]?.diagram.marks[0]).toMatchObject({ kind: 'mistake', atMs: 23_000 })
+    expect(sentences['knowledge']).toMatch(/^After 2[23] s, node . had . of the 3 parts/)
   })
 })

@@ -24,9 +24,9 @@ describe('a client', () => {
   test.each<[CausalRelation, Entry, string | undefined]>([
     ['before', B1, undefined],
     ['concurrent', A1, undefined],
-    ['before', A1, 'A told me A1 came before C1, but they were concurrent.'],
-    ['after', B1, 'I saw B1 before I sent C1, yet A says C1 came first.'],
-    ['concurrent', B1, 'I saw B1 before I sent C1, yet A says they were concurrent.'],
+    ['before', A1, 'Node A told me A1 came before C1, but they were concurrent.'],
+    ['after', B1, 'I saw B1 before I sent C1, yet node A says C1 came first.'],
+    ['concurrent', B1, 'I saw B1 before I sent C1, yet node A says they were concurrent.'],
   ])('checks the answer "%s" against its receipts (%#)', (relation, first, complaint) => {
     const receipts = [first, C1].map(placed => ({ kind: 'placed', entry: placed }) as const)
     expect(complaintAfter(...receipts, { kind: 'relation', first: first.id, second: 'C1', relation })).toBe(complaint)
@@ -34,12 +34,12 @@ describe('a client', () => {
 
   test('complains about a log only if it has an effect without its cause', () => {
     expect(complaintAfter({ kind: 'log', log: [B1, C1] })).toBeUndefined()
-    expect(complaintAfter({ kind: 'log', log: [A1, C1] })).toBe('A showed me C1 before its cause, B1.')
+    expect(complaintAfter({ kind: 'log', log: [A1, C1] })).toBe('Node A showed me C1 before its cause, B1.')
   })
 
   test('names the first operation that was delivered early, and only once', () => {
     const log = [entry('B3', [3, 0, 3, 0], { dependencies: [0, 2, 0] }), C1]
-    expect(complaintAfter({ kind: 'log', log })).toBe('A showed me B3 before its cause, B2.')
+    expect(complaintAfter({ kind: 'log', log })).toBe('Node A showed me B3 before its cause, B2.')
     expect(complaintAfter({ kind: 'log', log }, { kind: 'log', log })).toBeUndefined()
   })
 
@@ -64,7 +64,7 @@ test('of two missing causes, the debrief names the one that the client complains
     {},
   )
   expect(decision).toBe('You delivered B2 before C1.')
-  expect(complaintAfter({ kind: 'log', log: [B2] })).toBe('A showed me B2 before its cause, C1.')
+  expect(complaintAfter({ kind: 'log', log: [B2] })).toBe('Node A showed me B2 before its cause, C1.')
 })
 
 test('an early delivery at one node can cause a gap at another', () => {

@@ -16,9 +16,9 @@ test('the steps of a witness name the operation, its whole timestamp and what th
     { kind: 'stored', disk: { log: [A1, B1] } },
   ]
   expect(steps.map(step => describeFact({ node: 'A', ...step } as never, mission))).toEqual([
-    'A creates A1 with timestamp 1 [1 0 0].',
-    'A applies B1 with timestamp 5 [2 4 0].',
-    "A's log on disk is empty.",
-    "A's log on disk has 2 operations and ends with B1.",
+    'Node A creates A1 with timestamp 1 [1 0 0].',
+    'Node A applies B1 with timestamp 5 [2 4 0].',
+    "Node A's log on disk is empty.",
+    "Node A's log on disk has 2 operations and ends with B1.",
   ])
 })

@@ -51,7 +51,7 @@ describe('clock-condition', () => {
         },
         // The mission words the events' names.
         sentence:
-          "A clock inversion: A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
+          "Clock inversion: A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
       },
     ])
   })

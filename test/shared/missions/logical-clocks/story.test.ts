@@ -2,25 +2,28 @@ import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/logical-clocks/index.ts'
 import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
+import { storyWhere } from '../../review/story/sentences.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
+import { playRepeatedMistake } from '../cause-samples.ts'
 
 describe('the story of a round', tierOf(mission), () => {
   test('names the dependency that an early delivery skipped', () => {
     expect(botSentences(mission, { rules: 'arrival-order', seed: 290, nodes: 3 })).toEqual([
-      'Node B created operation B1, and C created C1 after delivering B1.',
+      'Node B created operation B1, and node C created C1 after delivering B1.',
       'Node A had received C1, but had not delivered B1, on which C1 depends.',
       'Node A delivered C1, although it lacked 1 of the operations on which C1 depends.',
-      "An effect before its cause: A's log had C1 but not B1, on which C1 depends.",
-      'Had A held C1 back, A would have delivered B1 first, and then C1.',
+      'The log of node A had the effect C1 without its cause B1.',
+      'Had node A held C1 back, node A would have delivered B1 first, and then C1.',
     ])
   })
 
   test('shows both vectors behind a wrong answer', () => {
     expect(botSentences(mission, { rules: 'total-means-causal', seed: 461, nodes: 4, chaos: 'random' })).toEqual([
-      'Causality follows the messages between nodes: C created operation C1, and B created B1 without having delivered C1.',
-      'Node B had both vectors, which count each node’s events, deliveries included: B1 [0 1 0 0] and C1 [0 0 1 0].',
+      'Node C created operation C1, and node B created B1 without having delivered C1.',
+      'Node B had the vector clocks of both operations: B1 [0 1 0 0] and C1 [0 0 1 0].',
       'Node B put B1 before C1, although each vector is larger in some entry.',
-      'A wrong causal order: B told a client that B1 happened before C1, but they were concurrent.',
-      'Had B compared the vectors entry by entry, client 4 would have learnt that B1 and C1 were concurrent.',
+      'Wrong causal order: node B told a client that B1 happened before C1, but they were concurrent.',
+      'Had node B compared the vectors entry by entry, client 4 would have learnt that B1 and C1 were concurrent.',
     ])
   })
 
@@ -32,5 +35,37 @@ describe('the story of a round', tierOf(mission), () => {
       'Node C held D2 back, and delivered it only after E2.',
       'With causal delivery, no client sees an effect before its cause, in whatever order the messages arrive.',
     ])
+  })
+
+  test('gives each of several early deliveries the complaint about its own operation', () => {
+    const outlines = playRepeatedMistake(mission, 'earlyDelivery', 40_000).watcher.incidents.outlines()
+    const noticed = outlines.filter(({ complaint }) => complaint !== null)
+    expect(noticed.length).toBeGreaterThan(2)
+    expect(noticed.map(({ complaint }) => complaint?.complaint.values)).toMatchObject(
+      noticed.map(({ node, mistake }) => ({ node, id: mistake?.values['id'] })),
+    )
+  })
+
+  test('shows the vectors that a student did not merge', () => {
+    const apply = mission.protocol.rules['apply']!
+    const act: typeof apply.act = (...args) =>
+      apply
+        .act(...args)
+        .map(action =>
+          action.kind === 'apply'
+            ? { ...action, timestamp: action.timestamp.map((value, i) => (i < 2 ? value : 0)) }
+            : action,
+        )
+    const misconception = { ...mission.protocol.misconceptions['no-tick']!, replaces: { apply: { ...apply, act } } }
+    const changed = { ...mission, protocol: { ...mission.protocol, misconceptions: { 'no-merge': misconception } } }
+    const round = playPacedClass(changed, {
+      seed: 1,
+      paceMs: 1_000,
+      level: 'L0',
+      minutes: 1,
+      strategyOf: seat => (seat === 0 ? 'no-merge' : 'good'),
+    })
+    const { sentences } = storyWhere(changed, round, ({ violation }) => violation?.invariant === 'vector-exactness')
+    expect(sentences['knowledge']).toMatch(/^Node A’s vector was \[.*\], and \w+ carried \[.*\]\.$/)
   })
 })
