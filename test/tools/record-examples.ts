@@ -23,6 +23,14 @@ const CANDIDATES_WANTED = 4
 /** How long the round goes on after the slip. That covers the harm and the what-if. */
 const SEQUEL_MS = 75_000
 
+/** The textbook case of a mistake, for the missions in which the first occasions are not. */
+const IS_TYPICAL: Record<string, (turn: Parameters<Strategy>[0]) => boolean> = {
+  // A round opens in mid-silence, without the heartbeat before it.
+  heartbeat: ({ atMs }) => atMs > 20_000,
+  'exactly-once': turn => answerCorrectly(turn)?.kind === 'retry',
+  'latency-budget': ({ situation }) => situation.facts.includes('2 of 3'),
+}
+
 function findCandidates(mission: Mission, code: string, seed: number) {
   const options = classRound(mission, seed % 4 < 2 ? 'guided' : 'unguided', seed)
   const slips: { untilMs: number; strategy: Strategy }[] = []
@@ -31,7 +39,7 @@ function findCandidates(mission: Mission, code: string, seed: number) {
     const wrong = turn.situation.options
       .flatMap(option => judgeOption(turn, option))
       .find(({ mistake }) => mistake?.code === code)
-    if (wrong !== undefined)
+    if (wrong !== undefined && IS_TYPICAL[mission.id]?.(turn) !== false)
       slips.push({
         untilMs: atMs + SEQUEL_MS,
         strategy: other => (other.atMs === atMs && other.self.id === self.id ? wrong.answer : answerCorrectly(other)),

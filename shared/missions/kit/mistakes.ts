@@ -26,8 +26,6 @@ type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] |
  */
 export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
   advice: WithOptional<DebriefPanel, 'caption'>
-  /** Replaces the blamed mistake, if the pictures show another one that the node made. */
-  picturedMistake?: Mistake | null | undefined
 }
 
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
@@ -63,8 +61,8 @@ export function withMistakeText<S extends MissionTypes>(
     ...play,
     explain(decision, names) {
       const { self, mistake, violation } = decision
-      const { consequence, advice, picturedMistake = mistake, ...pictures } = play.explain(decision, names)
-      const text = picturedMistake && describeMistake(self.id, picturedMistake)
+      const { consequence, advice, ...pictures } = play.explain(decision, names)
+      const text = mistake && describeMistake(self.id, mistake)
       function describeConsequence(): string {
         if (violation !== null) return consequence ?? text?.harm ?? anyMistake.consequence.violation
         if (mistake === null) return consequence ?? fail('expected the consequence of a sound decision')

@@ -29,10 +29,11 @@ describe('the story', tierOf(mission), () => {
   test('lets the hedge save the page, while the late part stays late', () => {
     const round = playRepeatedMistake(mission, 'missedHedge', 70_000)
     const { steps } = storyWhere(mission, round, ({ complaint }) => complaint !== null)
-    const late = steps[0]!.diagram.messages.filter(({ isDelayed }) => isDelayed).map(({ id }) => id)
-    const { messages, requests } = steps.at(-1)!.diagram
-    const fates = messages.filter(({ id }) => late.includes(id)).map(({ fate }) => fate)
-    expect([requests[0]?.reply, ...new Set(fates)]).toEqual(['complete', 'in-flight'])
+    const [real, fork] = [steps[0]!.diagram, steps.at(-1)!.diagram]
+    const arrivalsOf = ({ messages }: typeof real) =>
+      messages.filter(({ isDelayed }) => isDelayed).map(({ endMs }) => endMs)
+    expect(fork.requests[0]?.reply).toBe('complete')
+    expect(arrivalsOf(fork)).toEqual(arrivalsOf(real))
   })
 
   test('tells an unanswered card as it was when it became overdue', () => {

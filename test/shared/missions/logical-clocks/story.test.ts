@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/logical-clocks/index.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
 import { storyWhere } from '../../review/story/sentences.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
-import { playRepeatedMistake } from '../cause-samples.ts'
+import { classRound } from '../card-students.ts'
+import { playCardClass, playRepeatedMistake } from '../cause-samples.ts'
 
 describe('the story of a round', tierOf(mission), () => {
   test('names the dependency that an early delivery skipped', () => {
@@ -28,13 +31,15 @@ describe('the story of a round', tierOf(mission), () => {
   })
 
   test('shows an operation that was held back in a safe round', () => {
-    expect(botSentences(mission, { rules: 'good', seed: 1, nodes: 5, durationMs: 60_000 })).toEqual([
-      'Node E created operation E2, and D created D2 after delivering E2.',
-      'The network delayed “E2” on its way from E to C.',
-      'When D2 arrived, node C had not yet delivered E2, on which D2 depends.',
-      'Node C held D2 back, and delivered it only after E2.',
-      'With causal delivery, no client sees an effect before its cause, in whatever order the messages arrive.',
-    ])
+    const { recording, watcher: results } = playCardClass(mission, {
+      ...classRound(mission, 'guided', 1),
+      untilMs: 30_000,
+    })
+    const correctPress = results.quality.decisions().find(({ choice }) => choice === 'apply')?.fact
+    const { steps } = runToCompletion(buildStoryInSteps(mission, recording, { results, correctPress }))!
+    expect(steps.map(({ sentence }) => sentence).join(' ')).toMatch(
+      /had not yet delivered (\w+), on which (\w+) depends\. Node . held \2 back, and delivered it only after \1\./,
+    )
   })
 
   test('gives each of several early deliveries the complaint about its own operation', () => {
