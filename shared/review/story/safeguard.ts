@@ -74,13 +74,13 @@ export function stateAtDecision(sim: Simulation, trace: RoundTrace, node: NodeId
 export function evidenceOfCard({ mission, trace }: TracedRun, context: IncidentContext, openForMs: number): Evidence {
   const { node, decision, subject } = context
   const evidence = evidenceOf(mission, trace, context, null)
-  if (evidence.messages.length > 0) return evidence
   const messages = trace.messages
     .filter(({ sent }) => sent.n < decision.n && sent.atMs >= decision.atMs - openForMs - CARD_LEAD_IN_MS)
     .filter(
       ({ sent }) => (sent.node === node || sent.to === node) && isSameSubject(subject, subjectOf(mission, trace, sent)),
     )
-  const drawn = fitToDiagram(mission, trace, evidence, { messages: messages.toReversed(), requests: [] })
+  const drawn = evidence.messages.length > 0 ? evidence : fitToDiagram(mission, trace, evidence, { messages: messages.toReversed(), requests: [] })
+  // The request may end minutes later, for which the diagram does not wait.
   return { ...evidence, ...drawn, ...intervalAround(drawn, [decision.atMs]) }
 }
 
