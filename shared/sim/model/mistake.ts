@@ -31,7 +31,7 @@ export interface MistakeDescription {
   advice?: string
   /** Completes "What if A had …?" with what a correct node does, such as "waited for a quorum". */
   correction?: string
-  /** What the student's debrief says followed. After a violation, the mission's own account takes precedence. */
+  /** What the student's debrief says followed. The incident's harm takes precedence. */
   consequence?: string
   /** What the move caused. Use it instead of `consequence` for a sentence that also holds after a violation. */
   harm?: string

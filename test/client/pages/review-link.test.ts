@@ -8,7 +8,7 @@ test.each([
   ['broken-assumption', 'delay', 'Your delay, at 0:25'],
   ['mistake', 'delay', 'Your delay, at 0:25'],
   ['delay', 'mistake', 'Your mistake, at 0:25'],
-  ['mistake', 'mistake', 'Your other mistake, at 0:25'],
+  ['mistake', 'mistake', 'Other mistake, at 0:25'],
   ['delay', 'broken-assumption', 'The broken assumption, at 0:25'],
 ] as const)('the link from a review of kind %s to one of kind %s says "%s"', (shown, next, label) => {
   expect(describeReviewLink(reviewOf(shown), reviewOf(next))).toBe(label)

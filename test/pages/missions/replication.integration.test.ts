@@ -102,7 +102,7 @@ describe('crdt', () => {
 
     const assumption = 'Broken assumption: each replica can decide alone.'
     expect(await reviewKind(a)).toBe('broken-assumption')
-    await a.find('.debrief-headline', 'A and C both sold the last seat')
+    await a.find('.debrief-headline', 'sold the last seat after')
     for (const tab of [a, b]) await tab.find('.debrief-assumption', assumption)
     const instructorView = await story.openView()
     await instructorView.user.click(await instructorView.find('.result-safety', 'Broken assumption'))

@@ -146,7 +146,7 @@ export interface DebriefPanel {
 export interface DecisionExplanation {
   /** What the student did, as a sentence that begins with "You". */
   decision: string
-  /** What followed. If no harm did, it says why not. */
+  /** What followed. If no harm did, it says why not. The debrief replaces it by the incident's harm, if there is one. */
   consequence: string
   saw: DebriefPanel
   truth: DebriefPanel

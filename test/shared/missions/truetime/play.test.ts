@@ -96,11 +96,7 @@ describe('the debrief of truetime', () => {
     const { reviews } = debriefOf(recording)
     expect(reviews.map(({ kind }) => kind)).toEqual(['broken-assumption'])
     const { decision } = reviews[0]!
-    const { writeTimestamp, timestamp } = decision.violation!.values
-    expect(play.explain(decision, {})).toMatchObject({
-      decision: texts.play.debrief.badClock.leftOwnInterval,
-      consequence: expect.stringMatching(`committed at ${writeTimestamp}, .* got ${timestamp}`),
-    })
+    expect(play.explain(decision, {}).decision).toBe(texts.play.debrief.badClock.leftOwnInterval)
     const panels = [mission, spanishMissions['truetime']!].flatMap(language => {
       const { saw, truth, advice } = language.play.explain(decision, {})
       return [saw, truth, advice]
