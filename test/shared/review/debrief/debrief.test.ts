@@ -13,6 +13,7 @@ import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { describeIsolation } from '#shared/review/debrief/isolation.ts'
 import { playDecisionCards } from '../../missions/card-students.ts'
+import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { describeEachMission, levelsOf, thresholds } from '../../../missions.ts'
@@ -131,6 +132,17 @@ describe('a node that was cut off', () => {
     expect(describeIsolation(election, isolations)).toMatch(/from B, C and E. Meanwhile, node E became the leader/)
   })
 })
+
+test.each(['C', 'D'])(
+  'the story of a correct decision for node %s is its own, and does not call the round safe',
+  ownNode => {
+    const recording = recorded(heartbeat, 60_000, suspectB(9_000), crashB)
+    expect(runToCompletion(buildStoryInSteps(heartbeat, recording, { incident: null, ownNode }))).toMatchObject({
+      title: `A correct decision by node ${ownNode}`,
+      decision: { node: ownNode },
+    })
+  },
+)
 
 describe('debrief', () => {
   test('rebuilds the state just before a wrong move, and links it to its violation', () => {
