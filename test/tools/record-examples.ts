@@ -25,8 +25,8 @@ const SEQUEL_MS = 75_000
 
 /** The textbook case of a mistake, for the missions in which the first occasions are not. */
 const IS_TYPICAL: Record<string, (turn: Parameters<Strategy>[0]) => boolean> = {
-  // A round opens in mid-silence, without the heartbeat before it.
-  heartbeat: ({ atMs }) => atMs > 20_000,
+  // A round opens in mid-silence, and its crashes and partitions would distract.
+  heartbeat: ({ atMs }) => atMs > 200_000,
   'exactly-once': turn => answerCorrectly(turn)?.kind === 'retry',
   'latency-budget': ({ situation }) => situation.facts.includes('2 of 3'),
 }

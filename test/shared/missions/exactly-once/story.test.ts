@@ -13,7 +13,7 @@ describe('the story', tierOf(mission), () => {
     const sentences = sentencesOf(mission, recording, 'no-hidden-charge')
     expect(sentences['fault']).toBe('The network dropped the “charged” message from node A to node B.')
     expect(sentences['context']).toBe(
-      'Node A, the bank, charged client 3 $12 and recorded the idempotency key c3-2 in its ledger.',
+      'Hidden charge: node B told a client “not charged” at 1:11, but node A charged purchase c3-2 at 1:03.',
     )
   })
 
