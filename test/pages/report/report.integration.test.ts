@@ -83,7 +83,10 @@ describe('the report page', () => {
     await tab.click('button', texts.reportOf({ node: 'A' }))
     await tab.find('main:focus h1', ada)
     await tab.find('.decisions > p', formatMoves(moves))
-    expect([tab.all('.decisions li').length, tab.all('.report-seat .violation').length]).toEqual([mistakes.length, 1])
+    expect([tab.all('.decisions li').length, tab.all('.report-seat .report-incident').length]).toEqual([
+      mistakes.length,
+      1,
+    ])
     tab.getByRole('radio', { name: 'A' }).focus()
     await tab.press('{ArrowRight}')
     await tab.find('h1', 'B of Heron')

@@ -65,7 +65,7 @@ test('explains an overdraft with the payment that exceeded a share, and the ledg
   const incident = watcher.incidents.find(watcher.incidents.idOfViolation(watcher.occurrences()[0]!.effect.n))!
   expect(incident).toMatchObject({ mistake: { code: 'overspending' } })
   expect(describeViolation(incident.violation!, cap)).toMatch(
-    /^An overdraft: after [A-E]’s payment, 105 had been paid out and only 100 paid in/,
+    /^Overdraft: after node [A-E]’s payment, 105 had been paid out and only 100 paid in/,
   )
   expect(incident.violation!.because).toContain(incident.decision.n)
   expect(describeFact(facts[incident.violation!.because.at(-1)!]!, cap)).toMatch(

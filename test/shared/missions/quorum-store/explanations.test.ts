@@ -31,7 +31,7 @@ describe('a student who does not persist', tierOf('quorum-store'), () => {
     const cause = watcher.occurrences()[0]!
     expect(cause.decision).toMatchObject({ node: 'B', mistake: { code: 'notPersisted' } })
     const steps = cause.effect.because.map(n => describeFact(facts[n]!, store, cause.effect))
-    expect(steps).toContainEqual(expect.stringMatching(/^[A-E] has persisted [xy] = \d+ \(version \d+\)\.$/))
+    expect(steps).toContainEqual(expect.stringMatching(/^Node [A-E] has persisted [xy] = \d+ \(version \d+\)\.$/))
   })
 })
 
