@@ -158,15 +158,13 @@ describe('replicated-log', () => {
     expect(blamedFor(replicatedLog, 4, 'leader-completeness')).toEqual(['outdatedCandidate'])
   })
 
-  test('the story of a missing write follows that write’s entry', () => {
+  test('a complaint about a missing write reaches its commit, even without a violation', () => {
     expect(messySentences(replicatedLog, 10, ({ complaint }) => complaint !== null)).toMatchInlineSnapshot(`
       [
-        "Node E became the leader of term 2 without D’s entry 8.",
-        "Node D led term 1, and no follower had acknowledged its entry 8: 1 of 5 logs.",
-        "Node D committed entry 8, although it knew of only 1 of the 3 replicas that it needed.",
-        "Incomplete leader: node E led term 2 without entry 8 of term 1, which D committed in term 1.",
-        "Client 11 complained: “Node D confirmed m = 3, but a majority (3 nodes) lacks it.”",
-        "Had node D waited for a majority, entry 8 would have stayed uncommitted for now, so losing it would harm no client.",
+        "Node B led term 1, and no follower had acknowledged its entry 3: 1 of 5 logs.",
+        "Node B committed entry 3, although it knew of only 1 of the 3 replicas that it needed.",
+        "Client 7 complained: “Node B confirmed v = 62, but a majority (3 nodes) lacks it.”",
+        "Had node B waited for a majority, entry 3 would have been committed later, on the disks of B, C and D.",
       ]
     `)
   })

@@ -190,7 +190,7 @@ describe('figure 7', () => {
     const winners = new Set<string>()
     for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }), [7, 14])) {
       const { verdict, lostFrom, story, violated } = playBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
-      const winner = verdict.slice(0, 1)
+      const winner = verdict.split(' ')[1]!
       winners.add(winner)
       // If a leader is replaced before its first AppendEntries arrives, only the truncations at F and G are certain.
       const isReplaced = story.includes('Later leaders')
