@@ -7,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { isProjectable } from '#shared/review/story/class-stories.ts'
+import type { Story } from '#shared/review/story/story.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { answerCorrectly, classRound, judgeOption, runDecisionCards } from '../shared/missions/card-students.ts'
@@ -29,6 +30,12 @@ const IS_TYPICAL: Record<string, (turn: Parameters<Strategy>[0]) => boolean> = {
   heartbeat: ({ atMs }) => atMs > 200_000,
   'exactly-once': turn => answerCorrectly(turn)?.kind === 'retry',
   'latency-budget': ({ situation }) => situation.facts.includes('2 of 3'),
+}
+
+/** The same, where only the finished story can tell. */
+const IS_TYPICAL_STORY: { readonly [id: string]: (story: Story) => boolean } = {
+  lease: ({ incident }) => incident?.fault?.effect === 'pause',
+  byzantine: ({ steps }) => !steps.some(({ sentence }) => sentence.includes('loyal commander')),
 }
 
 function findCandidates(mission: Mission, code: string, seed: number) {
@@ -57,6 +64,7 @@ function findCandidates(mission: Mission, code: string, seed: number) {
     if (!best?.isClean || !isCentral(mission, best)) return []
     return storiesToCheck(mission, { cluster: null, recording, results: watcher }, [best])
       .filter(checked => isProjectable(checked.story) && findStoryErrors(checked).length === 0)
+      .filter(({ story }) => IS_TYPICAL_STORY[mission.id]?.(story) ?? true)
       .map(({ story }) => ({ ...best, recording, story }))
   })
 }

@@ -327,7 +327,7 @@ function mayIgnore(self: Self, event: Event): boolean {
 }
 
 /** Returns the mistake that a loyal lieutenant makes by relaying `order`, or null. */
-export function judgeRelay(self: Self, order: Order) {
+function judgeRelay(self: Self, order: Order) {
   if (order === orderToRelay(self)) return null
   const held = heldOrderOf(self)
   if (held === 'due') return unsafe('earlyRelay', { order })
@@ -335,7 +335,7 @@ export function judgeRelay(self: Self, order: Order) {
 }
 
 /** Returns the mistake that a loyal general makes by giving its army `order`, or null. */
-export function judgeDecision(self: Self, order: Order) {
+function judgeDecision(self: Self, order: Order) {
   const correct = correctDecisionOf(self)
   if (order === correct) return null
   switch (basisOf(self)) {

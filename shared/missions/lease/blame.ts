@@ -28,7 +28,8 @@ export const messagesOf = <Kind extends Message['kind']>(facts: readonly LeaseFa
       fact.kind === 'sent' && fact.body.kind === kind && (token === undefined || tokenOf(fact) === token),
   )
 
-const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
+/** Returns the token of a message, or 0 if it has none. */
+export const tokenOf = (sent: FactOf<'sent', LeaseFactTypes> | undefined): number =>
   sent !== undefined && 'token' in sent.body ? sent.body.token : 0
 
 const isGrant = (fact: LeaseFact): boolean =>
@@ -133,7 +134,7 @@ export function cachedReadOf(incident: LeaseIncident) {
 /** What an incident is about. A token of 0 stands for none. */
 interface Topic {
   /**
-   * A read or write at the file server (`fence`), a write that it had stored before (`duplicate`), the lock's handover
+   * A read or write at the file server (`fence`), a write that it had answered before (`duplicate`), the lock's handover
    * (`grant`), one worker's `lease`, or a `reply` from a worker's memory.
    */
   kind: 'fence' | 'duplicate' | 'grant' | 'lease' | 'reply'
@@ -162,24 +163,22 @@ export function topicOf(incident: LeaseIncident): Topic {
     return { kind: 'grant', token: highest, newerToken: isGrant(move) ? highest + 1 : 0 }
   const token = tokenOf(access) || highest
   if (access?.body.kind !== 'read' && access?.body.kind !== 'write') return { kind: 'lease', token, newerToken: 0 }
-  const isDuplicate = acknowledgementsOf(own, access).length > 0
+  const isDuplicate = access.body.kind === 'write' && repliesToWrite(own, access).length > 0
   return { kind: isDuplicate ? 'duplicate' : 'fence', token, newerToken: highest > token ? highest : 0, access }
 }
 
-/** Returns the acknowledgements of a write and of its retries. */
-export const acknowledgementsOf = (facts: readonly LeaseFact[], { body: write }: FactOf<'sent', LeaseFactTypes>) =>
-  write.kind === 'write'
-    ? messagesOf(facts, 'write-ack', write.token).filter(({ body }) => body.count === write.count)
-    : []
+/** Returns the acknowledgements of a write and of its retries or, if there is none, their rejections. */
+export function repliesToWrite(facts: readonly LeaseFact[], write: FactOf<'sent', LeaseFactTypes>) {
+  const count = write.body.kind === 'write' ? write.body.count : null
+  const stored = messagesOf(facts, 'write-ack', tokenOf(write)).filter(({ body }) => body.count === count)
+  return stored.length > 0 ? stored : messagesOf(facts, 'stale-token', tokenOf(write)).filter(({ n }) => n > write.n)
+}
 
-/** Returns the arrival of a write's duplicate. It matters only if the file server had already handled the write. */
+/** Returns the arrival of a write's duplicate. It matters only if the file server had already answered the write. */
 export function findDuplicate(incident: LeaseIncident): LeaseFact | undefined {
   const { kind, access } = topicOf(incident)
-  const past = incident.facts
-    .slice(0, incident.decision.n)
-    .filter(fact => 'message' in fact && fact.message === access?.message)
-  const wasHandled = kind === 'duplicate' || past.some(fact => fact.kind === 'acted')
-  return wasHandled ? past.findLast(fact => fact.kind === 'delivered') : undefined
+  const past = kind === 'duplicate' ? incident.facts.slice(0, incident.decision.n) : []
+  return past.findLast(fact => fact.kind === 'delivered' && fact.message === access?.message)
 }
 
 /** Returns the pause of a worker without which its write would have left in time, if there is one. */

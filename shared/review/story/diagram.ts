@@ -155,6 +155,20 @@ function toSpans({ faults, nodes: ids }: RoundTrace, scene: Scene, { fromMs, toM
     }))
 }
 
+/** Joins the spans that stop the same nodes in the same way at the same time. The first keeps its id. */
+function joinStops(spans: readonly FaultSpan[]): FaultSpan[] {
+  const joined: FaultSpan[] = []
+  for (const span of spans) {
+    const earlier = joined.find(
+      ({ kind, label, nodes, toMs }) =>
+        kind === 'node' && label === span.label && nodes.join() === span.nodes.join() && span.fromMs < toMs,
+    )
+    if (earlier === undefined) joined.push({ ...span })
+    else earlier.toMs = Math.max(earlier.toMs, span.toMs)
+  }
+  return joined
+}
+
 /** Returns the nodes to draw. The side of a partition that has the first of them comes first. */
 function orderLanes(lanes: readonly Lane[], scene: Scene, spans: readonly FaultSpan[]): NodeId[] {
   const { messages, requests, marks, fault } = scene
@@ -212,7 +226,7 @@ export function* drawInSteps(run: TracedRun, scene: Scene): Steps<SequenceDiagra
 /** Returns the diagram of a scene whose lanes the caller has read for `intervalOf`. */
 export function drawScene(run: TracedRun<MissionModel>, scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
   const interval = intervalOf(scene, recordingEndMs(run.recording))
-  const spans = toSpans(run.trace, scene, interval)
+  const spans = joinStops(toSpans(run.trace, scene, interval))
   const nodes = orderLanes(lanes, scene, spans)
   return {
     ...interval,

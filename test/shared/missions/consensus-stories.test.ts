@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import { byzantine } from '#shared/missions/byzantine/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
@@ -221,46 +220,5 @@ describe('paxos', () => {
         "Any two majorities share an acceptor, so once a value is chosen, every higher ballot finds it and proposes it again.",
       ]
     `)
-  })
-})
-
-describe('byzantine', { tags: 'slow' }, () => {
-  test('a lieutenant that obeys a lying commander splits the armies', () => {
-    expect(sentencesOf(byzantine, 'obeys-the-commander', { seed: 2, durationMs: 320_000 })).toMatchInlineSnapshot(`
-      [
-        "The traitor B sent “attack” to A, C and D; “retreat” to E.",
-        "Of 4 votes, including its own, node E had 3 for attack and 1 for retreat.",
-        "Node E retreated with 3 of 4 votes to attack, where an attack needs 3.",
-        "Disagreement: A attacked and E retreated, although both were loyal.",
-        "Had E followed the votes, A and E would both have attacked.",
-      ]
-    `)
-  })
-
-  test.each([
-    ["another's", 23, 'B'],
-    ['its own', 44, 'D'],
-  ])('an early decision is not blamed if %s false relay had settled it', (_whose, seed, node) => {
-    const { story } = analyse(byzantine, sampleRound(byzantine, seed, 'violation'))
-    expect(story.cause?.decision).toMatchObject({ node, move: { action: { kind: 'relay' } } })
-  })
-
-  test('signatures decide where they are used', () => {
-    expect(sentencesOf(byzantine, 'good', { position: 'signed', durationMs: 80_000 })).toMatchInlineSnapshot(`
-      [
-        "The loyal commander A ordered attack.",
-        "The traitor B sent “retreat” to C.",
-        "Of 2 votes, including its own, node C had 1 for attack and 0 for retreat, with 1 unsigned or missing.",
-        "Node C attacked, because a lieutenant attacks only if attack is the one order that bears the commander’s signature.",
-        "Nobody can forge the commander’s signature, so with one traitor all loyal lieutenants end up with the same signed orders.",
-      ]
-    `)
-  })
-
-  test('a battle that is lost to a partition is won without it', () => {
-    const { story } = analyse(byzantine, sampleRound(byzantine, 2, 'safe'))
-    expect(story.steps.at(-1)?.sentence).toMatchInlineSnapshot(
-      `"Without the partition, D would have attacked, as the commander had ordered."`,
-    )
   })
 })

@@ -6,17 +6,19 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
+import { replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { messageOfAction } from '../../kit/play.ts'
 import {
-  acknowledgementsOf,
   acquisitionOf,
   cachedReadOf,
   factsOf,
   firstMessagesOf,
   handoverOf,
   incrementsIn,
+  involvedFacts,
   messagesOf,
+  repliesToWrite,
+  tokenOf,
   topicOf,
 } from '../blame.ts'
 import type { LeaseFact, LeaseIncident } from '../blame.ts'
@@ -31,7 +33,8 @@ const BLANK: LaneState = { label: '', tone: 'idle' }
 function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (self: Self) => LaneState {
   const { kind, token, newerToken, access } = topicOf(incident)
   const isUneventful = incident.node === null && incident.violation === null
-  const isShown = (held: number | undefined): boolean => isUneventful || held === token || held === newerToken
+  const tokens = new Set([token, newerToken, ...sentIn(involvedFacts(incident)).map(tokenOf)])
+  const isShown = (held: number | undefined): boolean => isUneventful || tokens.has(held ?? -1)
   const increments = incrementsIn([...incident.witness, cachedReadOf(incident)?.missed])
   const repliers = kind === 'reply' ? [incident, ...increments].map(({ node }) => node) : []
   return self => {
@@ -83,21 +86,24 @@ function describeContext(incident: LeaseIncident, t: StoryText['context']): Leas
     if (first === undefined || first.atMs === incident.decision.atMs) return []
     return [{ text: t.answered({ ...first, ...first.reply, client: first.client + 1 }), facts: [first] }]
   }
-  const [stored] = kind === 'duplicate' && access ? acknowledgementsOf(facts, access) : []
-  if (stored !== undefined) return [{ text: t.storedOnce({ ...stored, ...stored.body }), facts: [stored] }]
+  const [reply] = kind === 'duplicate' && access ? repliesToWrite(facts.slice(0, incident.decision.n), access) : []
+  if (reply !== undefined)
+    return [{ text: t.answeredOnce({ ...reply, token, wasStored: reply.body.kind === 'write-ack' }), facts: [reply] }]
   const handover = handoverOf(facts, token, newerToken)
   const [grant, next] = messagesOf(handover, 'granted')
   if (grant === undefined) return []
   if (kind !== 'fence' || next === undefined) return [{ text: t.granted({ ...grant, ...grant.body }), facts: [grant] }]
   const hadExpired = next.body.grantedAtMs >= grant.body.grantedAtMs + grant.body.leaseMs
-  const end = messagesOf(handover, 'release').length > 0 ? 'released' : hadExpired ? 'expired' : 'none'
+  const wasReleased = messagesOf(handover, 'release').some(({ atMs }) => atMs < grant.atMs + grant.body.leaseMs)
+  const end = wasReleased ? 'released' : hadExpired ? 'expired' : 'none'
   return [{ text: t.passedOn({ ...next, ...next.body, holder: grant.to, end }), facts: [next] }]
 }
 
-/** Finds the count that a stale write erased or that a cached read missed, or the risk of a late write. */
+/** Finds the count that a stale write replaced or that a cached read missed, or the risk of a late write. */
 function findHarm(incident: LeaseIncident) {
   const { decision, mistake, violation } = incident
-  if (mistake?.values['lowersCount'] === true) return { code: 'erased', values: mistake.values, facts: [decision] }
+  if (mistake?.code === 'staleWrite' && mistake.values['count'] !== mistake.values['countBefore'])
+    return { code: 'staleWrite', values: mistake.values, facts: [decision] }
   const { replied, missed, count = 0 } = cachedReadOf(incident) ?? {}
   if (replied !== undefined && missed !== undefined) {
     const values = { node: replied.node, count, other: missed.node, confirmed: missed.reply.count }

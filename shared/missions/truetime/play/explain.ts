@@ -32,12 +32,12 @@ interface Review extends Decision {
   /** Undefined for a routine step. */
   task: Task | undefined
   /** The version that the task is about: the write as the student timestamped it, or the one that a read falls on. */
-  subject: KnownVersion | undefined
+  target: KnownVersion | undefined
   /** Set if the write changes the answer to an earlier read, from `value` to `newValue`. */
   changedRead: { timestamp: Timestamp; value: number; newValue: number } | undefined
 }
 
-function subjectOf({ self, action }: Decision, task: Task): KnownVersion | undefined {
+function targetOf({ self, action }: Decision, task: Task): KnownVersion | undefined {
   if (task.step === 'answer') return versionAt(versionsOf(self), task.timestamp)
   if (task.step === 'commit') return { value: task.value, timestamp: task.timestamp, isCommitted: false }
   const source = action !== 'nothing' && action.kind === 'assign' ? action.source : rightSourceFor(self, task)
@@ -56,18 +56,18 @@ function reviewOf(decision: Decision): Review {
   const { self, action, situation } = decision
   const task =
     action === 'nothing' ? (situation ? findTaskFor(self, situation.event) : undefined) : findTask(self, action)
-  const subject = task && subjectOf(decision, task)
-  const changedRead = task?.step === 'assign' ? subject && findChangedRead(decision, subject) : undefined
-  return { ...decision, task, subject, changedRead }
+  const target = task && targetOf(decision, task)
+  const changedRead = task?.step === 'assign' ? target && findChangedRead(decision, target) : undefined
+  return { ...decision, task, target, changedRead }
 }
 
-function describeDecision({ action, task, subject }: Review, t: PlayText['debrief']['decisions']): string {
-  if (task === undefined || subject === undefined) return t.routine
+function describeDecision({ action, task, target }: Review, t: PlayText['debrief']['decisions']): string {
+  if (task === undefined || target === undefined) return t.routine
   if (action === 'nothing' && task.step === 'answer') return t.letReadWait({ timestamp: task.timestamp })
   if (action === 'nothing') return task.step === 'assign' ? t.leftUnassigned : t.leftUncommitted
   if (task.step === 'answer' && 'value' in action) return t.answered({ value: action.value, timestamp: task.timestamp })
-  if (action.kind === 'assign') return t.assigned({ timestamp: subject.timestamp })
-  return action.kind === 'commit' ? t.committed({ timestamp: subject.timestamp }) : t.routine
+  if (action.kind === 'assign') return t.assigned({ timestamp: target.timestamp })
+  return action.kind === 'commit' ? t.committed({ timestamp: target.timestamp }) : t.routine
 }
 
 function describeConsequence(review: Review, t: PlayText['debrief']['consequences']): string | undefined {
@@ -97,24 +97,24 @@ const withWrite = (timeline: Timeline, write: KnownVersion): Timeline => ({
 })
 
 /** Returns the timeline that the student saw, with the timestamp or the answer that they chose. */
-function timelineWithChoice({ self, task, subject, action, mistake, changedRead }: Review, t: PlayText): Timeline {
+function timelineWithChoice({ self, task, target, action, mistake, changedRead }: Review, t: PlayText): Timeline {
   const timeline = timelineOf(self, task, t.board)
-  if (action === 'nothing' || subject === undefined) return timeline
+  if (action === 'nothing' || target === undefined) return timeline
   if (changedRead !== undefined)
     return { ...timeline, marker: answerMarker(changedRead.timestamp, changedRead.value, true, t) }
-  if (action.kind === 'assign') return withWrite(timeline, subject)
+  if (action.kind === 'assign') return withWrite(timeline, target)
   if (task?.step !== 'answer' || !('value' in action)) return timeline
   return { ...timeline, marker: answerMarker(task.timestamp, action.value, mistake === null, t) }
 }
 
-function describeKnowledge({ self, task, subject, changedRead }: Review, t: PlayText['debrief']['saw']): string {
+function describeKnowledge({ self, task, target, changedRead }: Review, t: PlayText['debrief']['saw']): string {
   if (changedRead !== undefined) return t.answeredRead({ ...changedRead, lastUsed: self.disk.lastUsed })
   const interval = intervalNow(self)
   if (task?.step === 'assign') return t.arrival({ latest: task.interval.latest, lastUsed: self.disk.lastUsed })
-  if (task?.step === 'answer' && subject !== undefined)
-    return (subject.isCommitted ? t.committedVersion : t.uncommittedVersion)({
+  if (task?.step === 'answer' && target !== undefined)
+    return (target.isCommitted ? t.committedVersion : t.uncommittedVersion)({
       timestamp: task.timestamp,
-      value: subject.value,
+      value: target.value,
     })
   if (interval === null) return t.noInterval
   if (task?.step !== 'commit') return t.interval(interval)
@@ -122,25 +122,25 @@ function describeKnowledge({ self, task, subject, changedRead }: Review, t: Play
 }
 
 function truthPanel(review: Review, t: PlayText): DebriefPanel {
-  const { self, truth, task, subject, changedRead } = review
-  if (changedRead !== undefined && subject !== undefined) {
+  const { self, truth, task, target, changedRead } = review
+  if (changedRead !== undefined && target !== undefined) {
     const { timestamp, newValue } = changedRead
-    const timeline = withWrite(timelineOf(self, task, t.board), subject)
+    const timeline = withWrite(timelineOf(self, task, t.board), target)
     const marker = answerMarker(timestamp, newValue, false, t)
     return panelOf(
       { ...timeline, marker },
-      t.debrief.truth.sameRead({ timestamp: subject.timestamp, value: newValue }),
+      t.debrief.truth.sameRead({ timestamp: target.timestamp, value: newValue }),
       t,
     )
   }
   const trueTime = trueTimeOf(truth)
-  const isInCommitWait = task?.step !== 'assign' && subject?.isCommitted === false
+  const isInCommitWait = task?.step !== 'assign' && target?.isCommitted === false
   const lowest = findLowestLatest(review)
   const caption =
-    isInCommitWait && lowest !== undefined && lowest.latest <= subject.timestamp
+    isInCommitWait && lowest !== undefined && lowest.latest <= target.timestamp
       ? t.debrief.truth.lowerElsewhere({ trueTime, node: lowest.id, latest: lowest.latest })
       : t.debrief.truth.unknown({ trueTime })
-  const timestamp = task?.step === 'answer' && !isInCommitWait ? task.timestamp : subject?.timestamp
+  const timestamp = task?.step === 'answer' && !isInCommitWait ? task.timestamp : target?.timestamp
   return intervalsPanel(review, timestamp, caption, t)
 }
 
@@ -150,32 +150,32 @@ function movedPast({ earliest, latest }: Interval, timestamp: Timestamp): Interv
   return { earliest: earliest + seconds, latest: latest + seconds }
 }
 
-function advicePanel({ self, task, subject, changedRead }: Review, t: PlayText): DebriefPanel {
+function advicePanel({ self, task, target, changedRead }: Review, t: PlayText): DebriefPanel {
   const { advice } = t.debrief
   const timeline = timelineOf(self, task, t.board)
-  if (task === undefined || subject === undefined) return panelOf(timeline, advice.routine, t)
+  if (task === undefined || target === undefined) return panelOf(timeline, advice.routine, t)
   if (task.step === 'assign') {
     const source = rightSourceFor(self, task)
     const timestamp = timestampFrom(self, task, source)
     const caption = source === 'latest' ? advice.latest({ timestamp }) : advice.afterLast({ timestamp })
     const marker = changedRead ? answerMarker(changedRead.timestamp, changedRead.value, true, t) : timeline.marker
-    return panelOf({ ...withWrite(timeline, { ...subject, timestamp }), marker }, caption, t)
+    return panelOf({ ...withWrite(timeline, { ...target, timestamp }), marker }, caption, t)
   }
-  const marker = task.step === 'answer' ? answerMarker(task.timestamp, subject.value, true, t) : undefined
-  if (subject.isCommitted) return panelOf({ ...timeline, marker }, advice.answer({ value: subject.value }), t)
+  const marker = task.step === 'answer' ? answerMarker(task.timestamp, target.value, true, t) : undefined
+  if (target.isCommitted) return panelOf({ ...timeline, marker }, advice.answer({ value: target.value }), t)
   const committed: Timeline = {
     ...timeline,
-    interval: timeline.interval && movedPast(timeline.interval, subject.timestamp),
+    interval: timeline.interval && movedPast(timeline.interval, target.timestamp),
     versions: timeline.versions.map(version =>
-      version.value === subject.value ? { ...version, isCommitted: true } : version,
+      version.value === target.value ? { ...version, isCommitted: true } : version,
     ),
-    commitAt: subject.timestamp,
+    commitAt: target.timestamp,
     marker,
   }
   const caption =
     task.step === 'commit'
-      ? advice.commit({ timestamp: subject.timestamp })
-      : advice.awaitCommit({ value: subject.value })
+      ? advice.commit({ timestamp: target.timestamp })
+      : advice.awaitCommit({ value: target.value })
   return panelOf(committed, caption, t)
 }
 

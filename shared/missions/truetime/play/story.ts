@@ -7,7 +7,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { arrivalOfRequest, replyTo } from '../../kit/incident-messages.ts'
+import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
 import { findNewWrite, versionsOf } from '../queries.ts'
@@ -35,6 +35,7 @@ function involvedValuesOf(incident: TimeIncident): { key: string; value: number 
 function createLabels(incident: TimeIncident, t: StoryText): SequenceLabels<TrueTimeTypes> {
   const step = isMove(incident.decision) ? incident.decision.action.kind : null
   const involved = involvedValuesOf(incident)
+  const nodes = new Set([incident, ...repliesOf(incident)].map(({ node }) => node))
   function state(self: Self): LaneState {
     if (isMaster(self)) return { label: t.states.master, tone: 'idle' }
     const key = keyOf(self.id)
@@ -46,7 +47,7 @@ function createLabels(incident: TimeIncident, t: StoryText): SequenceLabels<True
     if (unassigned !== undefined)
       return { label: t.states.unassigned({ ...unassigned.interval, lastUsed: self.disk.lastUsed }), tone: 'idle' }
     const versions = versionsOf(self).filter(isInvolved)
-    if (versions.length === 0) return { label: self.id === incident.node ? t.states.owner({ key }) : '', tone: 'idle' }
+    if (versions.length === 0) return { label: nodes.has(self.id) ? t.states.owner({ key }) : '', tone: 'idle' }
     const drawn = step === 'commit' ? versions.slice(-1) : versions
     const label = `${key}=${drawn.map(version => t.states.version(version)).join(', ')}`
     return { label, tone: drawn.every(({ isCommitted }) => isCommitted) ? 'active' : 'strong' }
@@ -76,6 +77,20 @@ function describeKnowledge(self: Self, incident: TimeIncident, { knowledge: t }:
   }
   if (action?.kind === 'assign') return t.write({ ...action, node })
   return action?.kind === 'commit' ? t.commit({ ...action, node }) : t.ready({ node })
+}
+
+/** Tells the earlier of two conflicting requests, and why a later read was ordered before it. */
+function describeContext(incident: TimeIncident, t: StoryText): Statement<TrueTimeTypes>[] {
+  const { facts, decision } = incident
+  const [first, second] = repliesOf(incident)
+  if (first === undefined || second === undefined) return []
+  const earlier = first === replyTo(facts, decision) ? [] : [{ text: t.earlier(valuesOf(first)), facts: [first] }]
+  const written = first.reply.version.timestamp
+  if (second.reply.kind !== 'value' || !second.reply.isCurrent || second.reply.timestamp >= written) return earlier
+  const forwarded = sentIn(facts).find(
+    ({ body }) => body.kind === 'read' && body.readId === `${second.node}${second.local}`,
+  )
+  return [...earlier, { text: t.laterRead({ ...valuesOf(second), written }), facts: [forwarded ?? second] }]
 }
 
 function describeAlternative(
@@ -124,11 +139,7 @@ function safeguardOf(fact: TimeFact, { safeguards: t }: StoryText): Safeguard | 
 export const createStory = (t: StoryText): MissionStory<TrueTimeTypes> => ({
   labels: incident => createLabels(incident, t),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
-  describeContext: incident =>
-    repliesOf(incident)
-      .slice(0, -1)
-      .filter(reply => reply !== replyTo(incident.facts, incident.decision))
-      .map(reply => ({ text: t.earlier(valuesOf(reply)), facts: [reply] })),
+  describeContext: incident => describeContext(incident, t),
   describeAlternative: (incident, fork, firstChanged) => describeAlternative(incident, fork.slice(firstChanged), t),
   safeguardOf: (_self, fact) => safeguardOf(fact, t),
 })

@@ -3,7 +3,7 @@ import { buildSliders } from '#client/model/student/sliders.ts'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
-import { describeChain } from '#shared/describe/facts.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
@@ -23,7 +23,6 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { texts } from '#text/missions/lease'
-import { texts as factTexts } from '#text/facts'
 import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
@@ -97,8 +96,7 @@ function startCluster(students: readonly string[]) {
     wait,
     until,
     result: () => watcher.result(),
-    /** Returns the sentences of the first root cause: decision, fault and effect. */
-    chain: () => describeChain(watcher.causes()[0]!, mission).map(({ sentence }) => sentence),
+    account: () => describeIncident(watcher.incidents.best()!, mission),
     blame: () => watcher.causes()[0]?.decision,
     linearizability: () =>
       checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict,
@@ -309,11 +307,10 @@ describe('clock faults', () => {
   ])('at %s that exceed it cause an overlap that is charged to nobody', (node, byMs, reason) => {
     const cluster = playUntilRegrant(({ fault }) => fault('clock-bump', { nodes: [node], byMs }, 1_000))
     expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 0])
-    expect(cluster.chain()).toEqual([
-      factTexts.chain.assumption({ name: texts.assumptions['bounded-drift'] }),
-      expect.stringContaining(`At ${node}, the clock jumps`),
-      expect.stringContaining(`because ${reason}`),
-    ])
+    const { decision, fault, harm } = cluster.account()
+    expect(decision?.sentence).toContain(texts.assumptions['bounded-drift'])
+    expect(fault?.sentence).toContain(`${node}, the clock jumps`)
+    expect(harm?.sentence).toContain(`because node ${reason}`)
   })
 
   test('within the bound cause an overlap that is charged to a lock service that skips the drift margin', () => {

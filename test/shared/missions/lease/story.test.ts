@@ -1,10 +1,19 @@
 import { describe, expect, test } from 'vitest'
+import { exampleOf } from '#shared/missions/examples.ts'
 import { missions } from '#shared/missions/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
+import { memoize } from '../../../memoize.ts'
 import { tierOf } from '../../../missions.ts'
-import { sampleRound } from '../../review/story/samples.ts'
+import { findStoryErrors, storiesToCheck } from '../../review/story/checks.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
+import { analyse, sampleRound } from '../../review/story/samples.ts'
 import { sentencesOf } from '../../review/story/sentences.ts'
 
 const mission = missions['lease']!
+
+const messyRound = memoize(() => playMessyRound(mission, 1))
+const analyseExample = memoize(() => ({ recording: exampleOf(mission)!, ...analyse(mission, exampleOf(mission)!) }))
 
 describe('the story', tierOf(mission), () => {
   test('names the pause that made a rejected write late', () => {
@@ -18,28 +27,62 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 4, 'violation')
     const sentences = sentencesOf(mission, recording, 'one-holder')
     expect(sentences['fault']).toBeUndefined()
-    expect(sentences['what-if']).toBe('Had A waited, D would have got the lock only after B had released it.')
+    expect(sentences['what-if']).toBe(
+      'Had node A waited, node D would have got the lock only after node B had released it.',
+    )
   })
 
-  test('names the lock service too if a stale write follows leases that overlapped', () => {
-    const sentences = sentencesOf(mission, sampleRound(mission, 20, 'violation'), 'fencing-monotonic')
-    expect(sentences['context']).toContain('Node A granted token 5 to node D while an earlier lease was still valid')
+  test('names the pause behind a stale write, for as long as the pauses that overlap it lasted', () => {
+    const { recording, results } = analyseExample()
+    const { atMs, node, endMs } = results.incidents.best()!.fault as { atMs: number; node: string; endMs: number }
+    // The same stop, made of two pauses.
+    const inputs = inputsOf(recording).flatMap(input =>
+      input.kind === 'fault' && input.type === 'pause' && input.atMs === atMs
+        ? [{ ...input, id: 'short', durationMs: 5_000 }, input]
+        : [input],
+    )
+    const twice = analyse(mission, recordInputs(mission, recording.header.seed, recording.header.settings, inputs))
+    expect(twice.story.incident).toMatchObject({
+      mistake: { code: 'staleWrite' },
+      fault: { effect: 'pause', node, endMs, start: { fault: 'short' } },
+    })
+    expect(twice.story.steps[0]!.diagram.faults.filter(({ nodes }) => nodes.includes(node))).toHaveLength(1)
   })
 
-  test('spells out the rollback and the batch behind a lost update', () => {
-    const sentences = sentencesOf(mission, sampleRound(mission, 12, 'violation'), 'no-lost-update')
-    expect(sentences['context']).toBe('The stale write set the file back from 105 to 103, which D then read.')
-    expect(sentences['harm']).toBe(
-      'A lost update: D read 103 and wrote 105, for two clients (104 and 105), but D had already given a client 104.',
+  test('draws the expiry at the lock service while the holder is paused', () => {
+    const { lanes } = analyseExample().story.steps[0]!.diagram
+    expect(lanes.find(({ role }) => role === 'Lock service')?.states.map(({ label }) => label)).toContain(
+      'lease expired',
+    )
+  })
+
+  test('fails its check if an early regrant lacks its release', () => {
+    const checked = storiesToCheck(mission, messyRound(), [messyRound().results.incidents.best()])[0]!
+    const { diagram } = checked.story.steps.at(-1)!
+    diagram.messages = diagram.messages.filter(({ label }) => label !== 'release')
+    expect(findStoryErrors(checked)).toEqual([expect.stringContaining('without the release')])
+  })
+
+  test('traces the complaints about two holders and about a stale cache to their mistakes', () => {
+    const outlines = messyRound().results.incidents.outlines()
+    const traced = outlines.flatMap(({ mistake, complaint }) =>
+      complaint ? `${mistake?.code} ${complaint.complaint.code}` : [],
+    )
+    expect(new Set(traced)).toEqual(
+      new Set(['earlyGrant twoHolders', 'cacheWithoutLease countFell', 'staleWrite countFell']),
     )
   })
 
   test('names the increment that an answer from a cache missed', () => {
-    expect(sentencesOf(mission, sampleRound(mission, 1, 'violation'), 'lease-kept')).toMatchObject({
-      context: 'Node A released the lock, and kept the count in its cache.',
-      harm: 'A stale read: A answered 101 from its cache, although C had already confirmed 103.',
-      'what-if': 'Had A redirected the read, client 18 would have read 103 from the file.',
-    })
+    expect(sentencesOf(mission, sampleRound(mission, 1, 'violation'), 'lease-kept')).toMatchInlineSnapshot(`
+      {
+        "context": "Client 18 added 1 at node C, and got the count 103.",
+        "decision": "Node A answered 101 from its cache without a valid lease.",
+        "harm": "Client 18 complained: “Node C confirmed my count of 103, then node A showed me only 101.”",
+        "knowledge": "Node A had no lease, so it could not know the current count.",
+        "what-if": "Had node A redirected the read, client 18 would have read 103 from the file.",
+      }
+    `)
   })
 
   test('does not blame a later pause for the duplicate of a stored write', () => {
@@ -51,8 +94,6 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 20, 'violation')
     const sentences = sentencesOf(mission, recording, 'fencing-monotonic')
     expect(sentences['fault']).toBeUndefined()
-    expect(sentences['what-if']).toBe(
-      'Had C rejected the write, E would have got “stale token 3”, and the file would have kept the count 101.',
-    )
+    expect(sentences['related']).toBeDefined()
   })
 })

@@ -237,8 +237,10 @@ function checkWhatIf({ mission, results, incident, story, fork }: CheckedStory):
           fact.action.kind === choice,
       ),
   )
-  const outcomeOf = ({ requests, lanes }: SequenceDiagram): string =>
+  const outcomeOf = ({ requests, lanes, messages }: SequenceDiagram): string =>
     JSON.stringify([
+      // Leases that overlap and leases that follow a release give each lane the same states.
+      incident.violation?.invariant === 'one-holder' && messages.some(({ label }) => label === 'release'),
       requests.map(({ node, reply }) => [node, reply]),
       lanes.map(({ states }) => states.map(({ label }) => label)),
     ])
