@@ -242,11 +242,11 @@ export function evidenceOf(
   ]
   const drawn = fitToDiagram(mission, trace, itemsOf(trace, mentioned), involved)
   const last = harmOf(incident) ?? (incident.mistake === null ? own?.end : null) ?? decision
-  // An old clock fault is still drawn, but its start would stretch the diagram.
+  // The start of an old clock fault would stretch the diagram. If only its offset remains, its end is drawn.
   const dated = [...mentioned, last].filter(fact => fact !== fault?.start || fault.effect !== 'other')
   const interval = intervalAround(
     drawn,
-    dated.map(({ atMs }) => atMs),
+    [...dated.map(({ atMs }) => atMs), ...(fault?.effect === 'other' && fault.endMs !== null ? [fault.endMs] : [])],
   )
   const copiesOf = (message: TracedMessage): number => drawnEndingsOf(mission, message, interval.toMs).length
   const ending = harmFacts.findLast(isEnding)

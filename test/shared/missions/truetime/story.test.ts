@@ -4,6 +4,7 @@ import { driftStep, outageStep } from '#shared/missions/truetime/positions/fault
 import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
+import { analyse } from '../../review/story/samples.ts'
 import { playCardClass } from '../cause-samples.ts'
 
 describe('the story of a round', tierOf(mission), () => {
@@ -36,12 +37,11 @@ describe('the story of a round', tierOf(mission), () => {
   })
 
   test('names a clock drift that had ended before it put requests out of order', () => {
-    const extraSteps = [driftStep(['B'], -50, 40_000), outageStep(['B'], 0, 150_000)]
-    const { incidents } = playCardClass(mission, { seed: 1, stage: 'guided', extraSteps, untilMs: 150_000 }).watcher
-    expect(incidents.best()).toMatchObject({
-      node: null,
-      fault: { node: 'B', start: { type: 'clock-drift' }, endMs: 40_000 },
-    })
+    const extraSteps = [driftStep(['B'], -30, 50_000), outageStep(['B'], 0, 150_000)]
+    const { recording, watcher } = playCardClass(mission, { seed: 1, stage: 'guided', extraSteps, untilMs: 150_000 })
+    const { incident, steps } = analyse(mission, recording, watcher).story
+    expect(incident).toMatchObject({ node: null, fault: { node: 'B', endMs: 50_000 } })
+    expect(steps[0]?.diagram.faults).toContainEqual(expect.objectContaining({ kind: 'clock', toMs: 50_000 }))
   })
 
   test('shows commit wait in a safe round', () => {
