@@ -109,7 +109,7 @@ function* listCandidates(
 
 /**
  * Returns the message that a fault kept from arriving before a decision or duplicated, or else what it did to the
- * deciding node or to the sender of its message.
+ * deciding node or, before the sending, to the sender of its message.
  */
 function findEffect(
   { mission, trace }: TracedRun,
@@ -123,7 +123,8 @@ function findEffect(
   const effect = effects.find(other => other?.start === (fault?.start ?? null))
   if (effect) return effect
   if (fault === null || !actsOnNodes(fault)) return null
-  const hit = fault.start.nodes.find(id => id === node || id === trace.messageOf(decision)?.sent.node)
+  const sent = trace.messageOf(decision)?.sent
+  const hit = fault.start.nodes.find(id => id === node || (id === sent?.node && fault.start.n < sent.n))
   const { fromMs } = intervalAround({ messages, requests }, [decision.atMs])
   return hit !== undefined && fault.endMs >= fromMs ? exposureAtNode(trace, fault, hit, decision) : null
 }
