@@ -29,6 +29,7 @@ export class TinyRound {
     const nodeOf = (self: TinySelf, playedBy: PlayedBy) =>
       partial<NodeWorld>({
         self,
+        requestIds: [] as string[],
         playedBy,
         level,
         isUp: true,

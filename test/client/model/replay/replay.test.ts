@@ -111,6 +111,7 @@ describe('findReplayStart', () => {
       isUnknown: false,
       ownNode: null,
       correctPress: null,
+      featured: null,
       atMs: null,
       showsCluster: false,
       opensAllMessages: false,
