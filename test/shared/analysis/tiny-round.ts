@@ -29,7 +29,7 @@ export class TinyRound {
     const nodeOf = (self: TinySelf, playedBy: PlayedBy) =>
       partial<NodeWorld>({
         self,
-        requestIds: [] as string[],
+        requestIds: {},
         playedBy,
         level,
         isUp: true,
