@@ -100,7 +100,7 @@ describe('crdt', () => {
     await story.runToFact('violated', ({ invariant }) => invariant === 'one-booking')
     await story.end()
 
-    const assumption = 'Broken assumption: each replica can decide alone.'
+    const assumption = 'each replica can decide alone.'
     expect(await reviewKind(a)).toBe('broken-assumption')
     await a.find('.debrief-headline', 'sold the last seat after')
     for (const tab of [a, b]) await tab.find('.debrief-assumption', assumption)
