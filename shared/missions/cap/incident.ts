@@ -2,7 +2,14 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { lastPerLink, ownRequestOf, replyTo, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
+import {
+  lastPerLink,
+  ownRequestOf,
+  pastOfDecision,
+  replyTo,
+  sentIn,
+  transmissionsOf,
+} from '../kit/incident-messages.ts'
 import { isOrphan, ledgerOf, shareOf } from './protocol.ts'
 import type { CapTypes, Post, ReplicaState } from './state.ts'
 
@@ -86,7 +93,9 @@ export function updatesOf(incident: CapIncident): Update[] {
     .slice(0, decision.n)
     .filter(isUpdate)
     .filter(({ reply }) => reply.kind !== 'posted')
-  if (complaint !== null) return changes.filter(({ client }) => client === complaint.client).slice(-1)
+  const deposit = changes.findLast(({ client }) => client === complaint?.client)
+  // A lane shows simultaneous changes as one.
+  if (deposit !== undefined) return changes.filter(({ node, atMs }) => node === deposit.node && atMs === deposit.atMs)
   const states = statesBefore(facts, decision)
   const missed = changes.filter(
     ({ node, reply }) => !states.some(({ ledgers }) => ledgerOf(ledgers, node).version >= reply.entry),
@@ -109,7 +118,7 @@ export function queriesOf(facts: readonly CapFact[], { node, local }: Pick<Reply
 /** Returns the queries for the decision's request that preceded it. */
 export function ownQueriesOf(incident: CapIncident): Sent[] {
   const request = ownRequestOf(incident)
-  return request === undefined ? [] : queriesOf(incident.facts.slice(0, incident.decision.n), request)
+  return request === undefined ? [] : queriesOf(pastOfDecision(incident), request)
 }
 
 const carries = (body: Sent['body'], { node, reply }: Update): boolean =>

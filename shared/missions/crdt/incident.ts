@@ -19,9 +19,10 @@ const questionOf = (fact: CrdtFact): Question | undefined =>
   isMove(fact) && fact.action.kind === 'decide' ? fact.action : undefined
 
 /** Returns the item that a fact concerns. Each item has its own tags and version vector. */
-export function subjectOf({ fact, operation, message }: SubjectSource<CrdtTypes>): string | undefined {
+export function subjectOf({ fact, mistake, operation, message }: SubjectSource<CrdtTypes>): string | undefined {
   if (fact.kind === 'violated') return String(fact.values['item'] ?? 'booking')
-  return (questionOf(fact) ?? operation ?? message)?.item
+  // An overdue merge may follow any gossip, also of another item.
+  return (questionOf(fact) ?? operation ?? (mistake === null ? message : undefined))?.item
 }
 
 /** Returns the add that the decision was about, or else the violation. The facts name none for an overdue merge. */

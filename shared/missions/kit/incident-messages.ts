@@ -10,6 +10,10 @@ type Sent = FactOf<'sent'>
 export const historyOf = <S extends MissionTypes>({ facts, decision, violation }: IncidentContext<S>): Fact<S>[] =>
   facts.filter(({ atMs }) => atMs <= (violation ?? decision).atMs)
 
+/** Returns the facts before an action or a Wait, or up to the moment at which a card became overdue. */
+export const pastOfDecision = <S extends MissionTypes>({ facts, decision }: IncidentContext<S>): Fact<S>[] =>
+  decision.kind === 'acted' ? facts.slice(0, decision.n) : facts.filter(({ atMs }) => atMs <= decision.atMs)
+
 /** Returns the facts that are the sending of a message. */
 export const sentIn = <F extends Fact>(facts: readonly F[]) =>
   facts.filter((fact): fact is Extract<F, { kind: 'sent' }> => fact.kind === 'sent')

@@ -3,7 +3,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { firstPerLink, ownRequestOf, sentIn } from '../kit/incident-messages.ts'
+import { firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
 import { isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
@@ -95,7 +95,9 @@ function latestMessagesOf(facts: readonly StoreFact[], progress: Progress, { sho
 export function involvedFacts(incident: StoreIncident, defaults: readonly StoreFact[]): readonly StoreFact[] {
   const { facts, decision, mistake, witness } = incident
   const request = ownRequestOf(incident)
-  const own = request ? latestMessagesOf(facts, { ...request, n: decision.n + 1 }, { showsSource: true }) : []
+  const own = request
+    ? latestMessagesOf(facts, { ...request, n: pastOfDecision(incident).length }, { showsSource: true })
+    : []
   const conflict = findConflict(incident)
   if (conflict === undefined) return mistake === null || own.length === 0 ? defaults : [decision, ...own, ...witness]
   const { newer, older } = conflict

@@ -63,9 +63,19 @@ export function missedMessages(incident: ShardIncident): Sent[] {
   return move === undefined ? [] : messagesOfMove(historyOf(incident), move).filter(isMove)
 }
 
-/** Returns the reply that the last reply of a witness contradicts. */
-export function findContradicted(witness: readonly ShardFact[]): FactOf<'replied', ShardingTypes> | undefined {
-  const earlier = witness.filter(fact => fact.kind === 'replied').slice(0, -1)
+/** Returns the reply that the harm contradicts: the write that the client complained of, or one in the witness. */
+export function findContradicted({
+  facts,
+  witness,
+  complaint,
+}: ShardIncident): FactOf<'replied', ShardingTypes> | undefined {
+  const earlier =
+    complaint?.complaint.code === 'writeLost'
+      ? facts
+          .slice(0, complaint.n)
+          .filter(fact => fact.kind === 'replied')
+          .filter(({ client, reply }) => client === complaint.client && reply.key === complaint.complaint.values['key'])
+      : witness.filter(fact => fact.kind === 'replied').slice(0, -1)
   return earlier.findLast(({ reply }) => reply.kind === 'stored') ?? earlier.at(-1)
 }
 
@@ -73,11 +83,11 @@ export function findContradicted(witness: readonly ShardFact[]): FactOf<'replied
 export function involvedFacts(incident: ShardIncident, defaults: readonly ShardFact[]): readonly ShardFact[] {
   const { facts, node, decision, mistake, violation, witness } = incident
   const move = findMove(incident)
-  const replies = witness.filter(fact => fact.kind === 'replied').slice(-2)
+  const replies = witness.filter(fact => fact.kind === 'replied').slice(-1)
   const own = sentIn(defaults).filter(sent => sent.node === node && sent.n > decision.n && violation === null)
   if (move === undefined) return [decision, ...replies, ...own]
   const { shard } = move.body
-  const past = facts.slice(0, (violation ?? decision).n)
+  const past = historyOf(incident)
   // A correct decision is followed until the recipient acknowledges the shard.
   const later = violation === null && mistake === null ? messagesOfMove(facts.slice(decision.n), move) : own
   const sequel = later.slice(

@@ -22,24 +22,24 @@ const violation = (shape: string, operations: ReturnType<typeof read>[]) => ({
 })
 
 describe.each([
-  ['stale-read', [write('507', 1, 2), read('100', 3, 4)], /^A stale read: client 2 got 100 .* after 507/],
+  ['stale-read', [write('507', 1, 2), read('100', 3, 4)], /^Stale read: client 2 got 100 .* after 507/],
   [
     'came-back',
     [write('205', 1, null), read('205', 2, 3), write('507', 4, 5), read('205', 6, 7)],
-    /^A stale read: client 2 got 205 .* after 507/,
+    /^Stale read: client 2 got 205 .* after 507/,
   ],
   [
     'new-old-inversion',
     [write('507', 1, null), read('507', 2, 3), read('100', 4, 5)],
-    /^A non-monotonic read: .* 100 .* after 507/,
+    /^Non-monotonic read: .* 100 .* after 507/,
   ],
   [
     'reads-disagree',
     [write('205', 1, 3), write('507', 2, 4), read('507', 5, 7), read('205', 6, 8)],
     /^Conflicting reads: client 2 got 205 .* 507/,
   ],
-  ['thin-air', [read('9', 1, 2)], /^A read of an unwritten value: client 2 got 9/],
-  ['too-far', [read('9', 1, 2)], /^An inconsistent read: client 2 got 9/],
+  ['thin-air', [read('9', 1, 2)], /^Read of an unwritten value: client 2 got 9/],
+  ['too-far', [read('9', 1, 2)], /^Inconsistent read: client 2 got 9/],
 ])('the sentence for a witness of the shape %s', (shape, operations, expected) => {
   test('names the anomaly with its values', () => {
     expect(textIn('en')?.sentence(violation(shape, operations))).toMatch(expected)

@@ -5,7 +5,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
+import { ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { findOrphan, ownQueriesOf, queriesOf, topicOf, updatesOf } from '../incident.ts'
 import type { CapFact, CapIncident } from '../incident.ts'
 import {
@@ -97,8 +97,7 @@ function describeKnowledge(self: Self, incident: CapIncident, { knowledge: t }: 
   const request = self.requests.find(({ n }) => n === arrival?.local)
   const values = valuesOf(self, request)
   if (arrival === undefined) return t.share(values)
-  // An overdue card is dated by the event that opened it, which the node has not processed yet.
-  const kind = incident.decision.kind === 'acted' ? request?.operation.kind : undefined
+  const kind = request?.operation.kind
   if (kind === 'read') return heldPostCount(self) > 0 ? t.orphan(values) : t.thread(values)
   return t[kind === 'withdraw' || kind === 'balance' ? kind : 'pending']({ ...values, client: arrival.client + 1 })
 }
@@ -139,6 +138,17 @@ function describeAlternative(
   const { reply } = answer
   const client = answer.client + 1
   if (reply.kind === 'thread') return reply.heldCount > 0 ? { text: t.hide({ client }), facts: [answer] } : null
+  // Other clients keep changing the account, so the further attempts would fill the diagram.
+  const retry = sequel.find(
+    fact => fact.kind === 'acted' && fact.action.kind === 'query-peers' && fact.request === answer.request,
+  )
+  const answered = queriesOf(fork.slice(0, retry?.n ?? 0), answer)
+  const again =
+    retry &&
+    sentIn(fork.slice(retry.n)).find(
+      ({ node, body }) => node === answer.node && body.kind === 'request-ledgers' && body.request === answer.local,
+    )
+  if (again !== undefined && answered.length > 0) return { text: t.askAgain, facts: [...answered, again] }
   const queries = queriesOf(fork.slice(0, answer.n), answer)
   const facts = [...queries, answer]
   if (reply.kind === 'balance') return { text: t.balance({ ...reply, client }), facts }

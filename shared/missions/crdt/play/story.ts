@@ -38,7 +38,6 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
       if (item === undefined) return { label: '', tone: 'idle' }
       const state = stateOf(self.disk, item)
       const label = labelState(item, state)
-      if (isDeleted(state)) return { label, tone: 'rival' }
       return { label, tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
     },
     message: body => labelState(body.item, body.state),

@@ -96,15 +96,12 @@ function progressOf(self: Self, { request: { operation }, coordination }: Active
 }
 
 function describeKnowledge(self: Self, incident: StoreIncident, { knowledge: t }: StoryText): string {
-  const { decision, mistake } = incident
   const values = { node: self.id, replicas: replicaCount(self) }
-  if (mistake?.code === 'notPersisted') return t.inMemory(values)
+  if (incident.mistake?.code === 'notPersisted') return t.inMemory(values)
   const request = ownRequestOf(incident)
   if (request === undefined) return t.cluster(values)
   const active = findActiveRequest(self, request.local)
-  // An overdue card is dated by the event that opened it, which the node has not counted yet.
-  if (active === undefined || (mistake !== null && decision.kind !== 'acted'))
-    return t.pending({ ...values, ...request.operation, client: request.client + 1 })
+  if (active === undefined) return t.pending({ ...values, ...request.operation, client: request.client + 1 })
   return t[active.coordination.phase](progressOf(self, active))
 }
 

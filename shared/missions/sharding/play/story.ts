@@ -74,12 +74,18 @@ function describeContext(incident: ShardIncident, t: StoryText): Statement<Shard
   }
   if (violation?.invariant === 'no-lost-range' && node === move.to)
     return [start, { text: t.deleted(values), facts: witness }]
-  const earlier = findContradicted(witness)
+  const earlier = findContradicted(incident)
   if (earlier === undefined) return [start]
   const operation = facts
     .filter(fact => fact.kind === 'requested')
     .find(({ request }) => request === earlier.request)?.operation
-  const text = t.served({ value: 0, ...operation, ...earlier.reply, node: earlier.node, client: earlier.client + 1 })
+  const text = (violation?.invariant === 'linearizable' ? t.served : t.answered)({
+    value: 0,
+    ...operation,
+    ...earlier.reply,
+    node: earlier.node,
+    client: earlier.client + 1,
+  })
   return [start, { text, facts: [earlier] }]
 }
 
@@ -126,7 +132,16 @@ function describeAlternative(
     .findLast(({ node }) => node === move.to)
   const key = String(violation?.values['object'])
   const value = stored && heldShard(stored, shard.shardId)?.values[key]
-  return { text: value === undefined ? t.discard(values) : t.retain({ key, value }), facts: [] }
+  return {
+    text: value === undefined ? t.discard(values) : t.retain({ key, value }),
+    facts: [
+      ack,
+      ...messagesOfMove(
+        sequel.filter(({ n }) => n > ack.n),
+        move,
+      ).slice(0, 1),
+    ],
+  }
 }
 
 function safeguardOf(self: Self, fact: ShardFact, { safeguards: t }: StoryText): Safeguard | null {

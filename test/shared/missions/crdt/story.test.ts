@@ -1,18 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/crdt/index.ts'
+import { memoize } from '../../../memoize.ts'
 import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
 
 describe('the story of a round', tierOf(mission), () => {
   test('shows the concurrent add and remove behind a lost update', () => {
     expect(botSentences(mission, { rules: 'last-writer-wins', seed: 855, nodes: 3, chaos: 'random' })).toEqual([
       'Client 2 added milk at node C, which gave that add the tag C2.',
-      'A partition dropped “milk C2” on its way from C to A.',
       'Client 16 removed milk at node A, which had not seen the add with tag C2.',
-      'Node C held milk C2; A’s gossip lacked it, and showed that A had not seen C2 when sending it.',
+      'Node C held C2. Node A’s gossip lacked that tag, and its version vector showed that node A had never seen it.',
       'Node C dropped C2, although node A had never seen it.',
-      'A lost update: C told a client that it had no milk, although no remove had seen the add C2.',
-      'Had C kept C2, client 15 would have found milk on the list.',
+      'Node C kept the deleted tag C2.',
+      'Lost update: node C showed a client a list without C2, although it had received no remove of that add.',
+      'Had node C kept C2, client 15 would have found milk on the list.',
     ])
   })
 
@@ -21,8 +23,30 @@ describe('the story of a round', tierOf(mission), () => {
       'Client 1 added eggs at node C, which gave that add the tag C2.',
       'The client presented its own add C2, which node A had not yet merged.',
       'Node A answered the client that had added C2, without having seen C2.',
-      'A stale read: client 1 added eggs at C as C2, and then found no eggs at A.',
-      'Had A waited for C2, client 1 would have found eggs on the list.',
+      'Client 1 complained: “Node C accepted my eggs, then node A showed me none.”',
+      'Had node A waited for C2, client 1 would have found eggs on the list.',
     ])
+  })
+})
+
+describe('a wrong Drop in a messy round', tierOf(mission), () => {
+  const round = memoize(() => playMessyRound(mission, 5).results)
+
+  test('is told with its own tag, although the same read lacked another', () => {
+    expect(round().incidents.find('658')).toMatchObject({
+      mistake: { values: { tag: 'A2' } },
+      violation: { values: { tag: 'E2' } },
+      harmDetail: { values: { tag: 'A2' } },
+    })
+  })
+
+  test('names no fault, because the node had received the gossip', () => {
+    const drops = [...round().incidents.ranked(({ mistake }) => mistake?.code === 'droppedNewTag')]
+    expect(new Set(drops.map(({ fault }) => fault))).toEqual(new Set([null]))
+  })
+
+  test('is not related to the drops of tags that its own had replaced', () => {
+    const { related } = playMessyRound(mission, 2).results.incidents.find('3041')!
+    expect(related.map(({ mistake }) => mistake.values['tag'])).not.toContain('B2')
   })
 })

@@ -31,18 +31,18 @@ function complaintAbout(...history: FinishedRequest<QuorumStoreTypes>[]): string
 describe('a client', () => {
   test('complains if a read misses its confirmed write', () => {
     expect(complaintAbout(wrote('A', '7', [2, 'A1']), read('D', '5', [1, 'B1']))).toBe(
-      'A confirmed x = 7, then D gave me 5.',
+      'Node A confirmed x = 7, then node D gave me 5.',
     )
   })
 
   test('complains if its write lost to an earlier one', () => {
     const history = [wrote('B', '5', [1, 'B1']), wrote('A', '7', [1, 'A1']), read('D', '5', [1, 'B1'])]
-    expect(complaintAbout(...history)).toBe('A confirmed x = 7, then D gave me 5.')
+    expect(complaintAbout(...history)).toBe('Node A confirmed x = 7, then node D gave me 5.')
   })
 
   test('complains if a read goes back in time', () => {
     expect(complaintAbout(read('A', '7', [2, 'A1']), read('D', '5', [1, 'B1']))).toBe(
-      'A gave me x = 7, then D gave me the older 5.',
+      'Node A gave me x = 7, then node D gave me the older 5.',
     )
   })
 

@@ -47,7 +47,7 @@ describe('quorums', () => {
     )
     expect(inversions.length).toBeGreaterThan(0)
     expect(store.scoring.invariants['linearizable']?.sentence(inversions[0]?.values ?? {})).toMatch(
-      /^A non-monotonic read: client \d got the old value \d+ for key [xy] after \d+ had already been read/,
+      /^Non-monotonic read: client \d got the old value \d+ for key [xy] after \d+ had already been read/,
     )
   })
 
@@ -78,7 +78,7 @@ describe('quorums', () => {
     })
     const violation = found.find(({ invariant }) => invariant === 'quorum-before-ack')
     expect(store.scoring.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
-      /^[A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
+      /^Node [A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
     )
   })
 })

@@ -4,6 +4,7 @@ import { describeFact } from '#shared/describe/facts.ts'
 import { texts } from '#text/missions/sharding'
 import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 
 describe('the root cause of a lost shard', tierOf('sharding'), () => {
@@ -67,4 +68,10 @@ test('a lost write is traced to the missing forwarding for the shard of its key'
       mistake: { code: 'servedAfterMove', values: { shardId: Number(String(object ?? shardId)[0]) } },
     })
   }
+})
+
+test('a write that an old owner took is not blamed on a duplicate at the new one', tierOf('sharding'), () => {
+  const outlines = playMessyRound(sharding, 1).results.incidents.outlines()
+  const incident = outlines.find(({ complaint }) => complaint?.complaint.values['newer'] === 204)
+  expect(incident).toMatchObject({ node: 'B', mistake: { code: 'servedAfterMove' } })
 })

@@ -1,0 +1,46 @@
+import { describe, expect, test } from 'vitest'
+import { mission } from '#shared/missions/quorum-store/index.ts'
+import { memoize } from '../../../memoize.ts'
+import { tierOf } from '../../../missions.ts'
+import { storiesToCheck } from '../../review/story/checks.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
+
+describe('the story of a messy round', tierOf(mission), () => {
+  const round = memoize(() => playMessyRound(mission, 1))
+  const storyOf = memoize(
+    (id: string) => storiesToCheck(mission, round(), [round().results.incidents.find(id)])[0]!.story,
+  )
+  const sentenceOf = (id: string, kind: string) =>
+    storyOf(id)
+      .steps.find(step => step.kind === kind)
+      ?.sentence.replaceAll(/\s/g, ' ')
+  const [UNFINISHED_WRITE_BACK, EARLY_ACK, READ_IN_MINORITY] = ['557', '1556', '2808']
+
+  test('names the write whose value was not written back', () => {
+    expect(sentenceOf(UNFINISHED_WRITE_BACK, 'context')).toBe('Client 4 began to write p = 401 at node D.')
+  })
+
+  test('keeps a what-if on its key, although the client reads another one next', () => {
+    expect(sentenceOf(UNFINISHED_WRITE_BACK, 'what-if')).toContain('3 replicas would have held 401')
+  })
+
+  test('names the lost store, although the partition dropped more queries', () => {
+    expect(sentenceOf(READ_IN_MINORITY, 'fault')).toBe(
+      'The partition dropped the “store” message from node A to node E.',
+    )
+  })
+
+  test('gives an early acknowledgement the stale read as its harm, and the store that its reader missed', () => {
+    expect(storyOf(EARLY_ACK).incident).toMatchObject({
+      violation: { invariant: 'read-your-writes' },
+      fault: { message: { node: 'D', to: 'A', body: { kind: 'store' } } },
+    })
+  })
+
+  test('blames a write without a quorum only on its acknowledgement', () => {
+    const early = round()
+      .results.occurrences()
+      .filter(({ effect }) => effect.invariant === 'quorum-before-ack')
+    expect(new Set(early.map(({ blamed }) => blamed?.choice))).toEqual(new Set(['reply-ok']))
+  })
+})
