@@ -71,12 +71,9 @@ export function subjectOf(
 ): string | null {
   const operation = (trace.requests.get(request ?? '') ?? trace.requestOf(fact))?.start.operation
   const subject = mission.scoring.subjectOf?.({ fact, mistake, operation, message: trace.messageOf(fact)?.sent.body })
-  if (subject !== undefined || fact.kind !== 'violated') return subject ?? null
-  return (
-    witnessOf(trace.facts, fact)
-      .map(cited => subjectOf(mission, trace, cited))
-      .findLast(Boolean) ?? null
-  )
+  if (typeof subject === 'string' || fact.kind !== 'violated') return subject ?? null
+  const cited = witnessOf(trace.facts, fact).flatMap(other => subjectOf(mission, trace, other) ?? [])
+  return subject === null && new Set(cited).size > 1 ? null : (cited.at(-1) ?? null)
 }
 
 /** Returns the messages and requests that some facts are about, without repetitions. */
