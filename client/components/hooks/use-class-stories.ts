@@ -3,7 +3,7 @@ import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { StoryResource } from '#shared/review/story/stored-story.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchStories } from '../../link/api/stories.ts'
-import { formatStories } from '../../localized/stories.ts'
+import { formatPendingStories } from '../../localized/stories.ts'
 import { useLoaded } from './use-loaded.ts'
 
 /** Returns stories of the round to which a recording belongs, in the page's language. Null until they have arrived. */
@@ -18,7 +18,7 @@ export function useStoredStories(
     () =>
       recordingId === undefined
         ? undefined
-        : fetchStories(access, recordingId, resource, request.signal).then(formatStories),
+        : formatPendingStories(fetchStories(access, recordingId, resource, request.signal)),
     [request],
   )
 }
