@@ -73,7 +73,7 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
   test.skipIf(isMissing('firefox'))('Firefox leaves a page while it loads a lazy file', async () => {
     const browser = await marionetteDriver(browserPath('firefox'))
     closeLater(() => browser.close())
-    await leaveDuringLoad(app, clock, browser, /\/class-debrief-.{8}\.js/, 2)
+    await leaveDuringLoad(app, clock, browser, /\/stored-story-.{8}\.js/, 2)
   })
 
   test('the page names a stalled mission, and continues without a reload when it arrives', async () => {

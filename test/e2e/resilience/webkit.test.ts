@@ -92,7 +92,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
 
   test.each([
     ['its script', /\/projector-.{8}\.js/, 1],
-    ['a lazy file', /\/class-debrief-.{8}\.js/, 2],
+    ['a lazy file', /\/stored-story-.{8}\.js/, 2],
   ])('leaves a page without an error while it loads %s', async (_name, file, nth) =>
     leaveDuringLoad(app, clock, await openForTest(), file, nth),
   )
