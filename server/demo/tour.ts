@@ -12,7 +12,6 @@ import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
-import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
 import type { DemoKeys, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
@@ -243,14 +242,13 @@ export class Tour {
     return { cluster: this.#clusters[place.cluster] ?? fail('no round is running'), seat: place.seat }
   }
 
-  /** Returns the first node outside the visitor's cluster whose wrong move in the partition has harmed a client. */
+  /** Returns the first node outside the visitor's cluster whose stale read is the incident in the live panel. */
   #findCulprit(): NodeLocation | null {
     const ownCluster = this.#visitorSeat.cluster
     for (const cluster of this.#clusters) {
       if (cluster === ownCluster) continue
-      const isStaleRead = ({ violation }: IncidentOutline): boolean => violation?.invariant === 'linearizable'
-      for (const { node, fault } of cluster.results.incidents.ranked(isStaleRead))
-        if (node !== null && fault?.start?.type === 'partition') return { cluster: cluster.header.cluster, node }
+      const { node, mistake, complaint } = cluster.results.incidents.best() ?? {}
+      if (node && complaint && mistake?.code === 'earlyRead') return { cluster: cluster.header.cluster, node }
     }
     return null
   }

@@ -102,8 +102,8 @@ describe('the tour of the demo class', { tags: 'slow' }, () => {
     const { culprit, incidents, elapsedMs } = at.violation
     expect(incidents.get(culprit?.cluster ?? '')).toMatchObject({
       node: culprit?.node,
-      fault: { isPartition: true },
-      violation: { invariant: 'linearizable' },
+      mistake: { code: 'earlyRead' },
+      violation: { invariant: 'read-your-writes' },
     })
     expect(elapsedMs - at.split.elapsedMs).toBeLessThan(30_000)
   })
