@@ -1,4 +1,4 @@
-// Serves the stories of finished rounds. They hold the answer of the class's vote, so students get none until it is over.
+// Serves the stories of finished rounds. They hold the vote's answer, so students get none until it is over.
 
 import type { Express } from 'express'
 import { sleep } from '#platform'
@@ -55,7 +55,7 @@ export function storyRoutes(router: Express, { classes, store, access, stories }
 const isDiscussing = (record: ClassRecord | null, round: number, nowMs: number): boolean =>
   record?.phase === 'debrief' && record.round === round && nowMs < (record.commandedAtMs ?? nowMs) + ABANDONED_AFTER_MS
 
-/** Returns the stored story on which a recording's replay opens: its round's featured story, if that is this cluster's. */
+/** Returns the stored story on which a replay opens: its round's featured story, if that is this cluster's. */
 export async function findOpeningStory(
   { stories, wallMs }: RouteDependencies,
   recording: NewRecording,

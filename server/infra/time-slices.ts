@@ -25,7 +25,7 @@ export async function runInSlices<R>(steps: Iterator<unknown, R>, signal?: Abort
   }
 }
 
-/** Returns a function for asynchronous code to await between its steps. It yields to the event loop after each slice. */
+/** Returns a function for asynchronous code to await between steps. It yields to the event loop after each slice. */
 export function createSliceBreak(): () => Promise<void> {
   let endMs = -Infinity
   return async () => {

@@ -5,7 +5,7 @@ import { pathTo } from '../page/paths.ts'
 import type { ClassAccess } from './access.ts'
 
 /**
- * Fetches stories of the round to which a recording belongs, with an instructor's or the projector's key. It waits while
+ * Fetches stories of the round to which a recording belongs, with an instructor or projector key. It waits while
  * they are being built or the server is unreachable, and finds none if the server cannot build them or
  * `signal` aborts.
  */

@@ -1,4 +1,4 @@
-// pinned-story.jsonl has a story as servers have stored it. Never regenerate it: a change that breaks it also breaks the
+// pinned-story.jsonl has a story as servers stored it. Never regenerate it: a change that breaks it also breaks the
 // stories of past lessons. See "Stored stories" in docs/contributors/text.md.
 
 import { readFileSync } from 'node:fs'
