@@ -27,8 +27,12 @@ describe('the story', tierOf(mission), () => {
 
   test('draws every retry, because each can be charged', () => {
     const round = playRepeatedMistake(mission, 'needlessRetry', 30_000)
-    const { steps } = storyWhere(mission, round, () => true)
-    const charges = steps[0]!.diagram.messages.filter(({ family }) => family === 'order')
+    const { incident, steps } = storyWhere(mission, round, ({ decision }) => decision.atMs > 25_000)
+    const { messages } = steps[0]!.diagram
+    const charges = round.watcher.trace.messages.filter(
+      ({ exchange, sent }) => exchange === incident.request && sent.n < incident.decision.n,
+    )
     expect(charges.length).toBeGreaterThan(2)
+    expect(charges.filter(({ sent }) => !messages.some(({ id }) => id === sent.message))).toHaveLength(0)
   })
 })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { contextOf } from '#shared/analysis/incidents/involvement.ts'
 import { missions } from '#shared/missions/index.ts'
 import { tierOf } from '../../../missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
@@ -53,11 +54,13 @@ describe('the story', tierOf(mission), () => {
   })
 
   test('blames a job that ran twice on a hasty suspicion only if waiting would have avoided it', () => {
-    const round = playRepeatedMistake(mission, 'hastySuspicion', 70_000)
-    const blamed = round.watcher.incidents.outlines().filter(({ complaint }) => complaint !== null)
-    const whatIfs = blamed.map(outline => storyWhere(mission, round, other => other === outline).sentences['what-if'])
-    expect(new Set(whatIfs.flatMap(sentence => sentence?.endsWith('would have run only once.') ?? []))).toEqual(
-      new Set([true]),
-    )
+    const { watcher, facts } = playRepeatedMistake(mission, 'hastySuspicion', 30_000)
+    const incident = contextOf(facts, watcher.incidents.best()!)
+    const mistake = incident.mistake!
+    const isBlamed = (remainingMs: number) => {
+      const values = { ...mistake.values, limitMs: Number(mistake.values['silenceMs']) + remainingMs }
+      return mission.scoring.causedComplaint?.({ ...incident, mistake: { ...mistake, values } }, incident.complaint!)
+    }
+    expect([isBlamed(10_000), isBlamed(1)]).toEqual([true, false])
   })
 })
