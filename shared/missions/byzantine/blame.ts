@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import { arrivedIn, historyOf, isAction, sentIn } from '../kit/incident-messages.ts'
 import { SCHEDULE } from './state.ts'
 import type { ByzantineFactTypes } from './state.ts'
 
@@ -12,7 +12,7 @@ export type BattleIncident = IncidentContext<ByzantineFactTypes>
 
 type Move = FactOf<'acted', ByzantineFactTypes>
 
-const isRelay = (fact: BattleFact): boolean => fact.kind === 'acted' && fact.action.kind === 'relay'
+const isRelay = (fact: BattleFact): boolean => isAction(fact, 'relay')
 
 function lastBattleIn(history: readonly BattleFact[]) {
   const start = history.findLast(fact => fact.kind === 'secret-roles')
@@ -23,7 +23,7 @@ function lastBattleIn(history: readonly BattleFact[]) {
 function falseRelaysIn({ facts, traitors }: ReturnType<typeof lastBattleIn>) {
   const sent = sentIn(facts)
   return facts.flatMap(fact => {
-    if (fact.kind !== 'acted' || fact.action.kind !== 'relay' || traitors.includes(fact.node)) return []
+    if (!isAction(fact, 'relay') || traitors.includes(fact.node)) return []
     const { held, order } = fact.action
     const given = sent.find(({ to, body }) => to === fact.node && body.kind === 'order')?.body.order
     const correct = held === 'missing' ? 'retreat' : (given ?? 'retreat')
@@ -47,7 +47,7 @@ function wasMisled({ n, node, action }: Move, facts: readonly BattleFact[]): boo
     action.order === 'attack'
       ? alike.length >= action.needed
       : action.total - alike.length - silent.length < action.needed
-  const arrived = new Set(battle.facts.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  const arrived = arrivedIn(battle.facts)
   return isSettled && falseRelays.some(relay => relay === own || (relay.to === node && arrived.has(relay.message)))
 }
 
@@ -67,7 +67,7 @@ export function couldCause(
 
 /** Returns the battle that a fact concerns. Only a threshold outlasts its battle. */
 export function subjectOf({ fact, operation, message }: SubjectSource<ByzantineFactTypes>): string | undefined {
-  if (fact.kind === 'acted' && fact.action.kind === 'set-threshold') return undefined
+  if (isAction(fact, 'set-threshold')) return undefined
   return String((operation ?? message)?.battle ?? 1 + Math.floor(fact.atMs / SCHEDULE.battleMs))
 }
 
@@ -113,7 +113,7 @@ export function involvedFacts(incident: BattleIncident, defaults: readonly Battl
 /** Returns the loyal message that missed its deadline or, if it was not sent in time, the stop of its sender. */
 export function findMissedMessage(incident: BattleIncident): BattleFact | undefined {
   const { battle, traitors, facts } = findBattle(incident)
-  const commander = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'order')?.node
+  const commander = facts.find(fact => isAction(fact, 'order'))?.node
   const missed = incident.witness.flatMap(fact => {
     if (isRelay(fact)) return { from: commander, to: fact.node }
     const senders = fact.kind === 'replied' && fact.reply.kind === 'decision' ? fact.reply.missed : []

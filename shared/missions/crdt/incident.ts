@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { ownRequestOf, transmissionsOf } from '../kit/incident-messages.ts'
+import { factsBefore, ownRequestOf, transmissionsOf } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag, tagName } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
 import { GROCERIES } from './state.ts'
@@ -68,10 +68,9 @@ export function missedMessages(incident: CrdtIncident): CrdtFact[] {
  * and any remove without it at the node that lacked it. Updates from before the round have no facts.
  */
 export function updatesOf({ facts, node, decision }: CrdtIncident, { item, tag }: OwnAdd): Reply[] {
-  const replies = facts
-    .slice(0, decision.n)
-    .filter(fact => fact.kind === 'replied')
-    .filter(({ reply }) => !('item' in reply) || reply.item === item)
+  const replies = factsBefore(facts, decision, 'replied').filter(
+    ({ reply }) => !('item' in reply) || reply.item === item,
+  )
   const question = questionOf(decision)
   const removal = replies.find(({ reply }) => reply.kind === 'removed' && covers(reply.seen, tag))
   if (removal !== undefined && (question?.isSeen ?? node === null)) return [removal]

@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { findTrigger, historyOf, sentIn } from '../kit/incident-messages.ts'
+import { factsBefore, findTrigger, historyOf, sentIn } from '../kit/incident-messages.ts'
 import { listElections, votingOf } from '../kit/raft-story.ts'
 import type { ElectionTypes } from './state.ts'
 
@@ -59,10 +59,9 @@ export const isAboutVotes = ({ decision }: ElectionIncident): boolean =>
 /** Returns the last heartbeat of its term that a node received before it served as a follower. That explains it all. */
 function ignoredHeartbeat({ facts, node, decision, mistake }: ElectionIncident): ElectionFact | undefined {
   if (mistake?.code !== 'notLeader') return undefined
-  return facts
-    .slice(0, decision.n)
-    .filter(fact => fact.kind === 'delivered')
-    .findLast(fact => fact.node === node && fact.body.kind === 'heartbeat' && fact.body.term === mistake.values['term'])
+  return factsBefore(facts, decision, 'delivered').findLast(
+    fact => fact.node === node && fact.body.kind === 'heartbeat' && fact.body.term === mistake.values['term'],
+  )
 }
 
 /** Returns the elections of other nodes that the violation is about or, without one, that replaced the node. */

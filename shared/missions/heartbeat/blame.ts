@@ -6,7 +6,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, sentIn } from '../kit/incident-messages.ts'
+import { arrivalOfRequest, isAction, sentIn } from '../kit/incident-messages.ts'
 import { isNewerHeartbeat } from './state.ts'
 import type { HeartbeatId, HeartbeatTypes } from './state.ts'
 
@@ -26,11 +26,7 @@ export const isHeartbeatArrival = (fact: HeartbeatFact, { node, peer }: { node?:
 
 /** Returns whether a fact is the node's suspicion of the peer, or the retraction of one. */
 export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', { node, peer }: Focus): boolean =>
-  fact.kind === 'acted' &&
-  fact.node === node &&
-  fact.action.kind === kind &&
-  'peer' in fact.action &&
-  fact.action.peer === peer
+  isAction(fact, kind) && fact.node === node && 'peer' in fact.action && fact.action.peer === peer
 
 /** Returns the watched peer or, for a reply without a result, the job. Otherwise a job can pass through any peer. */
 export function subjectOf({ fact, mistake, message }: SubjectSource<HeartbeatTypes>): string | undefined {

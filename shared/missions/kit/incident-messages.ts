@@ -5,6 +5,7 @@ import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
 
 type Sent = FactOf<'sent'>
+type Acted<F extends Fact> = Extract<F, { kind: 'acted' }>
 
 /** Returns the facts up to the instant of the violation or, in a safe round, of the decision. */
 export const historyOf = <S extends MissionTypes>({ facts, decision, violation }: IncidentContext<S>): Fact<S>[] =>
@@ -17,6 +18,20 @@ export const pastOfDecision = <S extends MissionTypes>({ facts, decision }: Inci
 /** Returns the facts that are the sending of a message. */
 export const sentIn = <F extends Fact>(facts: readonly F[]) =>
   facts.filter((fact): fact is Extract<F, { kind: 'sent' }> => fact.kind === 'sent')
+
+/** Returns the facts of one kind that precede the fact `end`. */
+export const factsBefore = <F extends Fact, Kind extends Fact['kind']>(facts: readonly F[], end: Fact, kind: Kind) =>
+  facts.slice(0, end.n).filter((fact): fact is Extract<F, { kind: Kind }> => fact.kind === kind)
+
+/** Returns the ids of the messages that arrive within `facts`. */
+export const arrivedIn = (facts: readonly Fact[]): Set<string> =>
+  new Set(facts.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+
+/** Returns whether a fact is an action of one kind. */
+export const isAction = <F extends Fact, Kind extends Acted<F>['action']['kind']>(
+  fact: F | undefined,
+  kind: Kind,
+): fact is Acted<F> & { action: { kind: Kind } } => fact?.kind === 'acted' && fact.action.kind === kind
 
 /** Returns the last of the messages from each sender to each receiver. */
 export const lastPerLink = <T extends Sent>(messages: readonly T[]): T[] => [

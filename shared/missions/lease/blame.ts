@@ -5,7 +5,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, replyTo, sendingOf, sentBefore } from '../kit/incident-messages.ts'
+import { arrivalOfRequest, isAction, replyTo, sendingOf, sentBefore } from '../kit/incident-messages.ts'
 import type { LeaseFactTypes, Message } from './state.ts'
 
 export type LeaseFact = Fact<LeaseFactTypes>
@@ -72,14 +72,12 @@ export function couldCause(
   mistake: Mistake,
 ): boolean {
   const { action } = move
+  const witness = because.flatMap(n => facts[n] ?? [])
   switch (invariant) {
     case 'no-lost-update':
-      return couldLoseUpdate(move, mistake, incrementsIn(because.map(n => facts[n])), facts)
+      return couldLoseUpdate(move, mistake, incrementsIn(witness), facts)
     case 'one-holder': {
-      const [overlapped] = messagesOf(
-        because.flatMap(n => facts[n] ?? []),
-        'granted',
-      )
+      const [overlapped] = messagesOf(witness, 'granted')
       return isGrant(move) && move.n > (overlapped?.n ?? 0)
     }
     case 'lease-kept':
@@ -110,8 +108,7 @@ export function causedComplaint(incident: LeaseIncident, complained: FactOf<'com
 function moveOf({ facts, decision, violation, witness }: LeaseIncident): LeaseFact {
   if (violation?.invariant === 'lease-kept') return witness.at(-1) ?? decision
   if (violation?.invariant !== 'fencing-monotonic' || sendingOf(facts, decision) !== undefined) return decision
-  const isStale = (fact: LeaseFact): boolean =>
-    fact.kind === 'acted' && fact.action.kind === 'accept-write' && fact.action.token < fact.action.fence
+  const isStale = (fact: LeaseFact): boolean => isAction(fact, 'accept-write') && fact.action.token < fact.action.fence
   return facts.slice(0, violation.n).findLast(isStale) ?? decision
 }
 
@@ -122,7 +119,7 @@ function moveOf({ facts, decision, violation, witness }: LeaseIncident): LeaseFa
 export function cachedReadOf(incident: LeaseIncident) {
   const { facts } = incident
   const move = moveOf(incident)
-  const replied = move.kind === 'acted' && move.action.kind === 'answer-from-cache' ? replyTo(facts, move) : undefined
+  const replied = isAction(move, 'answer-from-cache') ? replyTo(facts, move) : undefined
   if (replied?.reply.kind !== 'count') return undefined
   const { count } = replied.reply
   const higher = incrementsIn(facts.slice(0, arrivalOfRequest(facts, move)?.n)).filter(

@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { arrivalOfRequest, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
+import { arrivalOfRequest, isAction, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
 import { directCauses, missingCause } from './workload.ts'
@@ -97,7 +97,7 @@ export function historyOfOperations(
     const body = fact.kind === 'sent' || fact.kind === 'delivered' ? fact.body : undefined
     if (!ids.includes((body?.kind === 'operation' ? body.entry.id : operationIdOf(fact)) ?? '')) continue
     history.push(fact)
-    if (fact.kind === 'acted' && fact.action.kind === 'create-operation') createdCount++
+    if (isAction(fact, 'create-operation')) createdCount++
   }
   return history.toReversed()
 }

@@ -3,7 +3,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
+import { arrivedIn, firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
 import { isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
@@ -66,7 +66,7 @@ function messagesOf(facts: readonly StoreFact[], { node, local, n }: Progress, p
     .slice(0, n)
     .filter(fact => fact.kind === 'sent' || fact.kind === 'delivered')
     .filter(({ body }) => body.operationId === `${node}${local}` && body.kind.startsWith(phase))
-  const arrived = new Set(own.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  const arrived = arrivedIn(own)
   const first = firstPerLink(sentIn(own))
   return sentIn(own).filter(sent => first.includes(sent) || arrived.has(sent.message))
 }

@@ -3,7 +3,17 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { findTrigger, firstPerLink, historyOf, lastPerLink, sendingOf, sentIn } from '../kit/incident-messages.ts'
+import {
+  arrivalOfRequest,
+  arrivedIn,
+  findTrigger,
+  firstPerLink,
+  historyOf,
+  isAction,
+  lastPerLink,
+  sendingOf,
+  sentIn,
+} from '../kit/incident-messages.ts'
 import { listElections, votingOf } from '../kit/raft-story.ts'
 import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId, lastNewIndex } from './log.ts'
 import type { Mistake } from './protocol.ts'
@@ -34,11 +44,7 @@ export function findStaleRead(facts: readonly LogFact[], witness: readonly LogFa
 
 /** Returns the commits that cover an index, before the fact `end`. */
 const commitsOf = (facts: readonly LogFact[], index: number, end?: Fact): Move[] =>
-  facts
-    .slice(0, end?.n)
-    .filter(
-      (fact): fact is Move => fact.kind === 'acted' && fact.action.kind === 'commit' && fact.action.index >= index,
-    )
+  facts.slice(0, end?.n).filter((fact): fact is Move => isAction(fact, 'commit') && fact.action.index >= index)
 
 /** Returns the first commit that covers an entry, before the fact `end`. */
 export const findCommit = (facts: readonly LogFact[], { index, entry }: Subject, end?: Fact): Move | undefined =>
@@ -184,7 +190,7 @@ export const subjectAt = (facts: readonly LogFact[], fact: LogFact, index: numbe
   entry: logAt(facts, fact)[index - 1],
 })
 
-const isCommit = (fact: LogFact): boolean => fact.kind === 'acted' && fact.action.kind === 'commit'
+const isCommit = (fact: LogFact): boolean => isAction(fact, 'commit')
 
 function subjectOfViolation({ facts, witness }: LogIncident, { values }: FactOf<'violated'>): Subject | null {
   const { index, firstPrevTerm, secondPrevTerm } = values
@@ -198,8 +204,7 @@ function subjectOfDecision(incident: LogIncident): Subject | null {
   const { facts, decision } = incident
   const log = logAt(facts, decision)
   const trigger = findTrigger(incident)
-  if (decision.kind === 'acted' && decision.action.kind === 'commit')
-    return subjectAt(facts, decision, decision.action.index)
+  if (isAction(decision, 'commit')) return subjectAt(facts, decision, decision.action.index)
   if (trigger?.body.kind === 'request-vote')
     return isUpToDate(trigger.body.lastLog, log) ? null : subjectAt(facts, decision, log.length)
   if (trigger?.body.kind === 'append-entries') {
@@ -207,10 +212,8 @@ function subjectOfDecision(incident: LogIncident): Subject | null {
     const index = hasEntry(log, body.prevLog) ? (findConflict(log, body) ?? lastNewIndex(body)) : body.prevLog.index
     return subjectAt(facts, trigger, index)
   }
-  const arrival = facts.find(
-    fact => fact.kind === 'requested' && 'request' in decision && fact.request === decision.request,
-  )
-  const index = arrival?.kind === 'requested' ? findOperation(log, arrival.operation) : null
+  const arrival = arrivalOfRequest(facts, decision)
+  const index = arrival === undefined ? null : findOperation(log, arrival.operation)
   return index === null ? null : subjectAt(facts, decision, index)
 }
 
@@ -239,7 +242,7 @@ export const carriersOf = (facts: readonly LogFact[], { index, entry }: Subject)
 export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent[] {
   const all = sentIn(facts)
   const attempts = carriersOf(facts, subject).filter(({ node }) => node === subject.holder)
-  const arrived = new Set(facts.flatMap(fact => (fact.kind === 'delivered' ? fact.message : [])))
+  const arrived = arrivedIn(facts)
   const wasAccepted = ({ n, to, message }: Sent): boolean =>
     arrived.has(message) && acks.some(ack => ack.node === to && ack.n > n)
   const acks = firstPerLink(

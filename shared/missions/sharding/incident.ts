@@ -4,7 +4,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import { isSameSubject } from '../../sim/model/incident.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
-import { historyOf, sentIn } from '../kit/incident-messages.ts'
+import { factsBefore, historyOf, isAction, sentIn } from '../kit/incident-messages.ts'
 import { violatedShardId } from './invariants.ts'
 import { shardIdOf } from './state.ts'
 import type { Message, ShardingTypes } from './state.ts'
@@ -51,9 +51,7 @@ export function findMove(incident: ShardIncident): Move | undefined {
   if (node === null) return moves.findLast(({ n }) => n < decision.n)
   const received = moves.find(({ message }) => 'message' in decision && message === decision.message)
   // A shard leaves only after an fsync, and so possibly after the sender's next decision.
-  const start = facts
-    .slice(0, decision.n + 1)
-    .findLast(fact => fact.kind === 'acted' && fact.node === node && fact.action.kind === 'move-shard')
+  const start = facts.slice(0, decision.n + 1).findLast(fact => isAction(fact, 'move-shard') && fact.node === node)
   return received ?? (start && moves.find(move => move.node === node && move.n > start.n))
 }
 
@@ -71,10 +69,9 @@ export function findContradicted({
 }: ShardIncident): FactOf<'replied', ShardingTypes> | undefined {
   const earlier =
     complaint?.complaint.code === 'writeLost'
-      ? facts
-          .slice(0, complaint.n)
-          .filter(fact => fact.kind === 'replied')
-          .filter(({ client, reply }) => client === complaint.client && reply.key === complaint.complaint.values['key'])
+      ? factsBefore(facts, complaint, 'replied').filter(
+          ({ client, reply }) => client === complaint.client && reply.key === complaint.complaint.values['key'],
+        )
       : witness.filter(fact => fact.kind === 'replied').slice(0, -1)
   return earlier.findLast(({ reply }) => reply.kind === 'stored') ?? earlier.at(-1)
 }

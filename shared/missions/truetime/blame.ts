@@ -3,6 +3,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { arrivalOfRequest, factsBefore } from '../kit/incident-messages.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
 
@@ -60,10 +61,7 @@ export function repliesOf(incident: IncidentContext<TrueTimeTypes>): ReplyFact[]
       (client === complaint.client &&
         reply.kind === 'committed' &&
         reply.version.timestamp === complaint.complaint.values['committed'])
-    return facts
-      .slice(0, complaint.n)
-      .filter(fact => fact.kind === 'replied')
-      .filter(isCited)
+    return factsBefore(facts, complaint, 'replied').filter(isCited)
   }
   if (violation !== null || !isMove(decision)) return witness.filter(fact => fact.kind === 'replied')
   const { action, request } = decision
@@ -90,11 +88,8 @@ export function involvedFacts(
   const reads = defaults.filter(fact => fact.kind === 'sent' && 'readId' in fact.body && readIds.has(fact.body.readId))
   const core = [decision, ...replies, ...reads]
   if (!isMove(decision) || 'value' in decision.action || mistake !== null) return core
-  const arrival = facts.find(fact => fact.kind === 'requested' && fact.request === decision.request) ?? decision
-  const sent = facts
-    .slice(0, decision.n)
-    .filter(fact => fact.kind === 'sent')
-    .filter(fact => fact.node === node || fact.to === node)
+  const arrival = arrivalOfRequest(facts, decision) ?? decision
+  const sent = factsBefore(facts, decision, 'sent').filter(fact => fact.node === node || fact.to === node)
   const poll = sent.findLast(({ n, body }) => n < arrival.n && body.kind === 'time-request')?.body
   if (poll?.kind !== 'time-request') return core
   return [...core, ...sent.filter(({ body }) => 'sentAtMs' in body && body.sentAtMs === poll.sentAtMs)]

@@ -79,7 +79,10 @@ export function evidenceOfCard({ mission, trace }: TracedRun, context: IncidentC
     .filter(
       ({ sent }) => (sent.node === node || sent.to === node) && isSameSubject(subject, subjectOf(mission, trace, sent)),
     )
-  const drawn = evidence.messages.length > 0 ? evidence : fitToDiagram(mission, trace, evidence, { messages: messages.toReversed(), requests: [] })
+  const drawn =
+    evidence.messages.length > 0
+      ? evidence
+      : fitToDiagram(mission, trace, evidence, { messages: messages.toReversed(), requests: [] })
   // The request may end minutes later, for which the diagram does not wait.
   return { ...evidence, ...drawn, ...intervalAround(drawn, [decision.atMs]) }
 }
@@ -138,7 +141,7 @@ export function* findSafeguardInSteps(
   isEligible: (decision: Fact) => boolean,
 ): Steps<(Candidate & { exposure: Exposure | null }) | null> {
   const candidates = (yield* listCandidates(run, isEligible)).toSorted(
-    (a, b) => (b.safeguard.priority ?? 0) - (a.safeguard.priority ?? 0),
+    (a, b) => b.safeguard.priority - a.safeguard.priority,
   )
   for (const fault of rankFaults(run.trace)) {
     const isInTime = ({ incident: { decision } }: Candidate): boolean =>

@@ -4,7 +4,8 @@ import type { StoryText, ViewText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { isAction, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { decidersOf, findBattle, messagesOf } from '../blame.ts'
 import type { BattleFact, BattleIncident } from '../blame.ts'
 import {
@@ -37,10 +38,7 @@ function stateOf(self: Self, showsVotes: boolean, { states: t }: Text): LaneStat
 function createLabels(incident: BattleIncident, t: Text): SequenceLabels<ByzantineFactTypes> {
   const { battle } = findBattle(incident)
   return {
-    state: self =>
-      battleOf(self) === battle
-        ? stateOf(self, decidersOf(incident).includes(self.id), t)
-        : { label: '', tone: 'idle' },
+    state: self => (battleOf(self) === battle ? stateOf(self, decidersOf(incident).includes(self.id), t) : BLANK_LANE),
     message: body => t.message({ ...body, order: t.orders[body.order] }),
     request: t.request,
     reply: ({ order }) => t.orders[order ?? 'none'],
@@ -126,22 +124,16 @@ function describeAlternative(incident: BattleIncident, fork: readonly BattleFact
   }
 }
 
-function safeguardOf(self: Self, fact: BattleFact, { safeguards }: Text): Safeguard | null {
-  if (fact.kind !== 'acted' || fact.action.kind !== 'decide' || isCommander(self) || hasTooFewGenerals(self))
-    return null
+function safeguardOf(self: Self, fact: BattleFact, { safeguards: t }: Text): Safeguard | null {
+  if (!isAction(fact, 'decide') || isCommander(self) || hasTooFewGenerals(self)) return null
   const { order, needed, total } = fact.action
-  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
-    const { sentence, ...text } = safeguards[id]
-    return {
-      ...text,
-      sentence: sentence({ node: self.id, order, needed, total }),
-      priority,
-    }
-  }
+  const values = { node: self.id, order, needed, total }
   const conflictPriority = Number(votesOf(self).some(vote => vote.order === opposite(order)))
-  if (usesSignatures(self)) return safeguard('signatures', conflictPriority)
+  if (usesSignatures(self)) return safeguard(t.signatures, values, conflictPriority)
   if (needed !== majorityOfVotes(self)) return null
-  return heldOrderOf(self) === opposite(order) ? safeguard('overruled', 2) : safeguard('majority', conflictPriority)
+  return heldOrderOf(self) === opposite(order)
+    ? safeguard(t.overruled, values, 2)
+    : safeguard(t.majority, values, conflictPriority)
 }
 
 export const createStory = (t: Text): MissionStory<ByzantineFactTypes> => ({

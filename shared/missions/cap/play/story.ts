@@ -5,7 +5,9 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { factsBefore, isAction, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { requestOfAction } from '../../kit/play.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { findOrphan, ownQueriesOf, queriesOf, topicOf, updatesOf } from '../incident.ts'
 import type { CapFact, CapIncident } from '../incident.ts'
 import {
@@ -29,10 +31,8 @@ function verdictOf(incident: CapIncident, body: Message, from: NodeId): 'same' |
   const [query] = ownQueriesOf(incident)
   if (body.kind !== 'ledgers' || query?.body.kind !== 'request-ledgers' || body.attempt !== query.body.attempt)
     return null
-  const snapshot = incident.facts
-    .slice(0, query.n)
-    .findLast(({ kind, node }) => kind === 'stored' && node === query.node)
-  const before = ledgerOf(snapshot?.kind === 'stored' ? snapshot.disk.ledgers : {}, from)
+  const snapshot = factsBefore(incident.facts, query, 'stored').findLast(({ node }) => node === query.node)
+  const before = ledgerOf(snapshot?.disk.ledgers ?? {}, from)
   const { deposited, paid } = ledgerOf(body.ledgers, from)
   return deposited === before.deposited && paid === before.paid ? 'same' : 'changed'
 }
@@ -53,7 +53,7 @@ function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTy
   function state(self: Self): LaneState {
     const { ledgers, posts } = self.disk
     if (orphan !== undefined) return { label: t.thread[partOf(posts)], tone: THREAD_TONES[partOf(posts)] }
-    if (topic !== 'share' && incident.node !== null && !parties.includes(self.id)) return { label: '', tone: 'idle' }
+    if (topic !== 'share' && incident.node !== null && !parties.includes(self.id)) return BLANK_LANE
     if (topic === 'chat') return { label: heldPostCount(self) > 0 ? t.thread.reply : t.thread.complete, tone: 'idle' }
     const amount = topic === 'share' ? localShare(self) : balanceOf(ledgers)
     const label = t.state({ topic, amount: formatAmount(amount) })
@@ -75,9 +75,6 @@ function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTy
     },
   }
 }
-
-const requestOfDecision = ({ requests }: Self, fact: CapFact): Request | undefined =>
-  requests.find(({ n }) => fact.kind === 'acted' && 'request' in fact.action && n === fact.action.request)
 
 /** Returns what the sentences say about a node and the request that it serves. */
 function valuesOf(self: Self, request: Request | undefined) {
@@ -139,9 +136,7 @@ function describeAlternative(
   const client = answer.client + 1
   if (reply.kind === 'thread') return reply.heldCount > 0 ? { text: t.hide({ client }), facts: [answer] } : null
   // Other clients keep changing the account, so the further attempts would fill the diagram.
-  const retry = sequel.find(
-    fact => fact.kind === 'acted' && fact.action.kind === 'query-peers' && fact.request === answer.request,
-  )
+  const retry = sequel.find(fact => isAction(fact, 'query-peers') && fact.request === answer.request)
   const answered = queriesOf(fork.slice(0, retry?.n ?? 0), answer)
   const again =
     retry &&
@@ -156,18 +151,17 @@ function describeAlternative(
   return { text: t.withdraw({ client, kind: reply.kind }), facts }
 }
 
-function safeguardOf(self: Self, fact: CapFact, { safeguards }: StoryText): Safeguard | null {
-  const request = requestOfDecision(self, fact)
-  if (request === undefined || fact.kind !== 'acted') return null
+function safeguardOf(self: Self, fact: CapFact, { safeguards: t }: StoryText): Safeguard | null {
+  if (fact.kind !== 'acted') return null
+  const request = requestOfAction(self, fact.action)
+  if (request === undefined) return null
   const { kind } = fact.action
-  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
-    const values = { ...valuesOf(self, request), kind }
-    return { ...safeguards[id], sentence: safeguards[id].sentence(values), priority }
-  }
-  if (shortfall(self, request) > 0) return kind === 'pay' ? null : safeguard('escrow', kind === 'refuse' ? 2 : 0)
-  if (kind === 'hold-back') return heldPostCount(self) > 0 ? safeguard('holdBack', 1) : null
+  const values = { ...valuesOf(self, request), kind }
+  if (shortfall(self, request) > 0)
+    return kind === 'pay' ? null : safeguard(t.escrow, values, kind === 'refuse' ? 2 : 0)
+  if (kind === 'hold-back') return heldPostCount(self) > 0 ? safeguard(t.holdBack, values, 1) : null
   if (request.operation.kind !== 'balance' || kind === 'query-peers') return null
-  return kind === 'reply-consistent' ? safeguard('confirmed', 0) : safeguard('unconfirmed', 2)
+  return kind === 'reply-consistent' ? safeguard(t.confirmed, values, 0) : safeguard(t.unconfirmed, values, 2)
 }
 
 export const createStory = (t: StoryText): MissionStory<CapTypes> => ({

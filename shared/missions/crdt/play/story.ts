@@ -2,7 +2,8 @@
 
 import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
+import { isAction, ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { addOf, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'
@@ -35,7 +36,7 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
   return {
     state(self) {
       const item = add?.item ?? requested ?? (self.id === incident.node ? openQuestion(self)?.item : undefined)
-      if (item === undefined) return { label: '', tone: 'idle' }
+      if (item === undefined) return BLANK_LANE
       const state = stateOf(self.disk, item)
       const label = labelState(item, state)
       return { label, tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
@@ -123,7 +124,7 @@ function describeAlternative(
   if (action?.kind !== 'decide' || node === null) return null
   const isKept = action.verdict === 'drop'
   const own = sequel.filter(fact => fact.node === node && fact.atMs >= decision.atMs - 1)
-  const merge = own.find(fact => fact.kind === 'acted' && fact.action.kind === 'merge')
+  const merge = own.find(fact => isAction(fact, 'merge'))
   const stored =
     merge &&
     own.find(
@@ -138,20 +139,15 @@ function safeguardOf(self: Self, fact: CrdtFact, { story: { safeguards: t } }: C
   if (action.kind === 'answer') {
     const operation = self.requests.find(({ n }) => n === action.request)?.operation
     if (operation?.kind !== 'read-own') return null
-    return {
-      ...t.read,
-      sentence: t.read.sentence({ node, tag: tagName(operation.tag) }),
-    }
+    return safeguard(t.read, { node, tag: tagName(operation.tag) })
   }
   if (action.kind !== 'decide') return null
   const question = openQuestion(self)
   if (question === undefined) return null
-  const text = t[action.verdict]
-  const sentence = text.sentence({ node, tag: tagName(question.tag), lacking: lackingNodeOf(self, question) })
-  if (action.verdict === 'drop') return { ...text, sentence, priority: question.holder === 'other' ? 2 : 0 }
-  return question.isMissingFromLater
-    ? { ...text, sentence, priority: 3 }
-    : { ...text, sentence, priority: question.holder === 'own' ? 1 : 0 }
+  const values = { node, tag: tagName(question.tag), lacking: lackingNodeOf(self, question) }
+  if (action.verdict === 'drop') return safeguard(t.drop, values, question.holder === 'other' ? 2 : 0)
+  if (question.isMissingFromLater) return safeguard(t.keep, values, 3)
+  return safeguard(t.keep, values, question.holder === 'own' ? 1 : 0)
 }
 
 export const createStory = (t: CrdtText): MissionStory<CrdtTypes> => ({

@@ -7,9 +7,10 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
-import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
+import { findTrigger, historyOf, isAction, replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
+import { safeguard } from '../../kit/story.ts'
 import { ignoredRestart, isAboutVotes, rivalElections } from '../blame.ts'
 import { holdsLease, isCandidate, isLeader, leaseExpiresAtMs, voteMistake } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
@@ -103,31 +104,28 @@ function describeAlternative(
   }
   if (violation?.invariant !== 'steps-down') return term
   const node = String(violation.values['node'])
-  const move = changed.find(fact => fact.kind === 'acted' && fact.node === node && fact.action.kind === 'adopt-term')
+  const move = changed.find(fact => isAction(fact, 'adopt-term') && fact.node === node)
   return move === undefined ? null : { text: t.wouldFollow({ node }), facts: [move] }
 }
 
 function safeguardOf(
   self: Self,
   fact: FactOf<'acted' | 'expired', ElectionTypes>,
-  { safeguards }: Text,
+  { safeguards: t }: Text,
 ): Safeguard | null {
-  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
-    const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence({ node: self.id }), priority }
-  }
+  const node = self.id
   // Waiting is no action, so a heartbeat stands for the moment at which a leader lets a client wait.
   if (fact.kind === 'expired' || fact.action.kind === 'heartbeat' || fact.action.kind === 'step-down') {
     const ms = expiredForMs(self)
     // The longer ago the lease expired, the likelier it is that the diagram shows another leader.
-    return ms === null || self.requests.length === 0 ? null : safeguard('lease', 3 + ms)
+    return ms === null || self.requests.length === 0 ? null : safeguard(t.lease, { node }, 3 + ms)
   }
   const { action } = fact
-  if (action.kind === 'become-leader') return safeguard('majority', 0)
-  if (action.kind === 'adopt-term') return isLeader(self) ? safeguard('stepDown', 2) : null
+  if (action.kind === 'become-leader') return safeguard(t.majority, { node }, 0)
+  if (action.kind === 'adopt-term') return isLeader(self) ? safeguard(t.stepDown, { node }, 2) : null
   const isSecondVote =
     action.kind === 'deny-vote' && voteMistake(self, messageOf(self, action.message))?.code === 'secondVote'
-  return isSecondVote ? safeguard('oneVote', 1) : null
+  return isSecondVote ? safeguard(t.oneVote, { node }, 1) : null
 }
 
 export const createStory = (t: Text): MissionStory<ElectionTypes> => ({

@@ -2,10 +2,10 @@
 
 import type { StoryText } from '#text/missions/exactly-once'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { sendingOf, sentIn } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { messagesOf, purchaseOf } from '../blame.ts'
 import type { PaymentFact, PaymentIncident } from '../blame.ts'
 import { hasKey, isBank, pendingPayments, purchaseId, waitingCount } from '../protocol.ts'
@@ -28,7 +28,7 @@ function stateOf(self: Self, purchase: string | null, t: StoryText['states']): L
   if (!isBank(self)) {
     const attempts =
       attemptsFor(self, purchase) ?? self.memory.recentReplies.find(reply => purchaseId(reply) === purchase)
-    if (attempts === undefined) return { label: '', tone: 'idle' }
+    if (attempts === undefined) return BLANK_LANE
     return attempts.confirmedKey === null
       ? { label: t.unconfirmed, tone: 'idle' }
       : { label: t.confirmed, tone: 'active' }
@@ -59,10 +59,7 @@ function describeKnowledge(self: Self, incident: PaymentIncident, t: StoryText['
 function describeContext(incident: PaymentIncident, t: StoryText): PaymentStatement[] {
   const { facts, decision, violation } = incident
   const purchase = purchaseOf(incident)
-  const first = facts
-    .slice(0, (violation ?? decision).n)
-    .filter(fact => fact.kind === 'stored')
-    .find(({ disk }) => chargesFor(disk.ledger, purchase).length > 0)
+  const [first] = ledgersWith(facts.slice(0, (violation ?? decision).n), purchase)
   const [entry] = chargesFor(first?.disk.ledger ?? [], purchase)
   if (first === undefined || entry === undefined || first.atMs >= (violation ?? decision).atMs) return []
   const charged = { text: t.charged({ bank: first.node, ...entry }), facts: [first] }
@@ -99,23 +96,14 @@ function describeAlternative(
     : { text: t.chargedOnce({ purchase }), facts: [...messages, first] }
 }
 
-function safeguardOf(
-  self: Self,
-  fact: FactOf<'acted' | 'expired', ExactlyOnceFactTypes>,
-  t: StoryText['safeguards'],
-): Safeguard | null {
+function safeguardOf(self: Self, fact: PaymentFact, t: StoryText['safeguards']): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
-  if (action.kind === 'ack-duplicate')
-    return {
-      ...t.duplicate,
-      sentence: t.duplicate.sentence({ node, key: action.key }),
-      priority: 2,
-    }
-  if (action.kind === 'reply-paid') return { ...t.paid, sentence: t.paid.sentence({ node }), priority: 0 }
+  if (action.kind === 'ack-duplicate') return safeguard(t.duplicate, { node, key: action.key }, 2)
+  if (action.kind === 'reply-paid') return safeguard(t.paid, { node }, 0)
   const key = action.kind === 'retry' ? self.memory.attempts[action.request]?.keys.at(-1) : undefined
   if (key === undefined) return null
-  return { ...t.retry, sentence: t.retry.sentence({ node, key }), priority: 1 }
+  return safeguard(t.retry, { node, key }, 1)
 }
 
 export const createStory = (t: StoryText): MissionStory<ExactlyOnceFactTypes> => ({

@@ -2,10 +2,10 @@
 
 import type { StoryText } from '#text/missions/heartbeat'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, sendingOf } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, focusOf } from '../blame.ts'
 import type { HeartbeatFact, HeartbeatIncident, Focus } from '../blame.ts'
 import { runningAt } from '../jobs.ts'
@@ -23,7 +23,7 @@ function stateOf(self: Self, focus: Focus, t: StoryText['states']): LaneState {
   const work = self.memory.work.find(({ job }) => job === request?.operation.job)
   if (work !== undefined) return { label: t.runs(work), tone: 'active' }
   if (self.id !== node) return { label: self.id === peer ? t.alive : '', tone: 'idle' }
-  if (peer === null) return { label: '', tone: 'idle' }
+  if (peer === null) return BLANK_LANE
   return suspects(self, peer)
     ? { label: t.suspects({ peer, seconds: wholeSeconds(silenceWhenSuspectedMs(self, peer)) }), tone: 'strong' }
     : { label: t.trusts({ peer }), tone: 'idle' }
@@ -143,29 +143,20 @@ function describeAlternative(
   return suspicion === undefined ? null : { text: t.timedOut({ peer }), facts: [] }
 }
 
-function safeguardOf(
-  self: Self,
-  fact: FactOf<'acted' | 'expired', HeartbeatTypes>,
-  t: StoryText['safeguards'],
-): Safeguard | null {
+function safeguardOf(self: Self, fact: HeartbeatFact, t: StoryText['safeguards']): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
-  if (action.kind === 'reply') return { ...t.reply, sentence: t.reply.sentence({ node }), priority: 0 }
+  if (action.kind === 'reply') return safeguard(t.reply, { node }, 0)
   if (!('peer' in action)) return null
   const { kind, peer }: { kind: string; peer: string } = action
-  if (kind === 'trust' && suspects(self, peer))
-    return { ...t.trust, sentence: t.trust.sentence({ node, peer }), priority: 1 }
+  if (kind === 'trust' && suspects(self, peer)) return safeguard(t.trust, { node, peer }, 1)
   if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
   // A restart helps only if it goes to a peer that is not silent too.
   const others = self.peers.filter(other => other !== peer && !suspects(self, other))
   const hearsOthers = others.length > 0 && others.every(other => silenceMs(self, other) < self.timings.normalGapMs)
   const assignment = runningAt(self, peer).at(-1)
   if (assignment === undefined || !hearsOthers) return null
-  return {
-    ...t.suspect,
-    sentence: t.suspect.sentence({ node, peer, ...assignment }),
-    priority: 2,
-  }
+  return safeguard(t.suspect, { node, peer, ...assignment }, 2)
 }
 
 export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({

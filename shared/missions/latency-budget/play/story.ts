@@ -1,10 +1,10 @@
 // The story of a round of `latency-budget`: where the three parts of one page are, or how long one queue is.
 
 import type { LatencyBudgetText, StoryText } from '#text/missions/latency-budget'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
-import { sendingOf, sentIn } from '../../kit/incident-messages.ts'
+import { isAction, sendingOf, sentIn } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { endingOf, messagesOf, pageOf, partsMissingAt } from '../blame.ts'
 import type { Page, PageFact, PageIncident } from '../blame.ts'
 import {
@@ -23,8 +23,6 @@ import type { LatencyBudgetTypes, PagePart, Self } from '../state.ts'
 type PageStatement = Statement<LatencyBudgetTypes>
 type Text = LatencyBudgetText
 
-const BLANK: LaneState = { label: '', tone: 'idle' }
-
 const namesOf = (parts: readonly PagePart[], { view }: Text): string[] => parts.map(part => view.theParts[part])
 
 function queueStateOf(self: Self, t: StoryText['states']): LaneState {
@@ -34,11 +32,11 @@ function queueStateOf(self: Self, t: StoryText['states']): LaneState {
 
 function pageStateOf(self: Self, page: Page, t: StoryText['states']): LaneState {
   if (self.id !== page.node) {
-    if (!self.memory.queue.some(({ from, request }) => from === page.node && request === page.local)) return BLANK
+    if (!self.memory.queue.some(({ from, request }) => from === page.node && request === page.local)) return BLANK_LANE
     return isStalled(self) ? { label: t.stalled, tone: 'rival' } : { label: t.queued, tone: 'active' }
   }
   const request = findRequest(self, page.local)
-  if (request === undefined) return BLANK
+  if (request === undefined) return BLANK_LANE
   const count = receivedCount(self, request)
   return { label: t.parts({ count }), tone: count === PAGE_PARTS.length ? 'strong' : 'active' }
 }
@@ -66,9 +64,7 @@ function describeQueuing(incident: PageIncident, { story: t, view }: Text): Page
     ({ atMs, body }) => atMs <= decision.atMs && missing.includes(body.part),
   )
   for (const { message, to, body } of messages) {
-    const queuing = past.find(
-      fact => fact.kind === 'acted' && fact.action.kind === 'enqueue' && fact.message === message,
-    )
+    const queuing = past.find(fact => isAction(fact, 'enqueue') && fact.message === message)
     const isAnswered = messages.some(other => other.node === to && other.body.part === body.part)
     if (queuing !== undefined && !isAnswered)
       return [{ text: t.queued({ replica: to, part: view.theParts[body.part] }), facts: [queuing] }]
@@ -117,26 +113,20 @@ function describeAlternative(
   return { text: t[kind](values), facts: [...messagesOf(fork, page).filter(({ n }) => n >= firstChanged), ending] }
 }
 
-function safeguardOf(self: Self, fact: FactOf<'acted' | 'expired', LatencyBudgetTypes>, text: Text): Safeguard | null {
+function safeguardOf(self: Self, fact: PageFact, text: Text): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const t = text.story.safeguards
   const { node, action } = fact
   const request = 'request' in action ? findRequest(self, action.request) : undefined
   if (request === undefined) return null
-  if (action.kind === 'reply-complete') return { ...t.complete, sentence: t.complete.sentence({ node }), priority: 0 }
-  if (action.kind === 'reply-partial') {
-    const sentence = t.partial.sentence({ node, missing: namesOf(missingParts(self, request), text) })
-    return { ...t.partial, sentence, priority: 1 }
-  }
+  if (action.kind === 'reply-complete') return safeguard(t.complete, { node }, 0)
+  if (action.kind === 'reply-partial')
+    return safeguard(t.partial, { node, missing: namesOf(missingParts(self, request), text) }, 1)
   const [hedge] = action.kind === 'hedge' ? dueHedges(self, request) : []
   if (hedge === undefined) return null
-  const sentence = t.hedge.sentence({ node, replica: hedge.to, part: text.view.theParts[hedge.part] })
+  const values = { node, replica: hedge.to, part: text.view.theParts[hedge.part] }
   // One straggler is the case for which hedging is meant.
-  return {
-    ...t.hedge,
-    sentence,
-    priority: missingParts(self, request).length === 1 ? 2 : 0,
-  }
+  return safeguard(t.hedge, values, missingParts(self, request).length === 1 ? 2 : 0)
 }
 
 export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
@@ -146,7 +136,9 @@ export const createStory = (text: Text): MissionStory<LatencyBudgetTypes> => ({
     return {
       state(self) {
         if (page !== undefined) return pageStateOf(self, page, t.states)
-        return self.id === (incident.node ?? incident.violation?.values['node']) ? queueStateOf(self, t.states) : BLANK
+        return self.id === (incident.node ?? incident.violation?.values['node'])
+          ? queueStateOf(self, t.states)
+          : BLANK_LANE
       },
       message: ({ kind, part }) => t.messages[kind]({ part: text.play.board.parts[part] }),
       request: operation => t.request(operation),

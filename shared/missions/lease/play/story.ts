@@ -3,11 +3,11 @@
 
 import type { StoryText } from '#text/missions/lease'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { factsBefore, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { messageOfAction } from '../../kit/play.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import {
   acquisitionOf,
   cachedReadOf,
@@ -27,8 +27,6 @@ import type { LeaseFactTypes, Self } from '../state.ts'
 
 type LeaseStatement = Statement<LeaseFactTypes>
 
-const BLANK: LaneState = { label: '', tone: 'idle' }
-
 /** Labels the lanes. The leases that have no part in an incident stay blank. */
 function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (self: Self) => LaneState {
   const { kind, token, newerToken, access } = topicOf(incident)
@@ -41,15 +39,15 @@ function createStateLabels(incident: LeaseIncident, t: StoryText['states']): (se
     const { disk, memory } = self
     if (self.role === 'file') {
       if (access !== undefined) return { label: t.file(disk), tone: disk.fence > token ? 'active' : 'idle' }
-      return kind === 'grant' ? BLANK : { label: t.count(disk), tone: 'idle' }
+      return kind === 'grant' ? BLANK_LANE : { label: t.count(disk), tone: 'idle' }
     }
     if (self.role === 'lock') {
-      if (kind === 'duplicate' || disk.grant === null || !isShown(disk.grant.token)) return BLANK
+      if (kind === 'duplicate' || disk.grant === null || !isShown(disk.grant.token)) return BLANK_LANE
       if (activeGrant(self) !== null) return { label: t.leased(disk.grant), tone: 'active' }
       if (disk.grant.releasedAtMs !== null) return { label: t.free, tone: 'idle' }
       return { label: kind === 'grant' && blockingGrant(self) !== null ? t.driftMargin : t.expired, tone: 'idle' }
     }
-    if (!isShown(memory.lease?.token) && !repliers.includes(self.id)) return BLANK
+    if (!isShown(memory.lease?.token) && !repliers.includes(self.id)) return BLANK_LANE
     if (memory.lease === null) return { label: t.noLease, tone: 'idle' }
     return leaseRemainingMs(self) > 0
       ? { label: t.lease(memory.lease), tone: 'strong' }
@@ -132,10 +130,8 @@ function describeAlternative(
     case 'fence':
     case 'duplicate': {
       const [rejection] = messagesOf(sequel, 'stale-token', token)
-      const stored = fork
-        .slice(0, rejection?.n)
-        .findLast(fact => fact.kind === 'stored' && fact.node === rejection?.node)
-      if (rejection === undefined || stored?.kind !== 'stored') return null
+      const stored = rejection && factsBefore(fork, rejection, 'stored').findLast(({ node }) => node === rejection.node)
+      if (rejection === undefined || stored === undefined) return null
       const { count } = stored.disk
       const isSame = access?.body.kind === 'write' && access.body.count === count
       return { text: t.rejected({ worker: rejection.to, token, count, isSame }), facts: [rejection] }
@@ -171,27 +167,22 @@ function describeAlternative(
   }
 }
 
-function safeguardOf(
-  self: Self,
-  fact: FactOf<'acted' | 'expired', LeaseFactTypes>,
-  t: StoryText['safeguards'],
-): Safeguard | null {
+function safeguardOf(self: Self, fact: LeaseFact, t: StoryText['safeguards']): Safeguard | null {
   if (fact.kind !== 'acted') return null
   const { node, action } = fact
   const { grant, fence } = self.disk
   const body = messageOfAction(self, action)?.body
   if (action.kind === 'reject' && body?.kind === 'write' && body.token < fence)
-    return { ...t.fence, sentence: t.fence.sentence({ node, ...body, fence }), priority: 3 }
+    return safeguard(t.fence, { node, ...body, fence }, 3)
   if (
     (action.kind === 'acquire' || action.kind === 'release') &&
     isInPhase(self, 'working', 'finished') &&
     leaseRemainingMs(self) <= 0
   )
-    return { ...t.expiry, sentence: t.expiry.sentence({ node }), priority: 2 }
+    return safeguard(t.expiry, { node }, 2)
   if (action.kind !== 'grant-next' || grant === null || grant.node === action.to || !isLockFree(self)) return null
   const wasReleased = grant.releasedAtMs !== null
-  const sentence = t.grant.sentence({ node, to: action.to, holder: grant.node, wasReleased })
-  return { ...t.grant, sentence, priority: wasReleased ? 0 : 1 }
+  return safeguard(t.grant, { node, to: action.to, holder: grant.node, wasReleased }, wasReleased ? 0 : 1)
 }
 
 export const createStory = (t: StoryText): MissionStory<LeaseFactTypes> => ({

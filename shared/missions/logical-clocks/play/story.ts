@@ -4,6 +4,7 @@ import type { StoryText } from '#text/missions/logical-clocks'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, sendingOf } from '../../kit/incident-messages.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import {
   findEvent,
   focusOf,
@@ -38,7 +39,7 @@ function createLabels(incident: ClockIncident, { labels: t }: StoryText): Sequen
     involvedFacts(incident).flatMap(fact => (fact.kind === 'sent' ? [fact.node, fact.to] : fact.node)),
   )
   function state(self: Self): LaneState {
-    if (incident.node !== null && !involved.has(self.id)) return { label: '', tone: 'idle' }
+    if (incident.node !== null && !involved.has(self.id)) return BLANK_LANE
     const { timestamp } = self.disk
     const applied = ids.filter(id => hasApplied(self, id))
     const tone = applied.length === 0 ? 'idle' : 'active'
@@ -168,22 +169,13 @@ function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText):
     const entry = findReceived(self, operationIdOf(fact))
     const awaited = entry && awaitedBy(self, entry)
     if (entry === undefined || awaited === undefined) return null
-    return {
-      ...t.holdBack,
-      sentence: t.holdBack.sentence({ node, id: entry.id, awaited }),
-      priority: 2,
-    }
+    return safeguard(t.holdBack, { node, id: entry.id, awaited }, 2)
   }
   if (action.kind !== 'answer') return null
   const pair = pairToCompare(self)
   if (pair === null) return null
   const [{ id: first }, { id: second }] = earlierFirst(pair, action.relation)
-  const sentence = t.compare.sentence({ ...action, node, first, second })
-  return {
-    ...t.compare,
-    sentence,
-    priority: Number(action.relation === 'concurrent'),
-  }
+  return safeguard(t.compare, { ...action, node, first, second }, Number(action.relation === 'concurrent'))
 }
 
 export const createStory = (t: StoryText): MissionStory<LogicalClocksTypes> => ({

@@ -5,6 +5,7 @@ import type { PlayText, StoryText } from '#text/missions/paxos'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
+import { safeguard } from '../../kit/story.ts'
 import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf, relevantChoices } from '../blame.ts'
 import type { PaxosFact, PaxosIncident } from '../blame.ts'
 import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
@@ -126,17 +127,11 @@ function describeAlternative(
 function safeguardOf({ id: node }: Self, fact: PaxosFact, { safeguards, gates }: Text): Safeguard | null {
   const move = decisionIn(fact)
   const { promise, adopt, majority } = safeguards
-  if (move?.kind === 'reject' && move.ballot < move.promisedBallot)
-    return { ...promise, sentence: promise.sentence({ ...move, node }), priority: 1 }
-  if (move?.kind === 'propose' && move.value !== move.requestedValue && move.value === move.highestReport?.value) {
-    const sentence = adopt.sentence({ node, value: gates[move.value], requested: gates[move.requestedValue] })
-    return { ...adopt, sentence, priority: 2 }
-  }
+  if (move?.kind === 'reject' && move.ballot < move.promisedBallot) return safeguard(promise, { ...move, node }, 1)
+  if (move?.kind === 'propose' && move.value !== move.requestedValue && move.value === move.highestReport?.value)
+    return safeguard(adopt, { node, value: gates[move.value], requested: gates[move.requestedValue] }, 2)
   if (move?.kind !== 'reply' || move.acceptCount < move.majority) return null
-  return {
-    ...majority,
-    sentence: majority.sentence({ node, value: gates[move.value] }),
-  }
+  return safeguard(majority, { node, value: gates[move.value] })
 }
 
 export const createStory = (t: Text): MissionStory<PaxosFactTypes> => ({

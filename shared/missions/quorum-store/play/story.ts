@@ -2,9 +2,9 @@
 
 import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { FactOf } from '../../../sim/model/facts.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { safeguard } from '../../kit/story.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply, StoreFact, StoreIncident } from '../blame.ts'
 import {
@@ -166,25 +166,17 @@ function describeAlternative(
   return { text: t.wouldReachQuorum({ ...valuesOf(fork, own), writeQuorum }), facts: [own] }
 }
 
-function safeguardOf(
-  self: Self,
-  fact: FactOf<'acted' | 'expired', QuorumStoreTypes>,
-  { safeguards }: StoryText,
-): Safeguard | null {
+function safeguardOf(self: Self, fact: StoreFact, { safeguards: t }: StoryText): Safeguard | null {
   const active = requestOfDecision(self, fact)
   if (active === undefined) return null
   const progress = progressOf(self, active)
-  const safeguard = (id: keyof typeof safeguards, priority: number): Safeguard => {
-    const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence(progress), priority }
-  }
   const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
   if (kind === 'reply-fail')
-    return responseCount(active.coordination) < progress.readQuorum ? safeguard('noQuorum', 2) : null
+    return responseCount(active.coordination) < progress.readQuorum ? safeguard(t.noQuorum, progress, 2) : null
   if (progress.readQuorum + progress.writeQuorum <= progress.replicas) return null
-  if (kind === 'write-back') return safeguard('writeBack', 0)
-  if (kind === 'reply-ok') return safeguard('writeQuorum', 1)
-  return kind === 'reply-value' && active.coordination.phase === 'query' ? safeguard('readQuorum', 0) : null
+  if (kind === 'write-back') return safeguard(t.writeBack, progress, 0)
+  if (kind === 'reply-ok') return safeguard(t.writeQuorum, progress, 1)
+  return kind === 'reply-value' && active.coordination.phase === 'query' ? safeguard(t.readQuorum, progress, 0) : null
 }
 
 export const createStory = (t: StoryText): MissionStory<QuorumStoreTypes> => ({

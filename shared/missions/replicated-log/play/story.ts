@@ -6,9 +6,10 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { findTrigger, historyOf, sentIn } from '../../kit/incident-messages.ts'
+import { findTrigger, historyOf, isAction, sentIn } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
+import { safeguard } from '../../kit/story.ts'
 import {
   carriersOf,
   findCommit,
@@ -116,7 +117,7 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
     return t.raft.candidate({ ...values, voters: voters.toSorted(), count: voters.length })
   }
   const ownIndex = subject?.holder === node && mistake?.code !== 'uncommittedRead' ? subject.index : null
-  const index = decision.kind === 'acted' && decision.action.kind === 'commit' ? decision.action.index : ownIndex
+  const index = isAction(decision, 'commit') ? decision.action.index : ownIndex
   if (index === null || !isLeader(self)) return t.knowledge.role({ node, isLeader: isLeader(self) })
   const followers = replicasOf(self, index)
     .filter(replica => replica !== node)
@@ -237,7 +238,7 @@ function describeAlternative(
   const { facts, node, decision } = incident
   const subject = subjectOf(incident)
   if (subject === null || node === null) return describeTermInFork(incident, fork, t.raft)
-  if (decision.kind === 'acted' && decision.action.kind === 'commit') {
+  if (isAction(decision, 'commit')) {
     const index = Math.min(subject.index, decision.action.index)
     const own = subjectAt(facts, decision, index)
     const isDeposedReader = incident.violation?.invariant === 'linearizable' && !isSameEntry(own.entry, subject.entry)
@@ -255,28 +256,29 @@ function describeAlternative(
 function safeguardOf(
   self: Self,
   fact: FactOf<'acted' | 'expired', ReplicatedLogFactTypes>,
-  { safeguards }: Text,
+  { safeguards: t }: Text,
 ): Safeguard | null {
   const { log, term } = self.disk
-  const safeguard = (id: keyof typeof safeguards, index: number, priority: number): Safeguard => {
-    const { sentence, ...text } = safeguards[id]
-    return { ...text, sentence: sentence({ node: self.id, index }), priority }
-  }
+  const node = self.id
   if (fact.kind === 'expired') {
     const request = self.requests.find(({ n }) => n === fact.local)
     const index = (request && findOperation(log, request.operation)) ?? 0
     const isUncommitted = isLeader(self) && index > Math.max(majorityMatchIndex(self), self.memory.commitIndex)
-    return isUncommitted ? safeguard('noMajority', index, 3) : null
+    return isUncommitted ? safeguard(t.noMajority, { node, index }, 3) : null
   }
   const { action } = fact
-  if (action.kind === 'commit') return safeguard('majority', action.index, 0)
+  if (action.kind === 'commit') return safeguard(t.majority, { node, index: action.index }, 0)
   if (action.kind === 'deny-vote') {
     const { body } = messageOf(self, action.message)
-    return body.term < term || isUpToDate(body.lastLog, log) ? null : safeguard('upToDate', log.length, 2)
+    return body.term < term || isUpToDate(body.lastLog, log)
+      ? null
+      : safeguard(t.upToDate, { node, index: log.length }, 2)
   }
   if (action.kind !== 'reject') return null
   const { body } = messageOf(self, action.message)
-  return body.term < term || hasEntry(log, body.prevLog) ? null : safeguard('consistency', body.prevLog.index, 1)
+  return body.term < term || hasEntry(log, body.prevLog)
+    ? null
+    : safeguard(t.consistency, { node, index: body.prevLog.index }, 1)
 }
 
 export const createStory = (t: Text): MissionStory<ReplicatedLogFactTypes> => ({

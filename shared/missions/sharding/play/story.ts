@@ -4,8 +4,9 @@ import type { StoryText } from '#text/missions/sharding'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
-import { replyTo } from '../../kit/incident-messages.ts'
+import { arrivalOfRequest, factsBefore, isAction, replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
+import { safeguard } from '../../kit/story.ts'
 import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
 import type { ShardFact, ShardIncident } from '../incident.ts'
 import { hasNewEpoch, heldShard, highestEpochOwned, queueOf, storesShard, unackedShardId } from '../protocol.ts'
@@ -76,9 +77,7 @@ function describeContext(incident: ShardIncident, t: StoryText): Statement<Shard
     return [start, { text: t.deleted(values), facts: witness }]
   const earlier = findContradicted(incident)
   if (earlier === undefined) return [start]
-  const operation = facts
-    .filter(fact => fact.kind === 'requested')
-    .find(({ request }) => request === earlier.request)?.operation
+  const operation = arrivalOfRequest(facts, earlier)?.operation
   const text = (violation?.invariant === 'linearizable' ? t.served : t.answered)({
     value: 0,
     ...operation,
@@ -122,14 +121,9 @@ function describeAlternative(
     if (next === undefined) return { text: t.pause(values), facts: [] }
     return next.node === move.node ? null : { text: t.handOver({ ...values, peer: next.node }), facts: [next] }
   }
-  const ack = sequel.find(
-    fact => fact.kind === 'acted' && fact.action.kind === 'ack-move' && fact.message === move.message,
-  )
+  const ack = sequel.find(fact => isAction(fact, 'ack-move') && fact.message === move.message)
   if (ack === undefined) return null
-  const stored = facts
-    .slice(0, incident.decision.n)
-    .filter(fact => fact.kind === 'stored')
-    .findLast(({ node }) => node === move.to)
+  const stored = factsBefore(facts, incident.decision, 'stored').findLast(({ node }) => node === move.to)
   const key = String(violation?.values['object'])
   const value = stored && heldShard(stored, shard.shardId)?.values[key]
   return {
@@ -149,13 +143,12 @@ function safeguardOf(self: Self, fact: ShardFact, { safeguards: t }: StoryText):
   const { node, action } = fact
   if (action.kind === 'ack-move') {
     const { shard } = messageOf(self, action.message).body
-    return { ...t.duplicate, sentence: t.duplicate.sentence({ ...shard, node }), priority: 2 }
+    return safeguard(t.duplicate, { ...shard, node }, 2)
   }
   const move = self.disk.outgoingMove
   if (move === null || (action.kind !== 'resend-move' && action.kind !== 'delete-copy')) return null
   const isResent = action.kind === 'resend-move'
-  const sentence = t.keepCopy.sentence({ ...move.shard, node, peer: move.to, isResent })
-  return { ...t.keepCopy, sentence, priority: Number(isResent) }
+  return safeguard(t.keepCopy, { ...move.shard, node, peer: move.to, isResent }, Number(isResent))
 }
 
 export const createStory = (t: StoryText): MissionStory<ShardingTypes> => ({

@@ -8,6 +8,7 @@ import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import type { IncidentContext } from '../../../sim/model/incident.ts'
 import { arrivalOfRequest, replyTo, sentIn } from '../../kit/incident-messages.ts'
+import { safeguard } from '../../kit/story.ts'
 import { isMove, repliesOf } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
 import { findNewWrite, versionsOf } from '../queries.ts'
@@ -126,14 +127,9 @@ function describeAlternative(
 function safeguardOf(fact: TimeFact, { safeguards: t }: StoryText): Safeguard | null {
   if (!isMove(fact)) return null
   const { node, action } = fact
-  if (action.kind === 'commit')
-    return {
-      ...t.commitWait,
-      sentence: t.commitWait.sentence({ ...action, node }),
-      priority: 1,
-    }
+  if (action.kind === 'commit') return safeguard(t.commitWait, { ...action, node }, 1)
   if (!('visible' in action)) return null
-  return { ...t.snapshot, sentence: t.snapshot.sentence({ ...action, node }) }
+  return safeguard(t.snapshot, { ...action, node })
 }
 
 export const createStory = (t: StoryText): MissionStory<TrueTimeTypes> => ({

@@ -49,8 +49,8 @@ export interface Safeguard {
   label: string
   /** What the rule prevents, in one sentence. */
   result: string
-  /** Among those that one fault provoked, the story prefers the highest. Default: 0. */
-  priority?: number
+  /** Among those that one fault provoked, the story prefers the highest. */
+  priority: number
 }
 
 /** Text, with the facts whose messages and requests the diagram must draw for it. */
