@@ -1,0 +1,94 @@
+import type { Locator, Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as sessionText } from '#text/session'
+import { isMissing } from '../../needs.ts'
+import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
+import { TestClock } from '../../server/harness/clock.ts'
+import { joinMessyClass } from '../../server/harness/messy-class.ts'
+import { setUpApp } from '../browser.ts'
+import { pressSpaceFor } from '../instructor/steps.ts'
+import { storeSeat } from './partitioned-class.ts'
+import { openDetails, openReplay } from '../student/steps.ts'
+
+const PARTS = ['decision', 'fault', 'harm']
+const PLAYED_MS = 150_000
+
+/** Returns the sentences of the first summary of an incident within an element, without their headings. */
+async function readSummary(within: Locator): Promise<(string | undefined)[]> {
+  const summary = within.locator('.chain').first()
+  const read = (part: string) => summary.locator(`[data-part=${part}]`).evaluate(item => item.lastChild?.textContent?.trim())
+  return Promise.all(PARTS.map(read))
+}
+
+/** Steps through a story up to its harm by pressing Space on `control`, and returns the same three sentences. */
+async function readStory(screen: Page, control = screen): Promise<(string | undefined)[]> {
+  const sentences = new Map<string | null, string>()
+  for (let step = 0; !sentences.has('harm'); step++) {
+    if (step > 0) await control.keyboard.press('Space')
+    for (const page of [screen, control]) await page.locator('.story-step .is-reached').nth(step).waitFor()
+    const kind = await screen.locator('.story-step').getAttribute('data-kind')
+    sentences.set(kind, await screen.locator('.story-step-sentence').innerText())
+  }
+  return PARTS.map(part => sentences.get(part))
+}
+
+describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
+  const clock = new TestClock()
+  const app = setUpApp('incident', () => ({ clock }))
+
+  test('has the same decision, fault and harm in all seven places', async () => {
+    const opened = await openClassAt(app.served.url)
+    const { instructor, students, addFaults } = await joinMessyClass(app.served.url, opened, clock, 5)
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'quorum-store', stage: 'guided', level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: true }))
+    addFaults()
+    await clock.advance(PLAYED_MS)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await clock.advance(2_000)
+
+    const view = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
+    const account = await readSummary(view.locator('.live-incident'))
+    const id = await view.locator('.live-incident').getAttribute('data-incident')
+    const [, culprit = ''] = /^Node (\w) /.exec(account[0] ?? '') ?? []
+    expect(account[2]).toContain('complained')
+
+    await expectOk(instructor.command({ kind: 'end' }))
+    const { recordings } = await clock.advanceUntil('the end', () => instructor.all('recordings')[0])
+    const link = `/replay/${recordings[0]?.id}#incident=${id}`
+    const projector = await app.visit(`/projector#${opened.code}.${opened.secret}`)
+    expect(await readSummary(view.locator('.story-account')), 'the preview of the vote').toEqual(account)
+    for (const label of [sessionText.results.cause, sessionText.next.vote]) await pressSpaceFor(view, label)
+    await projector.locator('.is-question .seq-drawing').waitFor()
+    expect(await projector.locator('.seq-mistake').count()).toBe(0)
+    await pressSpaceFor(view, sessionText.next.answer)
+    expect(await projector.locator('.ballot .is-right span').innerText(), 'the vote').toBe(`Node ${culprit}`)
+    await pressSpaceFor(view, sessionText.results.story)
+    expect(await readStory(projector, view), 'the story').toEqual(account)
+
+    const own = [...students.values()][culprit.charCodeAt(0) - 'A'.charCodeAt(0)]!
+    const student = await app.visit('/privacy')
+    await storeSeat(student, { ...opened, token: (await own.first('welcome')).token })
+    await student.goto(`${app.served.url}/play?code=${opened.code}`)
+    const ownReplay = await openReplay(student)
+    expect(await readStory(ownReplay), "the student's replay").toEqual(account)
+    expect(await student.locator('.debrief-headline [data-part=harm]').innerText()).toBe(account[2])
+    expect(await student.locator('.debrief-notes [data-part=fault]').innerText()).toContain(account[1])
+    await openDetails(student)
+    expect(await readSummary(student.locator('.debrief-incidents')), 'the debrief').toEqual(account)
+
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await view.getByRole('button', { name: frameText.home }).click()
+    expect(await readSummary(view.locator('.past-incident')), 'the class home').toEqual(account)
+    for (const row of ['.past-round', '.past-vote'])
+      expect(await view.locator(`${row} a`).first().getAttribute('href')).toBe(link)
+
+    await view.goto(`${app.served.url}/report/${recordings[0]?.id}`)
+    expect(await readSummary(view.locator('.report-incident')), 'the report').toEqual(account)
+    expect(await view.locator('.report-incident a').first().getAttribute('href')).toBe(link)
+
+    await view.goto(`${app.served.url}${link}`)
+    expect(await readStory(view), 'the replay').toEqual(account)
+  })
+})
