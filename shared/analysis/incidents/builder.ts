@@ -4,38 +4,33 @@
 // Listing the outlines is cheap. Completing one searches the round, so that happens only on demand, in rank order.
 
 import { fail } from '../../sim/model/assert.ts'
-import { requestIdOf } from '../../sim/model/clients.ts'
 import type { Fact, FactOf, Severity } from '../../sim/model/facts.ts'
 import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
 import type { Highlight, Incident, IncidentId, IncidentOutline, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
-import type { FactNo, RequestId } from '../../sim/model/types.ts'
+import type { FactNo } from '../../sim/model/types.ts'
 import type { World } from '../../sim/model/world.ts'
 import { groupBy } from '../../util/group-by.ts'
 import type { DecisionQualityWatcher } from '../decisions/decision-quality.ts'
 import type { NodeDecision } from '../decisions/decision.ts'
 import type { TracedViolation } from '../root-cause.ts'
 import type { RoundTrace } from '../round-trace.ts'
+import { ComplaintTracer } from './complaints.ts'
 import { findExposingFault } from './exposure.ts'
-import { ARRIVAL_MS, contextOf, evidenceOf, subjectOf, witnessOf } from './involvement.ts'
+import { contextOf, evidenceOf, SETTLED_AFTER_MS, subjectOf, witnessOf } from './involvement.ts'
 import type { Evidence } from './involvement.ts'
-import { hasHeadline, isCentral, isNotable, rankIncidents } from './ranking.ts'
+import { hasHeadline, isNotable, rankIncidents } from './ranking.ts'
 
 /** Two quorum reads need this many messages. */
-export const CLEAN_MESSAGES_MAX = 16
+const CLEAN_MESSAGES_MAX = 16
 /** How many of the best outlines are examined for a clean incident. */
 export const EXAMINED_MAX = 24
 const RELATED_MAX = 40
-/** How long before a complaint about a cost its cause is looked for. */
-const COMPLAINT_LOOK_BACK_MS = 90_000
-/** An incident no longer changes this long after its last event, unless it causes further harm. */
-const SETTLED_AFTER_MS = 4 * ARRIVAL_MS
 
 const SEVERITIES: readonly Severity[] = ['severe', 'minor', 'liveness']
 
-type Complaint = FactOf<'complained'>
 type Filter = (outline: IncidentOutline) => boolean
 
 /** Returns the id of a wrong decision's incident. Several cards can be overdue after the same event. */
@@ -65,29 +60,20 @@ interface Round {
 
 export class IncidentBuilder {
   readonly #round: Round
-  /** The requests that each complaint mentions. The harmed one is the last. */
-  readonly #complaints = new Map<Complaint, RequestId[]>()
-  readonly #costCauses = new Map<Complaint, IncidentId | undefined>()
+  readonly #complaints: ComplaintTracer
   readonly #completed = new Map<IncidentId, { revision: string; incident: Incident }>()
   #listed: { revision: string; outlines: readonly IncidentOutline[] } | null = null
-  #idsByViolation = new Map<FactNo, IncidentId>()
+  readonly #idsByViolation = new Map<FactNo, IncidentId>()
   readonly #invariantsById = new Map<IncidentId, readonly string[]>()
 
   constructor(round: Round) {
     this.#round = round
+    this.#complaints = new ComplaintTracer(round.mission, round.trace)
   }
 
   /** Call from the simulation's sink with every fact. */
   onFact(fact: Fact): void {
-    if (fact.kind !== 'complained') return
-    const { mission, getWorld } = this.#round
-    // The request is already marked as harmed, and a client does not find the same anomaly twice.
-    const history = (getWorld().clients[fact.client]?.history ?? []).map(({ isHarmed, ...request }) => ({
-      ...request,
-      ...(isHarmed && requestIdOf(fact.client, request.n) !== fact.request && { isHarmed }),
-    }))
-    const { evidence = [] } = mission.workload.findAnomaly?.(history) ?? {}
-    this.#complaints.set(fact, [...evidence.map(({ n }) => requestIdOf(fact.client, n)), fact.request])
+    if (fact.kind === 'complained') this.#complaints.add(fact, this.#round.getWorld())
   }
 
   /** Returns the outlines of all incidents so far, in rank order. The array is replaced only after a change. */
@@ -96,7 +82,7 @@ export class IncidentBuilder {
     const traced = this.#round.getViolations()
     // A new setting withdraws the one just before, so the number of mistakes does not show every change.
     const latest = mistakes.reduce((max, { fact }) => Math.max(max, fact), 0)
-    const revision = [mistakes.length, latest, traced.length, this.#complaints.size].join()
+    const revision = [mistakes.length, latest, traced.length, this.#complaints.count].join()
     if (this.#listed?.revision !== revision) this.#listed = { revision, outlines: this.#list(mistakes, traced) }
     return this.#listed.outlines
   }
@@ -175,8 +161,7 @@ export class IncidentBuilder {
   /** Returns what the diagram of an incident shows. */
   evidenceOf(incident: IncidentOutline & Pick<Incident, 'fault'>): Evidence {
     const { mission, trace } = this.#round
-    const requests = (incident.complaint && this.#complaints.get(incident.complaint)) ?? []
-    const replies = requests.flatMap(request => trace.requests.get(request)?.end ?? [])
+    const replies = incident.complaint === null ? [] : this.#complaints.repliesOf(incident.complaint)
     return evidenceOf(mission, trace, contextOf(trace.facts, incident), incident.fault, replies)
   }
 
@@ -212,7 +197,6 @@ export class IncidentBuilder {
   #list(mistakes: readonly NodeDecision[], traced: readonly TracedViolation[]): IncidentOutline[] {
     const { mission, trace } = this.#round
     const outlines = new Map(mistakes.map(decision => [incidentIdOf(decision), this.#outlineOf(decision)]))
-    const ofStudents = [...outlines.values()]
     const groups = groupBy(traced, ({ blamed, effect }) =>
       blamed === null ? `${brokenAssumptionOf(effect)} ${effect.invariant}` : incidentIdOf(blamed),
     )
@@ -225,29 +209,10 @@ export class IncidentBuilder {
       this.#invariantsById.set(outline.id, [...new Set(group.map(other => other.effect.invariant))])
       for (const other of group) this.#idsByViolation.set(other.effect.n, outline.id)
     }
-    const proofs = groupBy(
-      traced.map(({ effect }) => effect),
-      violation => this.#harmedRequestOf(violation),
-    )
-    for (const complaint of this.#complaints.keys()) {
-      const violations = complaint.invariant === null ? [] : (proofs.get(complaint.request) ?? [])
-      const proof = violations.find(({ invariant }) => invariant === complaint.invariant) ?? violations[0]
-      const claimant = proof === undefined ? this.#findUnsafeCause(complaint, [...outlines.values()]) : undefined
-      if (claimant !== undefined) {
-        claimant.complaint = this.#pickComplaint(claimant.complaint ?? complaint, complaint)
-        continue
-      }
-      const violation = proof ?? this.#findOnlyViolation(complaint, traced)
-      const id = violation ? this.#idsByViolation.get(violation.n) : this.#findCostCause(complaint, ofStudents)
-      const outline = outlines.get(id ?? '')
-      if (outline?.complaint !== null || (outline.node === null && violation !== outline.violation)) continue
-      // A complaint about a cost must not hide a violation of safety, unless both are about the same reply. One that
-      // compares several replies is not about a cost.
-      const hidden = violation === undefined && this.#complaints.get(complaint)?.length === 1 ? outline.violation : null
-      if (hidden?.severity === 'severe' && this.#harmedRequestOf(hidden) !== complaint.request) continue
-      outline.complaint = complaint
-      outline.violation = violation ?? outline.violation
-    }
+    const outlineOf = (violation: Fact) => outlines.get(this.#idsByViolation.get(violation.n) ?? '')
+    const violations = traced.map(({ effect }) => effect)
+    const ofStudents = mistakes.flatMap(decision => outlines.get(incidentIdOf(decision)) ?? [])
+    this.#complaints.attribute({ outlines: [...outlines.values()], ofStudents, violations, outlineOf })
     for (const outline of outlines.values()) {
       const { decision, violation } = outline
       const [first = decision] = witnessOf(trace.facts, violation)
@@ -257,57 +222,6 @@ export class IncidentBuilder {
       if (source !== null && mission.scoring.subjectOf?.(source) === null) outline.subject = null
     }
     return rankIncidents(mission, [...outlines.values()])
-  }
-
-  /** Returns the last request that ends in a violation's witness, or an empty string. */
-  #harmedRequestOf(violation: FactOf<'violated'>): RequestId {
-    const witness = witnessOf(this.#round.trace.facts, violation)
-    return witness.findLast(fact => fact.kind === 'replied' || fact.kind === 'expired')?.request ?? ''
-  }
-
-  /** Returns the first of two complaints or, if they came together, the one whose request makes the shorter diagram. */
-  #pickComplaint(first: Complaint, second: Complaint): Complaint {
-    const startOf = ({ request }: Complaint): FactNo => this.#round.trace.requests.get(request)?.start.n ?? 0
-    return second.atMs - first.atMs <= ARRIVAL_MS && startOf(second) > startOf(first) ? second : first
-  }
-
-  /** Returns the unsafe mistake to which the mission traces a complaint about an invariant. */
-  #findUnsafeCause(complaint: Complaint, outlines: readonly IncidentOutline[]): IncidentOutline | undefined {
-    const { mission, trace } = this.#round
-    if (complaint.invariant === null) return undefined
-    return outlines
-      .filter(({ decision, mistake }) => mistake?.severity === 'unsafe' && decision.n < complaint.n)
-      .find(outline => mission.scoring.causedComplaint?.(contextOf(trace.facts, outline), complaint))
-  }
-
-  /** Returns the latest violation that a complaint can be about, if all such violations belong to one incident. */
-  #findOnlyViolation(complaint: Complaint, traced: readonly TracedViolation[]): FactOf<'violated'> | undefined {
-    const { mission, trace } = this.#round
-    const subject = subjectOf(mission, trace, complaint)
-    const violations = traced
-      .map(({ effect }) => effect)
-      .filter(({ invariant, atMs }) => invariant === complaint.invariant && atMs <= complaint.atMs)
-      .filter(violation => isSameSubject(subject, subjectOf(mission, trace, violation)))
-    return new Set(violations.map(({ n }) => this.#idsByViolation.get(n))).size === 1 ? violations.at(-1) : undefined
-  }
-
-  /** Returns the mistake behind a complaint that proves no violation: a central one if possible, and the earliest. */
-  #findCostCause(complaint: Complaint, outlines: readonly IncidentOutline[]): IncidentId | undefined {
-    if (complaint.invariant !== null || this.#costCauses.has(complaint)) return this.#costCauses.get(complaint)
-    const { mission, trace } = this.#round
-    const causes = outlines
-      .filter(({ decision }) => decision.n < complaint.n && decision.atMs <= complaint.atMs)
-      .filter(({ decision }) => decision.atMs >= complaint.atMs - COMPLAINT_LOOK_BACK_MS)
-      .filter(
-        outline =>
-          mission.scoring.causedComplaint?.(contextOf(trace.facts, outline), complaint) ??
-          outline.request === complaint.request,
-      )
-      .toSorted((a, b) => a.decision.atMs - b.decision.atMs)
-    const id = (causes.find(outline => isCentral(mission, outline)) ?? causes[0])?.id
-    // A card that is open now may still turn out to be overdue.
-    if ((trace.facts.at(-1)?.atMs ?? 0) > complaint.atMs + SETTLED_AFTER_MS) this.#costCauses.set(complaint, id)
-    return id
   }
 
   #examine(outline: IncidentOutline): Incident {

@@ -27,6 +27,8 @@ const CONTEXTS_MAX = 2
 const MARGIN_MS = 500
 /** How long after the last event a diagram waits for messages to arrive. */
 export const ARRIVAL_MS = 3_000
+/** An incident no longer changes this long after its last event, unless it causes further harm. */
+export const SETTLED_AFTER_MS = 4 * ARRIVAL_MS
 
 /** Messages and requests, the most important first. */
 export interface Involvement {
@@ -241,10 +243,10 @@ export function evidenceOf(
   const last = harmOf(incident) ?? (incident.mistake === null ? own?.end : null) ?? decision
   // The start of an old clock fault would stretch the diagram. If only its offset remains, its end is drawn.
   const dated = [...mentioned, last].filter(fact => fact !== fault?.start || fault.effect !== 'other')
-  const interval = intervalAround(
-    drawn,
-    [...dated.map(({ atMs }) => atMs), ...(fault?.effect === 'other' && fault.endMs !== null ? [fault.endMs] : [])],
-  )
+  const interval = intervalAround(drawn, [
+    ...dated.map(({ atMs }) => atMs),
+    ...(fault?.effect === 'other' && fault.endMs !== null ? [fault.endMs] : []),
+  ])
   const copiesOf = (message: TracedMessage): number => drawnEndingsOf(mission, message, interval.toMs).length
   const ending = harmFacts.findLast(isEnding)
   const harmed = ending && trace.requestOf(ending)

@@ -5,7 +5,7 @@ import { texts as sessionText } from '#text/session'
 import { isMissing } from '../../needs.ts'
 import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
-import { joinMessyClass } from '../../server/harness/messy-class.ts'
+import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
 import { setUpApp } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
 import { storeSeat } from './partitioned-class.ts'
@@ -17,7 +17,8 @@ const PLAYED_MS = 150_000
 /** Returns the sentences of the first summary of an incident within an element, without their headings. */
 async function readSummary(within: Locator): Promise<(string | undefined)[]> {
   const summary = within.locator('.chain').first()
-  const read = (part: string) => summary.locator(`[data-part=${part}]`).evaluate(item => item.lastChild?.textContent?.trim())
+  const read = (part: string) =>
+    summary.locator(`[data-part=${part}]`).evaluate(item => item.lastChild?.textContent?.trim())
   return Promise.all(PARTS.map(read))
 }
 
@@ -40,7 +41,9 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
   test('has the same decision, fault and harm in all seven places', async () => {
     const opened = await openClassAt(app.served.url)
     const { instructor, students, addFaults } = await joinMessyClass(app.served.url, opened, clock, 5)
-    await expectOk(instructor.command({ kind: 'set-up', missionId: 'quorum-store', stage: 'guided', level: 'L2', clusterSize: 5 }))
+    await expectOk(
+      instructor.command({ kind: 'set-up', missionId: 'quorum-store', stage: 'guided', level: 'L2', clusterSize: 5 }),
+    )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
     addFaults()
@@ -62,6 +65,10 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     for (const label of [sessionText.results.cause, sessionText.next.vote]) await pressSpaceFor(view, label)
     await projector.locator('.is-question .seq-drawing').waitFor()
     expect(await projector.locator('.seq-mistake').count()).toBe(0)
+    const { question } = await instructor.first('question', message => message.question !== null)
+    const option = question?.options.indexOf(`Node ${culprit}`)
+    students.get(IDLE_STUDENT)?.room.send('answer', { seq: 1, question: question?.n, option, confidence: null })
+    await projector.getByText('1 of 5').waitFor()
     await pressSpaceFor(view, sessionText.next.answer)
     expect(await projector.locator('.ballot .is-right span').innerText(), 'the vote').toBe(`Node ${culprit}`)
     await pressSpaceFor(view, sessionText.results.story)

@@ -21,6 +21,7 @@ export class History {
     seed: 1,
     faults: [],
     nodes: [],
+    clients: [],
     settings: { latency: { shape: 'constant', ms: 100 } },
   })
   readonly trace = new RoundTrace(['A', 'B', 'C'], () => this.world)

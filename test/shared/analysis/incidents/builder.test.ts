@@ -34,7 +34,8 @@ const ask = (request: string) => history.add('requested', { request, client: 0 }
 const reply = (request: string) => history.add('replied', { request })
 const complain = (request: string, invariant: string | null = 'safe') =>
   history.add('complained', { node: null, request, client: 0, invariant })
-const violateMildly = ({ n }: Fact) => history.add('violated', { severity: 'minor', values: {}, because: [n] })
+const violateMildly = ({ n }: Fact) =>
+  history.add('violated', { invariant: 'mild', severity: 'minor', values: {}, because: [n] })
 
 function build(scoring: Partial<Scoring> = {}): IncidentBuilder {
   const tiny = createTinyMission()
@@ -43,7 +44,10 @@ function build(scoring: Partial<Scoring> = {}): IncidentBuilder {
   const mission: Mission = {
     ...tiny,
     scoring: { ...tiny.scoring, centralMistakes: ['central'], subjectOf, ...scoring },
-    view: { ...tiny.view, describeMistake: () => ({ sentence: '' }) },
+    view: {
+      ...tiny.view,
+      describeMistake: (_, { severity }) => ({ sentence: '', ...(severity === 'unsafe' && { headline: '' }) }),
+    },
     story: { ...tiny.story, describeContext: () => [] },
   }
   const { trace, world } = history
@@ -88,7 +92,7 @@ describe('the harm of an incident', () => {
   })
 
   test("is a complaint about a cost only if that concerns the decision's request", () => {
-    const move = err('A', wasteful('slow', {}), { request: ask('own').request })
+    const move = err('A', wasteful('needless', {}), { request: ask('own').request })
     const [, own] = [complain('other', null), complain('own', null)]
     expect(incidentOf(move).complaint).toBe(own)
   })
@@ -98,8 +102,8 @@ describe('a related mistake', () => {
   test.each([
     ['is an unsafe move on the same subject', early(), null, true],
     ['is no move on another subject', early('y'), null, false],
-    ['is no wasteful move that is not drawn', wasteful('slow', { key: 'x' }), null, false],
-    ['is any wrong move on a drawn request', wasteful('slow', { key: 'x' }), 'own', true],
+    ['is no wasteful move that is not drawn', wasteful('needless', { key: 'x' }), null, false],
+    ['is any wrong move on a drawn request', wasteful('needless', { key: 'x' }), 'own', true],
   ])('%s', (_, mistake, request, isRelated) => {
     const move = err('A', early(), { request: ask('own').request })
     err('B', mistake, { request })
