@@ -18,14 +18,12 @@ export type MistakeTable<M extends Mistake> = {
     (Extract<M, { code: Code }>['severity'] extends 'wasteful' ? unknown : { headline: unknown; advice: unknown })
 }
 
-type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] | undefined }
-
-/**
- * A mission's part of a decision's debrief. The mistake's catalogue entry overrides its advice, and also its
- * consequence if no invariant was violated.
- */
-export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
-  advice: WithOptional<DebriefPanel, 'caption'>
+/** A mission's part of a decision's debrief. */
+export interface DecisionPictures extends Omit<DecisionExplanation, 'consequence' | 'advice'> {
+  /** What followed from the decision, supposing that it was sound. It is ignored after a mistake. */
+  ifSound?: string | undefined
+  /** A mistake's own advice replaces the caption. */
+  advice: Omit<DebriefPanel, 'caption'> & { caption: string | undefined }
 }
 
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
@@ -55,22 +53,17 @@ export function createMistakeDescriber(table: object, kit: KitText): DescribeMis
 export function withMistakeText<S extends MissionTypes>(
   play: PlayDefinition<S, Mistake>,
   describeMistake: DescribeMistake,
-  { anyMistake }: KitText,
+  { anyMistake, consequences }: KitText,
 ): Mission<S>['play'] {
   return {
     ...play,
     explain(decision, names) {
-      const { self, mistake, violation } = decision
-      const { consequence, advice, ...pictures } = play.explain(decision, names)
+      const { self, mistake } = decision
+      const { ifSound = consequences.sound, advice, ...pictures } = play.explain(decision, names)
       const text = mistake && describeMistake(self.id, mistake)
-      function describeConsequence(): string {
-        if (violation !== null) return consequence ?? text?.harm ?? anyMistake.consequence.violation
-        if (mistake === null) return consequence ?? fail('expected the consequence of a sound decision')
-        return text?.consequence ?? text?.harm ?? consequence ?? anyMistake.consequence[mistake.severity]
-      }
       return {
         ...pictures,
-        consequence: describeConsequence(),
+        consequence: mistake === null ? ifSound : (text?.consequence ?? consequences[mistake.severity]),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
       }
     },

@@ -180,12 +180,11 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
       reviews.clear()
       if (merit === unbeatableMerit && mission.play.costOf === undefined) pending.clear()
     }
-    const { mistake = null, violation = null, complaint = null } = incident ?? {}
+    const { mistake = null, violation = null } = incident ?? {}
     const decision = {
       ...cloneJson(choice),
       mistake,
       violation,
-      complaint,
       subject: incident ? incident.subject : subjectOf(mission, results.trace, fact, null, source?.request),
       truth: snapshotGroundTruth(sim),
       isUnguided: !isGuided(sim.world.settings.stage),

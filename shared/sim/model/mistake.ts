@@ -31,10 +31,8 @@ export interface MistakeDescription {
   advice?: string
   /** Completes "What if A had …?" with what a correct node does, such as "waited for a quorum". */
   correction?: string
-  /** What the student's debrief says followed. The incident's harm takes precedence. */
+  /** What the student's debrief says if no harm was traced to the move. It must not claim that none occurred. */
   consequence?: string
-  /** What the move caused. Use it instead of `consequence` for a sentence that also holds after a violation. */
-  harm?: string
   /** The rule that the class needs for its vote, without a node's name. Every mistake with a headline has it. */
   legend?: string
 }

@@ -6,6 +6,7 @@ import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { ReviewedDecision } from '#shared/sim/model/view/play.ts'
 import { texts as kit } from '#text/missions/kit'
+import { texts as story } from '#text/story'
 
 const describeMistake = createMistakeDescriber(
   {
@@ -16,7 +17,7 @@ const describeMistake = createMistakeDescriber(
       advice: '**Wait.**',
       consequence: 'No harm this time.',
     },
-    slow: { sentence: 'Slow.', harm: 'A client waited.' },
+    slow: { sentence: 'Slow.' },
   },
   kit,
 )
@@ -24,10 +25,9 @@ const early = unsafe('early', { count: 2 })
 const slow = wasteful('slow', {})
 
 /** A mission whose pictures know nothing about these mistakes. */
-const pictures = { explain: () => ({ advice: { caption: 'General advice.' } }) }
+const pictures = { explain: () => ({ ifSound: 'Well done.', advice: { caption: 'General advice.' } }) }
 const play = withMistakeText(pictures as unknown as PlayDefinition<MissionTypes, Mistake>, describeMistake, kit)
-const explain = (mistake: Mistake, violation: object | null) =>
-  play.explain({ self: { id: 'B' }, mistake, violation } as ReviewedDecision, {})
+const explain = (mistake: Mistake | null) => play.explain({ self: { id: 'B' }, mistake } as ReviewedDecision, {})
 
 describe('the entry of a mistake', () => {
   test('decides whether the move warns', () => {
@@ -36,11 +36,14 @@ describe('the entry of a mistake', () => {
   })
 
   test('gives the debrief its consequence and advice', () => {
-    expect(explain(early, null)).toEqual({ consequence: 'No harm this time.', advice: { caption: '**Wait.**' } })
+    expect(explain(early)).toEqual({ consequence: 'No harm this time.', advice: { caption: '**Wait.**' } })
   })
 
-  test('gives the debrief of a violation only what stays true after one', () => {
-    expect(explain(early, {}).consequence).toBe(kit.anyMistake.consequence.violation)
-    expect(explain(slow, {}).consequence).toBe('A client waited.')
+  test('without a consequence gets the sentence of the story, and not that of a sound decision', () => {
+    expect([slow, unsafe('slow', {}), null].map(mistake => explain(mistake).consequence)).toEqual([
+      story.harmless.wasteful,
+      story.harmless.unsafe,
+      'Well done.',
+    ])
   })
 })

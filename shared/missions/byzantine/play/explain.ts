@@ -17,13 +17,13 @@ import type { PictureContext } from '../../kit/play.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { battleOf, commanderOf, hasTooFewGenerals, isCommander, isTraitor, movesOf, usesSignatures } from '../state.ts'
+import { battleOf, commanderOf, isCommander, isTraitor, movesOf, usesSignatures } from '../state.ts'
 import type { ByzantineTypes, Self } from '../state.ts'
 import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
 import { drawBoard } from './board.ts'
 import { drawPhases } from './layout.ts'
 import { drawLieutenantBoard } from './lieutenant-board.ts'
-import { drawOverview, outcomeOf, playOut, toAll, withWrongDecision } from './overview.ts'
+import { drawOverview, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview, Scenario } from './overview.ts'
 import { riskOf } from './risk.ts'
 
@@ -66,8 +66,6 @@ function playBothWays(decision: Decision): { correct: Overview; chosen: Overview
   return { correct, chosen: playOut(self, { ...scenario, relays }, otherVotesOf) }
 }
 
-const isLost = (battle: Overview): boolean => ['split', 'disobeyed'].includes(outcomeOf(battle))
-
 function isAboutRelay({ self, action, situation }: Decision): boolean {
   if (action !== 'nothing') return action.kind === 'relay'
   return situation?.key.startsWith('relay') ?? mustRelay(self)
@@ -81,21 +79,6 @@ function describeChoice({ action, mistake }: Decision, t: Text): string {
   if (mistake?.code === 'earlyDecision' || mistake?.code === 'earlySignedDecision')
     return t.choseEarly.decide[mistake.values.order]
   return 'order' in action ? t.chose[action.kind][action.order] : t.lied
-}
-
-function consequenceOf(
-  { self, action, mistake, violation }: Decision,
-  hasTraitorWon: boolean,
-  risk: Overview | null,
-  t: Text,
-): string {
-  if (violation?.invariant === 'termination') return t.neverDecided
-  if (violation !== null) return violation.invariant === 'agreement' ? t.split : t.disobeyed
-  if (mistake === null) return t.sound
-  if (action === 'nothing') return t.delayed
-  if (hasTooFewGenerals(self)) return t.wrongAmongThree
-  if (hasTraitorWon) return t.lostAnyway
-  return risk === null ? t.harmless : t.risked
 }
 
 /** Says what the student knew and what the rules called for. A mistake may have its own advice. */
@@ -123,13 +106,12 @@ function drawRisk(self: Self, battle: Overview, context: PictureContext, t: Play
 }
 
 /** Describes a violation for which nobody is at fault, and what would have prevented it. */
-function describeExcused(self: Self, violation: FactOf<'violated'>, t: Text) {
+function describeExcused(violation: FactOf<'violated'>, t: Text) {
   const { invariant } = violation
   const [, remedy = t.remedies.synchrony] =
     Object.entries(t.remedies).find(([assumption]) => assumption === brokenAssumptionOf(violation)) ?? []
-  if (invariant !== 'agreement' && invariant !== 'validity')
-    return { decision: t.violations.termination, consequence: t.assumptionBroken, remedy }
-  return { decision: t.violations[invariant], consequence: isTraitor(self) ? t.youWon : t.traitorWon, remedy }
+  const violated = invariant === 'agreement' || invariant === 'validity' ? invariant : 'termination'
+  return { decision: t.violations[violated], remedy }
 }
 
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
@@ -140,10 +122,9 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
   const traitors = correct.traitors.map(id => t.debrief.general({ node: id, name: names[id]?.split(' ')[0] ?? null }))
-  const excused = mistake === null && violation !== null ? describeExcused(self, violation, t.debrief) : null
+  const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {
     decision: excused?.decision ?? describeChoice(decision, t.debrief),
-    consequence: excused?.consequence ?? consequenceOf(decision, isLost(chosen), risk, t.debrief),
     saw: {
       board: isLoyalLieutenant ? drawLieutenantBoard(self, null, context, t.board) : drawBoard(self, context, t.board),
       caption: captions.saw,

@@ -23,7 +23,7 @@ import {
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import type { Action, CapTypes, Request } from '../state.ts'
+import type { CapTypes, Request } from '../state.ts'
 import { trueBalance, trueLedgers } from './bets.ts'
 import { drawPicture } from './board.ts'
 import { offeredLender } from './cards.ts'
@@ -69,7 +69,7 @@ function describeDecision(decision: Decision, t: DebriefText['decision']): strin
 }
 
 /** Says why a decision was right. */
-function describeBenefit(action: Action | 'nothing', { request }: Decision, t: DebriefText['benefit']): string {
+function describeBenefit({ action, request }: Decision, t: DebriefText['benefit']): string {
   if (action === 'nothing') return request === undefined ? t.routine : t.wait
   switch (action.kind) {
     case 'refuse':
@@ -85,28 +85,6 @@ function describeBenefit(action: Action | 'nothing', { request }: Decision, t: D
     default:
       return t.routine
   }
-}
-
-/** Says what followed a mistake that violated no invariant, where the mistake's own entry cannot. */
-function describeRisk({ code }: Mistake, { request, truth }: Decision, t: DebriefText['risk']): string | undefined {
-  switch (code) {
-    case 'overspending':
-      return trueBalance(truth) >= amountOf(request) ? t.othersCovered : t.notCovered
-    case 'delay':
-      return request === undefined ? t.keptPeerWaiting : t.keptClientWaiting
-    case 'needless':
-      return t.needlessStep
-    default:
-      return undefined
-  }
-}
-
-function describeConsequence(decision: Decision, t: DebriefText): string | undefined {
-  const { violation, mistake, action } = decision
-  if (violation === null)
-    return mistake === null ? describeBenefit(action, decision, t.benefit) : describeRisk(mistake, decision, t.risk)
-  const sentences: { readonly [invariant: string]: string } = t.violated
-  return sentences[violation.invariant] ?? t.violated['same-lists']
 }
 
 function describeKnowledge(decision: Decision, t: DebriefText['saw']): string {
@@ -287,7 +265,7 @@ export function explainDecision(
   const advice = adviceFor(decision)
   return {
     decision: describeDecision(decision, t.debrief.decision),
-    consequence: describeConsequence(decision, t.debrief),
+    ifSound: describeBenefit(decision, t.debrief.benefit),
     saw: { board: draw(known), caption: describeKnowledge(decision, t.debrief.saw) },
     truth: { board: draw(truePicture(decision, known, t)), caption: describeTruth(decision, t.debrief.truth) },
     advice: {

@@ -87,17 +87,16 @@ const withState = (self: Self, item: Item, state: ItemState): Self => ({
 })
 
 function explainVerdict(review: Review, received: ReceivedState, question: Question): DecisionPictures {
-  const { self, action, mistake, violation, context, t } = review
+  const { self, action, mistake, context, t } = review
   const { item, tag } = question
   const values = { ...question, ...t.items[item], tag: tagName(tag) }
   const right = correctVerdict(question)
   const verdict = action !== 'nothing' && action.kind === 'decide' ? action.verdict : undefined
   const text = t.debrief.verdicts[verdict ?? right]
-  const harm = violation?.invariant === 'add-wins' ? text.misledClient(values) : undefined
   const merged = withState(self, item, merge(stateOf(self.disk, item), received.state, correctVerdict))
   return {
     decision: verdict === undefined ? t.debrief.leftUndecided(values) : text.decision(values),
-    consequence: verdict === undefined ? t.debrief.delayedMerge : mistake === null ? text.sound : harm,
+    ifSound: verdict && text.sound,
     saw: { board: drawMerge(self, received, question, context, t), caption: t.debrief.sawVector(values) },
     truth:
       mistake?.code === 'keptRemovedTag' ? wrongKeepResult(review, question) : mergeTruth(review, received, question),
@@ -106,17 +105,15 @@ function explainVerdict(review: Review, received: ReceivedState, question: Quest
 }
 
 function explainRead(review: Review, ownAdd: OwnAdd): DecisionPictures {
-  const { self, action, mistake, violation, context, t } = review
+  const { self, action, context, t } = review
   const { item, tag } = ownAdd
   const text = t.debrief.read
   const state = stateOf(self.disk, item)
   const isSeen = covers(state.seen, tag)
   const arrived = isSeen ? self : withState(self, item, add(state, tag, self.clockMs))
-  const early = violation === null ? undefined : text.vanished(t.items[item])
-  const [sound, unsound] = action === 'nothing' ? [text.soundWait, text.needlessWait] : [text.soundAnswer, early]
   return {
     decision: (action === 'nothing' ? text.waited : text.answered)({ ...t.items[item], tag: tagName(tag) }),
-    consequence: mistake === null ? sound : unsound,
+    ifSound: action === 'nothing' ? text.soundWait : text.soundAnswer,
     saw: {
       board: drawList(self, ownAdd, context, t),
       caption: text.saw({ count: state.seen[tag.origin] ?? 0, origin: tag.origin, isSeen, tag: tagName(tag) }),
@@ -146,13 +143,12 @@ function itemPanels(review: Review, item: Item, advice: string): Pick<DecisionPi
 }
 
 function explainBooking(review: Review): DecisionPictures {
-  const { self, action, mistake } = review
+  const { self, action } = review
   const text = review.t.debrief.booking
   const kind = kindOf(action)
   const { decision, sound } = text[kind === 'sell' || kind === 'refuse-sale' ? kind : 'nothing']
-  const unsound = action === 'nothing' ? text.needlessWait : undefined
   const advice = isSeatFree(self) ? text.adviceIfFree : text.adviceIfBooked
-  return { decision, consequence: mistake === null ? sound : unsound, ...itemPanels(review, 'booking', advice) }
+  return { decision, ifSound: sound, ...itemPanels(review, 'booking', advice) }
 }
 
 /** Explains a second sale of the last seat by a replica that had not seen the first. */
@@ -163,16 +159,13 @@ function explainDoubleSale(review: Review, { values }: FactOf<'violated'>): Deci
   return {
     ...panels,
     decision: text.decision,
-    consequence: text.consequence({ first, second }),
     truth: { ...panels.truth, caption: text.truth({ second, first }) },
   }
 }
 
 function explainRoutine(review: Review, item: Item): DecisionPictures {
   const { done, omitted, advice } = review.t.debrief.routine
-  const panels = itemPanels(review, item, advice)
-  if (review.action === 'nothing') return { ...omitted, ...panels }
-  return { decision: done.decision, consequence: review.mistake === null ? done.consequence : undefined, ...panels }
+  return { ...(review.action === 'nothing' ? omitted : done), ...itemPanels(review, item, advice) }
 }
 
 export function explainDecision(

@@ -1,7 +1,6 @@
 // The debrief of one decision in `election`: what the node knew, who really led, and what a correct node does.
 
 import type { PlayText } from '#text/missions/election'
-import { messageOrOther } from '../../../i18n/message.ts'
 import { cloneJson } from '../../../util/json.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
@@ -308,30 +307,6 @@ function describeDecision(decision: Decision, { decision: t }: DebriefText): str
   }
 }
 
-/** Says what followed the decision, unless the entry of its mistake does. */
-function describeConsequence(decision: Decision, { violated, sound, harmless: t }: DebriefText): string | undefined {
-  const { self, mistake, violation } = decision
-  if (violation !== null) return messageOrOther(violated, violation.invariant)
-  if (mistake === null) return sound
-  const rivals = leadersIn(decision).filter(({ id }) => id !== self.id)
-  switch (mistake.code) {
-    case 'noLease':
-    case 'notLeader': {
-      const rival = rivals.find(({ disk }) => disk.term >= self.disk.term)
-      return rival === undefined ? t.noNewerLeader : t.rivalLed({ node: rival.id, term: rival.disk.term })
-    }
-    case 'earlyVote':
-    case 'earlyElection': {
-      const holder = rivals.find(holdsLease)
-      return holder === undefined ? t.noLeaseHeld : t.leaseHeld({ node: holder.id })
-    }
-    case 'delay':
-      return isAboutClient(decision) ? t.delayedClient : t.delayedElection
-    default:
-      return undefined
-  }
-}
-
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { situation } = decision
   const context = { size: COMPACT_BOARD, situation, explored: {}, names }
@@ -339,7 +314,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const picture = truePicture(decision, t)
   return {
     decision: describeDecision(decision, t.debrief),
-    consequence: describeConsequence(decision, t.debrief),
+    ifSound: t.debrief.sound,
     saw: { board: drawSeen(decision, advice, context, t), caption: describeKnowledge(decision, t.debrief) },
     truth: {
       board: drawCluster(picture, context, t),

@@ -212,32 +212,6 @@ function benefitOf({ self, action }: Decision): Consequence | undefined {
   return isBank(self) ? 'shedLoad' : 'patient'
 }
 
-/** Returns what followed a mistake that violated no invariant, where the mistake's own entry cannot say. */
-function riskOf({ code }: Mistake, { truth }: Decision, request: Request | undefined): Consequence | undefined {
-  const isBooked = request !== undefined && statusAtBank(truth, purchaseId(request.operation)) === 'booked'
-  switch (code) {
-    case 'assumedSuccess':
-      return isBooked ? 'luckyPaid' : 'no-lost-payment'
-    case 'assumedFailure':
-      return isBooked ? 'no-hidden-charge' : 'luckyNotCharged'
-    case 'delay':
-      return 'keptWaiting'
-    default:
-      return undefined
-  }
-}
-
-function describeConsequence(
-  decision: Decision,
-  request: Request | undefined,
-  { consequences }: PlayText['debrief'],
-): string | undefined {
-  const { mistake, violation } = decision
-  if (violation !== null) return Object.entries(consequences).find(([id]) => id === violation.invariant)?.[1]
-  const consequence = mistake === null ? benefitOf(decision) : riskOf(mistake, decision, request)
-  return consequence && consequences[consequence]
-}
-
 /** Returns what a decision is about. A wait concerns the oldest request, unless its card has another. */
 function subjectOf(decision: Decision) {
   const { message, request } = subjectOfDecision(decision)
@@ -246,13 +220,14 @@ function subjectOf(decision: Decision) {
 
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, action } = decision
-  const { decisions } = t.debrief
+  const { decisions, consequences } = t.debrief
+  const benefit = benefitOf(decision)
   const frame: PictureContext = { size: COMPACT_BOARD, names }
   const { request, message } = subjectOf(decision)
   const [head] = self.memory.queue
   const explain = (key: string, panels: Panels): DecisionPictures => ({
     decision: action === 'nothing' ? decisions.nothing : formatByKind(decisions, { ...action, key }),
-    consequence: describeConsequence(decision, request, t.debrief),
+    ifSound: benefit && consequences[benefit],
     ...panels,
   })
   if (!isBank(self)) {

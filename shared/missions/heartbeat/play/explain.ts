@@ -30,7 +30,7 @@ type Decision = ReviewedDecision<HeartbeatTypes, Mistake>
 type Text = PlayText['debrief']
 
 /** What a decision was and what followed, with the advice and the state to which following it leads. */
-interface Account extends Pick<DecisionPictures, 'decision' | 'consequence'> {
+interface Account extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
   advice: string
   advised: Self
   /** Replaces the sentence about the peer's silence. */
@@ -112,33 +112,21 @@ function adviceAfterFalseSuspicion(self: Self, peer: NodeId, { advice }: Text): 
   return { advice: advice.longerTimeout, advised: withTimeouts(self, self.peers, timeoutMs) }
 }
 
-function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string | undefined {
-  const { self, mistake, violation } = decision
-  if (mistake?.severity === 'wasteful' && mistake.code !== 'hastySuspicion') return undefined
-  const isSound = mistake === null
-  if (isSound && cause === 'crashed') return t.detectedCrash({ peer })
-  const jobCount = runningAt(self, peer).length
-  if (isSound && isSlow(cause)) return t.allowedButAlive({ peer, count: jobCount })
-  if (isSound) return isIsolated(decision) ? t.wasIsolated({ peer }) : t.lookedCrashed({ peer })
-  if (violation?.invariant === 'suspicion-earned') return t.normalGap({ count: jobCount })
-  if (cause === 'crashed') return t.guessedCrash({ peer })
-  return jobCount > 0 ? t.cancelledJobs({ peer, count: jobCount }) : t.noJobsToCancel({ peer })
+function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string {
+  if (cause === 'crashed') return t.detectedCrash({ peer })
+  if (isSlow(cause)) return t.allowedButAlive({ peer, count: runningAt(decision.self, peer).length })
+  return isIsolated(decision) ? t.wasIsolated({ peer }) : t.lookedCrashed({ peer })
 }
 
-function accountOfWait(decision: Decision, peer: NodeId, cause: Cause, t: Text): Account {
-  const { self, situation, mistake, violation } = decision
+function accountOfWait({ self, situation }: Decision, peer: NodeId, cause: Cause, t: Text): Account {
   const advice = adviceAbout(self, peer, t)
   if (situation !== null && peerOf(situation) === null)
-    return { decision: t.skippedStep, consequence: t.stepWaited, advice: t.advice.routine, advised: self }
-  if (suspects(self, peer)) {
-    const consequence = mistake === null ? t.noNewHeartbeat({ peer }) : undefined
-    return { decision: t.keptSuspecting({ peer }), consequence, ...advice }
-  }
+    return { decision: t.skippedStep, advice: t.advice.routine, advised: self }
+  if (suspects(self, peer))
+    return { decision: t.keptSuspecting({ peer }), ifSound: t.noNewHeartbeat({ peer }), ...advice }
   const seconds = wholeSeconds(silenceMs(self, peer))
-  const waited = { decision: t.waited({ peer, seconds }), ...advice }
-  if (violation?.invariant === 'strong-completeness') return { ...waited, consequence: t.missedCrash({ peer }) }
-  if (mistake !== null) return waited
-  return { ...waited, consequence: cause === 'crashed' ? t.couldNotKnow({ peer }) : t.keptWork({ peer }) }
+  const ifSound = cause === 'crashed' ? t.couldNotKnow({ peer }) : t.keptWork({ peer })
+  return { decision: t.waited({ peer, seconds }), ifSound, ...advice }
 }
 
 function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Account {
@@ -149,13 +137,13 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
     case 'suspect':
       return {
         decision: t.suspected({ peer, seconds: wholeSeconds(silenceMs(self, peer)) }),
-        consequence: consequenceOfSuspicion(decision, peer, cause, t),
+        ifSound: consequenceOfSuspicion(decision, peer, cause, t),
         ...(isSound && isSlow(cause) ? adviceAfterFalseSuspicion : adviceAbout)(self, peer, t),
       }
     case 'trust':
       return {
         decision: t.trusted({ peer }),
-        consequence: suspects(self, peer) ? t.getsJobsAgain({ peer }) : t.alreadyTrusted,
+        ifSound: suspects(self, peer) ? t.getsJobsAgain({ peer }) : t.alreadyTrusted,
         ...adviceAbout(self, peer, t),
       }
     case 'set-timeout':
@@ -165,38 +153,31 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
       const changed = action.kind === 'set-all-timeouts' ? self.peers : [peer]
       return {
         decision: t.setTimeout({ seconds: wholeSeconds(action.timeoutMs) }),
-        consequence: isSound ? t.tradeOff : undefined,
+        ifSound: t.tradeOff,
         advice: t.advice.timeout,
         advised: withTimeouts(self, changed, timeoutMs),
       }
     }
-    case 'reply': {
-      const earlyConsequence = violation === null ? undefined : t.jobNotFinished
+    case 'reply':
       return {
         decision: t.replied,
-        consequence: isSound ? t.jobFinished : earlyConsequence,
+        ifSound: t.jobFinished,
         saw: isSound ? t.saw.result : t.saw.noResult,
         truth: violation === null ? t.jobFinished : t.jobNotFinished,
         advice: t.advice.reply,
         advised: self,
       }
-    }
     case 'set-interval':
       return {
         decision: t.setInterval({ seconds: wholeSeconds(action.intervalMs) }),
-        consequence: t.intervalEffect,
+        ifSound: t.intervalEffect,
         advice: t.advice.interval,
         advised: self,
       }
     case 'heartbeat':
     case 'dispatch':
     case 'return-results':
-      return {
-        decision: t.routine[action.kind],
-        consequence: isSound ? t.routineStep : undefined,
-        advice: t.advice.routine,
-        advised: self,
-      }
+      return { decision: t.routine[action.kind], ifSound: t.routineStep, advice: t.advice.routine, advised: self }
   }
 }
 
@@ -222,11 +203,11 @@ export function explainDecision(
       .filter(([id, other]) => id === peer || other !== 'open'),
   )
   const options: StripOptions = { size: COMPACT_BOARD, names, focus: peer }
-  const { decision, consequence, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
+  const { decision, ifSound, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
   const focusLabel = waitS === undefined ? undefined : t.board.waitFor({ seconds: waitS })
   return {
     decision,
-    consequence,
+    ifSound,
     saw: { board: drawStill(self, options, t), caption: saw ?? describeKnowledge(self, peer, t.debrief) },
     truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause]({ peer }) },
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },

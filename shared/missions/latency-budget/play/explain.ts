@@ -130,14 +130,6 @@ function traceAfter(step: Step, self: Self, request: PageRequest, t: PlayText): 
 const stepTaken = (kind: Action['kind'] | 'nothing'): Step | undefined =>
   (['reply-complete', 'reply-partial', 'fan-out', 'hedge'] as const).find(step => step === kind)
 
-/** Returns what followed from a choice about a page, or undefined where the mistake's entry says it. */
-function describePageOutcome({ action, mistake, violation }: Decision, step: Step, t: DebriefText): string | undefined {
-  if (violation?.invariant === 'bounded-wait') return t.harm.timedOut
-  if (mistake === null) return t.benefit[step]
-  if (mistake.code === 'needless') return t.harm.alreadyComplete
-  return action === 'nothing' ? t.harm.keptWaiting : undefined
-}
-
 function explainPage(decision: Decision, request: PageRequest, panels: Panels, t: PlayText): DecisionPictures {
   const { self, action, mistake } = decision
   const { debrief } = t
@@ -147,7 +139,7 @@ function explainPage(decision: Decision, request: PageRequest, panels: Panels, t
   const step = (mistake === null ? stepTaken(kind) : undefined) ?? nextStepOf(self, request)
   return {
     decision: formatText(messageOrOther(debrief.pageDecision, kind), { page, ms: ageMs }),
-    consequence: describePageOutcome(decision, step, debrief),
+    ifSound: debrief.benefit[step],
     saw: panels.trace(traceOf(self, request, t), debrief.saw.page({ ms: ageMs, count: receivedCount(self, request) })),
     truth: panels.allQueues(describeDelay(decision, request, debrief.truth), request),
     advice: panels.trace(traceAfter(step, self, request, t), formatText(debrief.pageAdvice[step], { hedgeDelayMs })),
@@ -163,11 +155,9 @@ function explainGet(decision: Decision, from: NodeId, panels: Panels, t: Debrief
   const kind = kindOf(action)
   const choice = kind === 'enqueue' || kind === 'shed-load' ? kind : 'nothing'
   const shouldShed = mistake === null && choice !== 'nothing' ? choice === 'shed-load' : isQueueFull(self)
-  const harm = choice === 'nothing' ? t.harm.ignoredGet : undefined
-  const benefit = shouldShed ? t.benefit['shed-load'] : t.benefit.enqueue
   return {
     decision: t.getDecision[choice]({ node: from, count: length }),
-    consequence: mistake === null && choice !== 'nothing' ? benefit : harm,
+    ifSound: choice === 'nothing' ? undefined : t.benefit[choice],
     saw: panels.ownQueue(t.saw.queue({ count: length, limit }), limit, ['own']),
     truth: panels.allQueues(
       isStalled(self)
@@ -195,11 +185,11 @@ function explainSetting(decision: Decision, action: Setting, panels: Panels, t: 
   // The hedging delay that the coach teaches also meets the goal at L3.
   const tuned = { ...tunedPolicy(hasSliders(self.timings) ? 'L3' : 'L2'), hedgeDelayMs: tunedPolicy('L2').hedgeDelayMs }
   const truth = panels.allQueues(debrief.truth.loadBeforeChange({ count: countQueued(decision) }))
-  const consequence = isTooLow(action) ? debrief.harm[action.kind] : debrief.benefit.setting
+  const ifSound = isTooLow(action) ? debrief.harm[action.kind] : debrief.benefit.setting
   if (action.kind === 'set-queue-limit')
     return {
       decision: debrief.setQueueLimit({ limit: action.queueLimit }),
-      consequence,
+      ifSound,
       saw: panels.ownQueue(
         debrief.saw.queue({ count: self.memory.queue.length, limit: action.queueLimit }),
         action.queueLimit,
@@ -219,7 +209,7 @@ function explainSetting(decision: Decision, action: Setting, panels: Panels, t: 
       : debrief.saw.slower({ count: slowerCount, total: trace.earlierMs.length, ms: valueMs })
   return {
     decision: debrief.setDelay[name]({ ms: valueMs }),
-    consequence,
+    ifSound,
     saw: panels.trace(
       { ...trace, marker: delayMarker(name, valueMs, t, isTooLow(action) ? 'fault' : 'accent-ink') },
       saw,
@@ -234,12 +224,11 @@ function explainSetting(decision: Decision, action: Setting, panels: Panels, t: 
 
 /** Explains a step that has no alternative, such as sending a part that is ready, or its omission. */
 function explainRoutine(decision: Decision, panels: Panels, t: PlayText): DecisionPictures {
-  const { self, action, mistake } = decision
+  const { self, action } = decision
   const { debrief } = t
   const trace = traceOf(self, self.requests[0], t)
   return {
     decision: action === 'nothing' ? debrief.waited : debrief.routine,
-    consequence: mistake === null ? debrief.benefit.routine : debrief.harm.routine,
     saw: panels.trace(trace, debrief.saw.queue({ count: self.memory.queue.length, limit: queueLimit(self) })),
     truth: panels.allQueues(debrief.truth.load({ count: countQueued(decision) })),
     advice: panels.trace(trace, debrief.advice.routine),

@@ -37,7 +37,7 @@ import type { Bar, Lane, Timeline } from './timeline.ts'
 type Decision = ReviewedDecision<LeaseTypes, Mistake>
 type Context = BoardContext<LeaseTypes>
 type DebriefText = PlayText['debrief']
-type Headline = Pick<DecisionPictures, 'decision' | 'consequence'>
+type Headline = Pick<DecisionPictures, 'decision' | 'ifSound'>
 
 /** What the explanation of a decision depends on the role for. */
 interface RoleReview {
@@ -65,10 +65,6 @@ function barOf({ memory, clockMs }: Self): Bar | null {
   return { fromMs: toMs - lease.durationMs, toMs, token: lease.token }
 }
 
-/** Returns the consequence of a sound decision. That of a mistake comes from its catalogue entry. */
-const ifSound = ({ mistake }: Decision, consequence: string): string | undefined =>
-  mistake === null ? consequence : undefined
-
 const leaseStatus = (remainingMs: number) => ({ isValid: remainingMs > 0, remainingMs, expiredForMs: -remainingMs })
 
 // Worker
@@ -78,22 +74,16 @@ const isAboutRead = ({ action, situation }: Decision): boolean =>
     ? situation?.event.on === 'request'
     : action.kind === 'answer-from-cache' || action.kind === 'redirect'
 
-function writeHeadline(decision: Decision, t: DebriefText): Headline {
-  const { self, action, mistake } = decision
-  if (mistake?.code !== 'lateWrite') {
-    const remainingMs = remainingAtDecisionMs(self, action)
-    return { decision: t.wroteInTime({ remainingMs }), consequence: ifSound(decision, t.writeWasRight) }
-  }
-  const { fence } = serverOf(decision, 'file').disk
-  const isFenced = fence > (self.memory.lease?.token ?? 0)
-  return { decision: t.wroteLate(mistake.values), consequence: isFenced ? t.onlyTokenStops({ fence }) : t.noNewerToken }
+function writeHeadline({ self, action, mistake }: Decision, t: DebriefText): Headline {
+  if (mistake?.code === 'lateWrite') return { decision: t.wroteLate(mistake.values) }
+  return { decision: t.wroteInTime({ remainingMs: remainingAtDecisionMs(self, action) }), ifSound: t.writeWasRight }
 }
 
 function workerHeadline(decision: Decision, t: DebriefText): Headline | null {
   const { self, action, mistake } = decision
   const remainingMs = leaseRemainingMs(self)
   if (action === 'nothing') {
-    if (isAboutRead(decision)) return { decision: t.keptReaderWaiting, consequence: t.costTime }
+    if (isAboutRead(decision)) return { decision: t.keptReaderWaiting }
     if (mistake === null) return isInPhase(self, 'acquiring') ? t.waitedForLock : t.waited
     return mistake.code === 'idleLease' ? { decision: t.heldIdle } : t.keptClientsWaiting
   }
@@ -106,30 +96,21 @@ function workerHeadline(decision: Decision, t: DebriefText): Headline | null {
     case 'reply-without-lock':
       return { decision: t.repliedWithoutLock({ count: self.memory.lastSeenCount + 1 }) }
     case 'answer-from-cache':
-      return {
-        decision: t.answeredFromCache({ count: self.memory.lastSeenCount }),
-        consequence: ifSound(decision, t.cacheWasValid),
-      }
+      return { decision: t.answeredFromCache({ count: self.memory.lastSeenCount }), ifSound: t.cacheWasValid }
     case 'redirect':
-      return { decision: t.redirected, consequence: ifSound(decision, t.fileIsCurrent) }
+      return { decision: t.redirected, ifSound: t.fileIsCurrent }
     case 'begin-batch':
-      return { decision: t.began(leaseStatus(remainingMs)), consequence: ifSound(decision, t.enoughTime) }
+      return { decision: t.began(leaseStatus(remainingMs)), ifSound: t.enoughTime }
     case 'accept-grant':
-      return { decision: t.leaseStarts[action.start], consequence: ifSound(decision, t.lockStartedLater) }
+      return { decision: t.leaseStarts[action.start], ifSound: t.lockStartedLater }
     case 'set-margin':
-      return { decision: t.setMargin({ ms: action.marginMs }), consequence: ifSound(decision, t.reasonableSetting) }
+      return { decision: t.setMargin({ ms: action.marginMs }), ifSound: t.reasonableSetting }
     case 'acquire':
     case 'release':
-      if (self.memory.lease === null) return { ...t.acquired, consequence: ifSound(decision, t.acquired.consequence) }
+      if (self.memory.lease === null) return t.acquired
       if (remainingMs <= 0)
-        return {
-          decision: t.gaveUpExpired({ lateByMs: -remainingMs }),
-          consequence: ifSound(decision, t.lockMayHavePassed),
-        }
-      return {
-        decision: t.gaveUp({ remainingMs }),
-        consequence: ifSound(decision, isInPhase(self, 'ready') ? t.othersTurn : t.workDiscarded),
-      }
+        return { decision: t.gaveUpExpired({ lateByMs: -remainingMs }), ifSound: t.lockMayHavePassed }
+      return { decision: t.gaveUp({ remainingMs }), ifSound: isInPhase(self, 'ready') ? t.othersTurn : t.workDiscarded }
     default:
       return null
   }
@@ -208,35 +189,22 @@ function reviewWorker(decision: Decision, context: Context, t: PlayText): RoleRe
 
 // Lock service
 
-function grantHeadline({ self, mistake, truth }: Decision, to: NodeId, t: DebriefText): Headline {
-  const decision = mistake?.code === 'grantInDriftMargin' ? t.grantedInMargin({ node: to }) : t.granted({ node: to })
-  if (mistake === null) return { decision, consequence: t.noOverlap }
-  const blocking = blockingGrant(self)
-  if (blocking === null) return { decision }
-  const holder = truth.nodes.find(node => node.self.id === blocking.node)
-  const bar = holder === undefined ? null : barOf(holder.self)
-  if (bar?.token === blocking.token && bar.toMs > 0)
-    return { decision, consequence: t.stillHeld({ node: blocking.node, remainingMs: bar.toMs }) }
-  return { decision, consequence: t.notInUse({ node: blocking.node }) }
-}
-
 function lockHeadline(decision: Decision, asker: NodeId, t: DebriefText): Headline | null {
   const { self, action, mistake } = decision
   const blocking = blockingGrant(self)
   if (action === 'nothing') {
-    if (mistake !== null) return { decision: t.keptWorkerWaiting({ node: asker }), consequence: t.costTime }
-    return blocking === null
-      ? t.waited
-      : { decision: t.keptLockFor({ node: blocking.node }), consequence: t.holderMayRun }
+    if (mistake !== null) return { decision: t.keptWorkerWaiting({ node: asker }) }
+    return blocking === null ? t.waited : { decision: t.keptLockFor({ node: blocking.node }), ifSound: t.holderMayRun }
   }
   switch (action.kind) {
     case 'grant':
     case 'grant-next':
-      return grantHeadline(decision, asker, t)
+      if (mistake?.code === 'grantInDriftMargin') return { decision: t.grantedInMargin({ node: asker }) }
+      return { decision: t.granted({ node: asker }), ifSound: t.noOverlap }
     case 'enqueue':
-      return { decision: t.queued({ node: asker }), consequence: ifSound(decision, t.oneAtATime) }
+      return { decision: t.queued({ node: asker }), ifSound: t.oneAtATime }
     case 'set-lease':
-      return { decision: t.setLease({ ms: action.leaseMs }), consequence: ifSound(decision, t.reasonableSetting) }
+      return { decision: t.setLease({ ms: action.leaseMs }), ifSound: t.reasonableSetting }
     default:
       return null
   }
@@ -284,24 +252,17 @@ function fileHeadline(decision: Decision, t: DebriefText): Headline | null {
   const { self, action, mistake } = decision
   const { fence } = self.disk
   if (action !== 'nothing' && action.kind === 'set-fence-tolerance')
-    return {
-      decision: t.setTolerance({ tokens: action.fenceTolerance }),
-      consequence: ifSound(decision, t.staleKeptOut),
-    }
+    return { decision: t.setTolerance({ tokens: action.fenceTolerance }), ifSound: t.staleKeptOut }
   const message = messageOfDecision(decision)
   if (message === undefined || !('token' in message.body)) return action === 'nothing' ? t.waited : null
   const { from, body } = message
-  if (action === 'nothing')
-    return mistake === null ? t.waited : { decision: t.keptWorkerWaiting({ node: from }), consequence: t.costTime }
+  if (action === 'nothing') return mistake === null ? t.waited : { decision: t.keptWorkerWaiting({ node: from }) }
   if (action.kind === 'reject')
-    return {
-      decision: t.rejected({ token: body.token, node: from }),
-      consequence: ifSound(decision, t.wasStale({ fence })),
-    }
+    return { decision: t.rejected({ token: body.token, node: from }), ifSound: t.wasStale({ fence }) }
   if (action.kind === 'resend-reply') return null
   if (mistake?.code === 'staleRead' || mistake?.code === 'staleWrite')
     return { decision: t.acceptedStale(mistake.values) }
-  return { decision: t.accepted({ token: body.token, node: from }), consequence: ifSound(decision, t.noHigherToken) }
+  return { decision: t.accepted({ token: body.token, node: from }), ifSound: t.noHigherToken }
 }
 
 /** Rejecting a write discards a worker's finished work, so the debrief prefers it to a rejected read. */
@@ -386,19 +347,11 @@ function situationOf(decision: Decision): Context['situation'] {
 const REVIEWERS = { worker: reviewWorker, lock: reviewLockService, file: reviewFileServer }
 
 export function explainDecision(decision: Decision, names: Context['names'], t: PlayText): DecisionPictures {
-  const { self, violation } = decision
+  const { self } = decision
   const context: Context = { size: COMPACT_BOARD, situation: situationOf(decision), explored: {}, names }
   const { headline, saw, advice, adviceBoard } = REVIEWERS[parseRole(self.role)](decision, context, t)
-  const { routine } = t.debrief
-  const { decision: decided, consequence } = headline ?? {
-    ...routine,
-    consequence: ifSound(decision, routine.consequence),
-  }
-  const hasOverlapped = violation?.invariant === 'one-holder' && self.role === 'lock'
-  const otherwise = hasOverlapped ? t.debrief.twoHolders : consequence
   return {
-    decision: decided,
-    consequence: violation?.invariant === 'no-lost-update' ? t.debrief.lostUpdate : otherwise,
+    ...(headline ?? t.debrief.routine),
     saw: { board: drawBoard(self, context, t.board), caption: saw },
     truth: {
       board: drawTimeline(trueTimeline(decision, t), context, t.board),

@@ -42,9 +42,7 @@ type Decision = ReviewedDecision<LogicalClocksTypes, Mistake>
 type Panel = readonly [picture: ClockPicture, caption: string]
 
 /** An explanation whose pictures are not yet drawn. */
-interface Draft {
-  decision: string
-  consequence: string | undefined
+interface Draft extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
   saw: Panel
   truth: Panel
   advice: Panel
@@ -88,13 +86,12 @@ function explainComparison(decision: Decision, pair: [Entry, Entry], t: PlayText
   const ids = idsFor(correct)
   const [first, second] = pair
   const picture = comparisonPicture(self, pair, t)
-  const outcome = mistake === null ? debrief.rightAnswer : formatText(debrief.fact[form], ids)
   return {
     decision:
       answer === null
         ? debrief.unanswered({ first: first.id, second: second.id })
         : debrief.answered[answer === 'concurrent' ? 'concurrent' : 'ordered'](idsFor(answer)),
-    consequence: answer === null ? debrief.clientWaited : outcome,
+    ifSound: answer === null ? undefined : debrief.rightAnswer,
     saw: [
       answer === null
         ? picture
@@ -111,32 +108,10 @@ function explainComparison(decision: Decision, pair: [Entry, Entry], t: PlayText
   }
 }
 
-/** Returns what a wrong timestamp led to. If it violated nothing, the mistake's own text says so. */
-const timestampConsequence = ({ violation }: Decision, { debrief }: PlayText): string | undefined =>
-  violation === null ? undefined : debrief.wrongTimestamp
-
-/** Returns the headline. `cause` is a dependency that the node's log lacked, if there was one. */
-function deliveryHeadline(
-  decision: Decision,
-  entry: Entry,
-  cause: Entry | undefined,
-  t: PlayText,
-): Pick<Draft, 'decision' | 'consequence'> {
-  const { action, mistake } = decision
-  const { debrief } = t
-  if (action === 'nothing') {
-    const isNeedless = cause === undefined && mistake !== null
-    return { decision: debrief.heldBack(entry), consequence: isNeedless ? debrief.logFellBehind : debrief.keptOrder }
-  }
-  if (cause !== undefined)
-    return {
-      decision: debrief.deliveredEarly({ id: entry.id, cause: cause.id }),
-      consequence: debrief.effectBeforeCause,
-    }
-  return {
-    decision: debrief.delivered({ id: entry.id }),
-    consequence: mistake === null ? debrief.keptOrder : timestampConsequence(decision, t),
-  }
+/** `cause` is a dependency that the node's log lacked, if there was one. */
+function describeDelivery({ action }: Decision, { id }: Entry, cause: Entry | undefined, t: PlayText): string {
+  if (action === 'nothing') return t.debrief.heldBack({ id })
+  return cause === undefined ? t.debrief.delivered({ id }) : t.debrief.deliveredEarly({ id, cause: cause.id })
 }
 
 function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
@@ -148,7 +123,7 @@ function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
   const cause = missing.find(({ id }) => id === causeId) ?? missing.at(-1)
   const picture = deliveryPicture(self, entry, t)
   const delivered = afterDelivering(self, [...missing, entry])
-  const headline = deliveryHeadline(decision, entry, cause, t)
+  const headline = { decision: describeDelivery(decision, entry, cause, t), ifSound: debrief.keptOrder }
   const saw: Panel = [picture, debrief.sawMissing({ count: missingCount(self, entry), id: entry.id })]
   const truth = withTruth(picture, decision)
   if (cause !== undefined)
@@ -168,18 +143,15 @@ function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
 
 /** Explains a new operation's timestamp, or a step that involves no choice of order. */
 function explainOtherStep(decision: Decision, t: PlayText): Draft {
-  const { self, action, situation, mistake } = decision
+  const { self, action, situation } = decision
   const { debrief } = t
   const kind = kindOf(action)
   const request = requestOfAction(self, action) ?? requestOnCard(situation)
   const isPlacing = request?.operation.kind === 'place'
   const timestamp = isPlacing ? nextTimestamp(self, sessionOf(request.operation)?.timestamp) : self.disk.timestamp
   const picture = ownClockPicture(self, t)
-  const delay = request === undefined ? debrief.logFellBehind : debrief.clientWaited
-  const harm = kind === 'create-operation' ? timestampConsequence(decision, t) : delay
   return {
     decision: messageOrOther(debrief.otherStep, kind),
-    consequence: mistake === null ? debrief.allowed : harm,
     saw: [picture, debrief.sawOwnClock({ timestamp: formatLogicalTimestamp(self.disk.timestamp) })],
     truth: [withTruth(picture, decision), debrief.unapplied({ count: unappliedOperations(decision).length })],
     advice: [

@@ -99,40 +99,6 @@ function soundConsequence({ self, action }: Decision, { flight, request }: Subje
   }
 }
 
-/** Says what followed from a decision. Returns undefined to leave that to the text of its mistake. */
-function describeConsequence(decision: Decision, subject: Subject, t: PlayText): string | undefined {
-  const { action, mistake, violation, truth } = decision
-  const { flight, request } = subject
-  const { consequences } = t.debrief
-  if (violation?.invariant === 'agreement')
-    return consequences.twoValues({ flight: Number(violation.values['flight']) })
-  if (violation?.invariant === 'validity') return consequences.unrequested
-  if (mistake === null) return soundConsequence(decision, subject, t)
-  const chosen = provablyChosen(truth, flight)
-  if (action !== 'nothing' && action.kind === 'propose' && chosen !== null && chosen !== action.value)
-    return consequences.alreadyChosen({ value: chosen })
-  switch (mistake.code) {
-    case 'delay':
-    case 'needlessRejection':
-      return request === undefined
-        ? consequences.delayedClient
-        : consequences.withheld({ proposer: proposerOf(request.ballot) })
-    case 'brokenPromise':
-      return consequences.brokePromise({ ballot: mistake.values.promised })
-    case 'notPersisted':
-      return consequences.notPersisted
-    case 'tooFewPromises':
-      return consequences.tooFewPromises(mistake.values)
-    case 'ignoredReport':
-      return consequences.ignoredReport({ value: t.gates[mistake.values.reported] })
-    case 'earlyReply':
-      if (violation !== null) return consequences.notChosen
-      return chosen === mistake.values.value ? consequences.chosenUnknowingly : consequences.notKnownChosen
-    default:
-      return violation === null ? undefined : consequences.violated
-  }
-}
-
 // The three pictures
 
 function describeKnowledge(self: Self, flight: number, { debrief: { saw: t }, gates }: PlayText): string {
@@ -270,7 +236,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   })
   return {
     decision: describeDecision(decision, subject, t),
-    consequence: describeConsequence(decision, subject, t),
+    ifSound: soundConsequence(decision, subject, t),
     saw: draw(sawPanel(self, subject, t)),
     truth: draw(truthPanel(decision, flight, t)),
     advice: draw(request === undefined ? proposerAdvice(decision, subject, t) : acceptorAdvice(self, request, t)),

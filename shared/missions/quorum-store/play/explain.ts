@@ -81,18 +81,6 @@ function reviewOf(decision: Decision): Review {
 const couldReadMiss = ({ actual, sizes, followed }: Review): boolean =>
   isNewerVersion(followed.version, newestOf(actual.replicas.slice(-sizes.readQuorum)).version)
 
-/** Returns what followed, unless the mistake alone tells that. */
-function consequenceOf(review: Review, { debrief: t }: PlayText): string | undefined {
-  const { violation, mistake } = review
-  if (violation?.invariant === 'quorum-before-ack') return t.tooFewStored
-  if (violation?.invariant === 'no-lost-write') return t.lostWrite
-  if (violation !== null) return t.staleRead
-  if (mistake === null) return t.sound
-  if (mistake.code === 'delay') return t.delayedClient
-  if (mistake.severity === 'wasteful') return undefined
-  return couldReadMiss(review) ? t.couldMiss : undefined
-}
-
 const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
   first: 0,
   count,
@@ -215,7 +203,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   })
   return {
     decision: formatText(messageOrOther(t.debrief.decision, kindOf(action)), { ...sizes, value: result.value }),
-    consequence: consequenceOf(review, t),
+    ifSound: t.debrief.sound,
     saw: draw(sawPanel(review, t)),
     truth: draw(truthPanel(review, t)),
     advice: draw(advicePanel(review, t)),

@@ -48,8 +48,6 @@ type Decision = ReviewedDecision<ReplicatedLogTypes, Mistake>
 interface Review {
   /** Replaces the general sentence for the action. */
   decision?: string | undefined
-  /** Why a mistake did no harm, if that depends on the true state. */
-  harmless?: string | undefined
   saw: string
   /** Default: who led. */
   truth?: string | undefined
@@ -117,7 +115,6 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
   if (votedFor !== null) return { ...common, saw: t.saw.votedFor({ node: votedFor }), advice: 'one-vote' }
   const committed = lastCommittedEntry(truth)
   const hasCommitted = truth.nodes.some(({ self: node }) => node.id === from && hasEntry(node.disk.log, committed))
-  const harmless = hasCommitted ? t.harmless.candidateWasComplete({ node: from }) : t.harmless.couldBeElected
   const own = lastEntryId(self.disk.log)
   return {
     ...common,
@@ -125,7 +122,6 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
     truth: hasCommitted
       ? t.truth.hadCommitted({ node: from })
       : t.truth.lackedCommitted({ node: from, index: committed.index }),
-    harmless: decision.mistake?.code === 'outdatedCandidate' ? harmless : undefined,
     index: committed.index,
     advice: isUpToDate(body.lastLog, self.disk.log) ? 'grant-vote' : 'deny-vote',
   }
@@ -139,7 +135,7 @@ function afterCommitting(self: Self, index: number): Self {
   return { ...self, memory: { ...self.memory, matchIndex, commitIndex: index } }
 }
 
-function reviewCommit({ self, action, mistake, truth }: Decision, { debrief: t }: PlayText): Review {
+function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayText): Review {
   const { disk } = self
   const majorityIndex = majorityMatchIndex(self)
   const chosen = action !== 'nothing' && action.kind === 'commit' ? action.index : null
@@ -147,12 +143,9 @@ function reviewCommit({ self, action, mistake, truth }: Decision, { debrief: t }
   const entry = entryIdAt(disk.log, index)
   const replicas = actualReplicaCount(truth, entry)
   const known = t.saw.replicas({ count: replicaCount(self, index), index })
-  const wasSafe = replicas >= majority(self) && entry.term === disk.term
-  const harmless = wasSafe ? t.harmless.majorityHadIt : t.harmless.couldBeOverwritten
   const reasonToWait = index > majorityIndex ? 'await-majority' : 'await-own-term'
   return {
     decision: chosen === null ? undefined : t.committed(entry),
-    harmless: mistake?.code === 'tooFewReplicas' ? harmless : undefined,
     saw: entry.term === disk.term ? known : `${known} ${t.saw.olderTerm({ term: entry.term, leaderTerm: disk.term })}`,
     truth: t.truth.replicas({ index, count: replicas, nodes: truth.nodes.length }),
     index,
@@ -227,16 +220,6 @@ function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayTe
   }
 }
 
-function describeConsequence(
-  { mistake, violation }: Decision,
-  review: Review,
-  { debrief: t }: PlayText,
-): string | undefined {
-  if (violation !== null) return messageOrOther(t.violated, violation.invariant)
-  if (mistake === null) return t.sound
-  return mistake.code === 'delay' ? t.harmless.delayed : review.harmless
-}
-
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, truth } = decision
   const review = reviewOf(decision, t)
@@ -259,7 +242,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const advice = t.debrief.advice[review.advice]
   return {
     decision: review.decision ?? messageOrOther(t.debrief.actions, kindOf(decision.action)),
-    consequence: describeConsequence(decision, review, t),
+    ifSound: t.debrief.sound,
     saw: { board: draw(known), caption: review.saw },
     truth: { board: draw(actual), caption: review.truth ?? leadership },
     advice: {

@@ -2,7 +2,6 @@
 // do.
 
 import type { PlayText } from '#text/missions/sharding'
-import { messageOrOther } from '../../../i18n/message.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
@@ -34,13 +33,8 @@ type Decision = ReviewedDecision<ShardingTypes, Mistake>
 type DebriefText = PlayText['debrief']
 type Highlight = NonNullable<ShardPicture['highlight']>
 
-/**
- * The sentences of a debrief, and the picture of the advice. `consequence` applies if no violation followed, and is
- * undefined where the mistake's entry has it.
- */
-interface Account {
-  decision: string
-  consequence: string | undefined
+/** The sentences of a debrief, and the picture of the advice. */
+interface Account extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
   saw: string
   truth: string
   advice: string
@@ -67,16 +61,12 @@ function describePeer({ truth }: Decision, id: NodeId, t: DebriefText): string {
   return t.truth.load({ peer: id, shards: self.disk.shards.length, queue: queueOf(self).length })
 }
 
-function explainIncoming(decision: Decision, { from, body }: MessageOf<Message, 'move'>, t: DebriefText): Account {
-  const { self, action, mistake, truth } = decision
+function explainIncoming(decision: Decision, { body }: MessageOf<Message, 'move'>, t: DebriefText): Account {
+  const { self, action, truth } = decision
   const { shardId, epoch } = body.shard
   const isNew = hasNewEpoch(self, body.shard)
   const known = knownPicture(self)
-  const consequence = (): Account['consequence'] => {
-    if (action === 'nothing') return isNew ? t.consequence.unserved : t.consequence.senderBlocked({ peer: from })
-    if (mistake !== null) return undefined
-    return isNew ? t.consequence.installed : t.consequence.ignoredDuplicate
-  }
+  const benefit = isNew ? t.consequence.installed : t.consequence.ignoredDuplicate
   const describeDecision = (): string => {
     if (action === 'nothing') return t.decision.leftUnanswered({ shard: shardId })
     return action.kind === 'install-shard'
@@ -87,7 +77,7 @@ function explainIncoming(decision: Decision, { from, body }: MessageOf<Message, 
   return {
     shardId,
     decision: describeDecision(),
-    consequence: consequence(),
+    ifSound: action === 'nothing' ? undefined : benefit,
     saw: t.saw.incoming({ epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
     truth: isNew && !hasLaterOwner ? t.truth.newCopy({ shard: shardId }) : t.truth.oldCopy,
     advice: isNew ? t.advice.takeOver : t.advice.acknowledgeOnly,
@@ -105,19 +95,13 @@ function explainOutgoing(decision: Decision, shardId: ShardId, epoch: number, to
   const { self, action, truth } = decision
   const hasArrived = truth.nodes.some(node => node.self.id === to && highestEpochOwned(node.self, shardId) > epoch)
   const isAcked = unackedShardId(self) === null
-  const headline = (): Pick<Account, 'decision' | 'consequence'> => {
-    if (action === 'nothing' && isAcked)
-      return { decision: t.decision.keptAckedCopy({ shard: shardId }), consequence: t.consequence.blockedMoves }
-    if (action === 'nothing')
-      return { decision: t.decision.awaitedAck({ peer: to }), consequence: t.consequence.keptCopy }
-    if (action.kind === 'keep-serving')
-      return { decision: t.decision.keptServing({ shard: shardId }), consequence: undefined }
+  const headline = (): Pick<Account, 'decision' | 'ifSound'> => {
+    if (action === 'nothing' && isAcked) return { decision: t.decision.keptAckedCopy({ shard: shardId }) }
+    if (action === 'nothing') return { decision: t.decision.awaitedAck({ peer: to }), ifSound: t.consequence.keptCopy }
+    if (action.kind === 'keep-serving') return { decision: t.decision.keptServing({ shard: shardId }) }
     if (isAcked)
-      return { decision: t.decision.deleted({ shard: shardId }), consequence: t.consequence.safeAtPeer({ peer: to }) }
-    return {
-      decision: t.decision.deletedEarly({ shard: shardId }),
-      consequence: hasArrived ? t.consequence.hadArrived({ peer: to }) : t.consequence.riskedShard,
-    }
+      return { decision: t.decision.deleted({ shard: shardId }), ifSound: t.consequence.safeAtPeer({ peer: to }) }
+    return { decision: t.decision.deletedEarly({ shard: shardId }) }
   }
   return {
     shardId,
@@ -159,21 +143,19 @@ function adviseOnLoad({ self, action, mistake }: Decision, t: DebriefText): Pick
 }
 
 function explainRebalancing(decision: Decision, t: DebriefText): Account {
-  const { self, action, mistake } = decision
+  const { self, action } = decision
   const common = { saw: describeOwnLoad(self, t), ...adviseOnLoad(decision, t) }
-  // A card that stayed unanswered is reviewed as it first appeared, which may be before the queue grew.
-  const delay = isOverloaded(self) ? undefined : t.consequence.stayedBelowLimit
   if (action === 'nothing' || action.kind !== 'move-shard')
     return {
       ...common,
       decision: t.decision.keptShards({ shards: self.disk.shards.length }),
-      consequence: mistake === null ? t.consequence.stayedAvailable : delay,
+      ifSound: t.consequence.stayedAvailable,
       ...revealPeer(decision, plannedMove(self).to, t),
     }
   return {
     ...common,
     decision: t.decision.moved({ shard: Number(action.shardId), peer: action.to }),
-    consequence: mistake === null ? t.consequence.moved({ peer: action.to }) : undefined,
+    ifSound: t.consequence.moved({ peer: action.to }),
     ...revealPeer(decision, action.to, t),
   }
 }
@@ -183,13 +165,9 @@ function explainOffer(decision: Decision, t: DebriefText): Account {
   const to = action !== 'nothing' && action.kind === 'send-offer' ? action.to : null
   const best = (mistake === null ? to : null) ?? rankOfferRecipients(self)[0] ?? fail('a node has peers')
   const known = knownPicture(self)
-  const consequence = (): Account['consequence'] => {
-    if (mistake !== null) return undefined
-    return to === null ? t.consequence.noOfferNeeded : t.consequence.offered({ peer: to })
-  }
   return {
     decision: to === null ? t.decision.offeredNothing : t.decision.offered({ peer: to }),
-    consequence: consequence(),
+    ifSound: to === null ? t.consequence.noOfferNeeded : t.consequence.offered({ peer: to }),
     saw: describeOwnLoad(self, t),
     ...revealPeer(decision, to ?? best, t),
     ...(isOverloaded(self)
@@ -206,16 +184,13 @@ function explainOffer(decision: Decision, t: DebriefText): Account {
 
 /** Explains a setting, or a step that only the lower help levels leave to the student. */
 function explainRoutine(decision: Decision, t: DebriefText): Account {
-  const { self, action, mistake } = decision
+  const { self, action } = decision
   const [busiest = self.id] = rankOfferRecipients(self)
-  const headline = (): Pick<Account, 'decision' | 'consequence'> => {
-    if (action === 'nothing') return { decision: t.decision.waited, consequence: t.consequence.postponed }
+  const headline = (): Pick<Account, 'decision' | 'ifSound'> => {
+    if (action === 'nothing') return { decision: t.decision.waited, ifSound: t.consequence.postponed }
     if (action.kind === 'set-overload-threshold')
-      return {
-        decision: t.decision.setLimit({ limit: action.overloadThreshold }),
-        consequence: mistake === null ? t.consequence.limit : undefined,
-      }
-    return { decision: t.decision.routine, consequence: mistake === null ? t.consequence.routine : undefined }
+      return { decision: t.decision.setLimit({ limit: action.overloadThreshold }), ifSound: t.consequence.limit }
+    return { decision: t.decision.routine, ifSound: t.consequence.routine }
   }
   return {
     ...headline(),
@@ -259,7 +234,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const harm = isViolated && { harm: { shardId, label: t.harms.atRisk({ shard: shardId }) } }
   return {
     decision: account.decision,
-    consequence: violation === null ? account.consequence : messageOrOther(t.debrief.violated, violation.invariant),
+    ifSound: account.ifSound,
     saw: panel(knownPicture(self, subjectOfDecision(decision).message?.n), account.saw),
     truth: panel({ ...highlighted(truePicture(self, truth), account.revealed), ...harm }, account.truth),
     advice: panel(account.advised, account.advice),

@@ -3,7 +3,8 @@
 
 import type { PlayText } from '#text/missions/truetime'
 import type { FactOf } from '../../../sim/model/facts.ts'
-import type { DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { intervalNow } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { intervalsOf, trueTimeOf } from './bets.ts'
@@ -13,19 +14,7 @@ import type { Marker } from './timeline.ts'
 
 type Moment = ReviewedDecision<TrueTimeTypes> & { violation: FactOf<'violated'> }
 
-function describeViolation({ invariant, values }: Moment['violation'], t: PlayText['debrief']['badClock']): string {
-  const node = String(values['node'])
-  return invariant === 'external-consistency'
-    ? t.outOfOrder({
-        writer: String(values['writer']),
-        committed: Number(values['writeTimestamp']),
-        node,
-        later: Number(values['timestamp']),
-      })
-    : t.staleRead({ newer: Number(values['newer']), node, older: Number(values['value']) })
-}
-
-export function explainBadClock(moment: Moment, t: PlayText): DecisionExplanation {
+export function explainBadClock(moment: Moment, t: PlayText): DecisionPictures {
   const { self, truth, violation } = moment
   const { badClock, saw } = t.debrief
   const badNode = String(violation.values['badClock'])
@@ -51,7 +40,6 @@ export function explainBadClock(moment: Moment, t: PlayText): DecisionExplanatio
         ? badClock.ownClock
         : badClock.leftOwnInterval
       : badClock.otherClock({ node: badNode }),
-    consequence: describeViolation(violation, badClock),
     saw: panelOf(timeline, interval === null ? saw.noInterval : badClock.trusted(interval), t),
     truth: intervalsPanel(moment, undefined, truthCaption, t),
     advice: panelOf({ key: timeline.key, versions: [], interval: widened, marker }, badClock.advice, t),

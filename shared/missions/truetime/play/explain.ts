@@ -70,20 +70,6 @@ function describeDecision({ action, task, target }: Review, t: PlayText['debrief
   return action.kind === 'commit' ? t.committed({ timestamp: target.timestamp }) : t.routine
 }
 
-function describeConsequence(review: Review, t: PlayText['debrief']['consequences']): string | undefined {
-  const { action, task, violation, mistake, truth, changedRead } = review
-  if (changedRead !== undefined) return t.changedRead(changedRead)
-  if (violation?.invariant === 'external-consistency')
-    return task?.step === 'assign' ? t.beforeEarlierWrite : t.overtaken
-  if (violation?.invariant === 'snapshot-read') return task?.step === 'assign' ? t.changedEarlierRead : t.wrongSnapshot
-  if (violation !== null) return t.staleRead
-  if (mistake === null) return t.sound
-  if (action === 'nothing') return t.delayed[task?.step ?? 'answer']
-  if (mistake.severity === 'wasteful') return undefined
-  const wasPast = mistake.code === 'earlyCommit' && trueTimeOf(truth) >= mistake.values.timestamp
-  return wasPast ? t.alreadyPast : t.unnoticed
-}
-
 const answerMarker = (timestamp: Timestamp, value: number, isRight: boolean, t: PlayText): Marker => ({
   timestamp,
   label: () => t.pictures.returned({ timestamp, value }),
@@ -184,10 +170,9 @@ export function explainDecision(decision: Decision, t: PlayText): DecisionPictur
   const { mistake, violation } = review
   const isUnnoticedEarlyCommit = mistake?.code === 'earlyCommit' && violation === null
   const risk = isUnnoticedEarlyCommit ? riskPanel(review, mistake.values.timestamp, t) : undefined
-  const { consequences } = t.debrief
   return {
     decision: describeDecision(review, t.debrief.decisions),
-    consequence: risk === undefined ? describeConsequence(review, consequences) : consequences.riskedOrder,
+    ifSound: t.debrief.sound,
     saw: panelOf(timelineWithChoice(review, t), describeKnowledge(review, t.debrief.saw), t),
     truth: risk ?? truthPanel(review, t),
     advice: advicePanel(review, t),

@@ -128,8 +128,6 @@ export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M exten
   violation: FactOf<'violated'> | null
   /** The key, flight or peer of the incident, which the pictures must show. Null or absent if there is none. */
   subject?: string | null
-  /** The complaint that the decision caused, if any. The debrief quotes it, so no sentence may deny the harm. */
-  complaint?: FactOf<'complained'> | null
   truth: GlobalState<S>
   /** Whether the student's board drew no conclusions. See `BoardContext.isUnguided`. */
   isUnguided?: boolean
@@ -146,7 +144,7 @@ export interface DebriefPanel {
 export interface DecisionExplanation {
   /** What the student did, as a sentence that begins with "You". */
   decision: string
-  /** What followed. If no harm did, it says why not. The debrief replaces it by the incident's harm, if there is one. */
+  /** What the decision achieved or risked. The debrief shows the incident's harm instead, if there is one. */
   consequence: string
   saw: DebriefPanel
   truth: DebriefPanel

@@ -191,7 +191,7 @@ describe('a battle', () => {
     expect(textsOf(boardOf(selfAt('A', 30_000)))).toContain(texts.play.board.winningMove)
   })
 
-  test('is not called harmless if the traitor won it, even where the move is not the cause', () => {
+  test('is drawn as lost if the traitor won it, even where the move is not the cause', () => {
     const { sim, selfAt, act } = startWith('E', 5, ['A', 'B', 'E'])
     act('B', 1_000, { kind: 'order', order: 'attack' })
     act('A', 8_000, { kind: 'relay', order: 'retreat' })
@@ -200,8 +200,7 @@ describe('a battle', () => {
     const action = { kind: 'decide', request: 1, order: 'retreat' }
     const { mistake } = judgeUnprompted(mission, self, action)
     const decision = { self, action, situation: null, mistake, violation: null, truth: groundTruthOf(sim) }
-    const { consequence, truth } = mission.play.explain(decision, {})
-    expect(consequence).toBe(texts.play.debrief.lostAnyway)
+    const { truth } = mission.play.explain(decision, {})
     expect(truth.board.summary).toMatch(/Order not followed\.$/)
   })
 
@@ -279,9 +278,6 @@ test.each([
   for (const { self } of truth.nodes) {
     const review = { self, action: 'nothing', situation: null, mistake: null, violation, truth } as const
     const explanation = mission.play.explain(review, {})
-    expect(explanation.consequence).toBe(
-      isTraitor(self as Self) ? texts.play.debrief.youWon : texts.play.debrief.traitorWon,
-    )
     expect(explanation.truth.caption).toContain(`In battle ${violation.values['battle']},`)
     expect(explanation.truth.board.summary).toMatch(/Split\.$/)
     expect(explanation.advice.caption).toContain(remedy)

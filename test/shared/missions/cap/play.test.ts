@@ -114,10 +114,10 @@ describe('the debrief', () => {
     )
   })
 
-  test('calls a payment beyond the share lucky, but not a needless refusal', () => {
+  test('calls a payment beyond the share risky, but not a needless refusal', () => {
     const nodes = createClusterWithSilentPeer()
     const request = nodes[0].addRequest({ kind: 'withdraw', amount: 25 }).n
-    expect(explain(nodes, { kind: 'pay', request }).consequence).toBe(texts.play.debrief.risk.othersCovered)
+    expect(explain(nodes, { kind: 'pay', request }).consequence).toMatch(/^That was risky/)
     expect(explain(nodes, { kind: 'refuse', request }).consequence).toBe(texts.mistakes.needlessRefusal.consequence)
   })
 })

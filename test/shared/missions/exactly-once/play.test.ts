@@ -108,10 +108,7 @@ describe('a till', () => {
         {},
       )
     const harmful = explain({ invariant: 'no-double-charge' } as FactOf<'violated'>)
-    expect([harmful.decision, harmful.consequence]).toEqual([
-      texts.play.debrief.decisions['charge-with-new-key']({ key: 'c2-1' }),
-      texts.play.debrief.consequences['no-double-charge'],
-    ])
+    expect(harmful.decision).toBe(texts.play.debrief.decisions['charge-with-new-key']({ key: 'c2-1' }))
     expect([harmful, explain(null)].map(({ truth }) => totalsOf(truth.board))).toEqual([['$80'], ['$40']])
   })
 })

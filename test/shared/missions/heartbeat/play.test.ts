@@ -238,14 +238,12 @@ test(
 
 describe('the debrief of a suspicion', () => {
   test.each([
-    [22, 'crashed', 'open', 'detectedCrash'],
-    [22, 'ok', 'held', 'allowedButAlive'],
-    [22, 'paused', 'open', 'lookedCrashed'],
-    [22, 'ok', 'cut', 'wasIsolated'],
-    [15, 'crashed', 'open', 'guessedCrash'],
-    [15, 'ok', 'held', 'cancelledJobs'],
-  ] as const)('after %i s, when the peer is %s and all links are %s', (silenceS, state, link, consequence) => {
-    const self = after(...requests(1), ...silenceOfB(silenceS))
+    ['crashed', 'open', 'detectedCrash'],
+    ['ok', 'held', 'allowedButAlive'],
+    ['paused', 'open', 'lookedCrashed'],
+    ['ok', 'cut', 'wasIsolated'],
+  ] as const)('after the timeout, when the peer is %s and all links are %s', (state, link, consequence) => {
+    const self = after(...requests(1), ...silenceOfB(22))
     const situation = play.situations(self, 'L2')[0]!
     const action = { kind: 'suspect', peer: 'B' } as const
     const nodes = ['A', ...PEERS].map(id => ({

@@ -197,7 +197,7 @@ describe('the debrief', () => {
     const inbox = [operationMessage(1, 'C', effect)]
     expect([headline(node({ inbox }), 'nothing'), headline(node({ inbox, log: [cause] }), 'nothing')]).toEqual([
       'You held back C1. That kept cause before effect.',
-      'You held back C1. Nothing was missing, so your log fell behind for no reason.',
+      'You held back C1. That was safe, but it can cost time or service.',
     ])
   })
 

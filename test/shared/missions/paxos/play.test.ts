@@ -149,12 +149,12 @@ describe('the debrief', () => {
   }
 
   test.each([
-    ['ABD', texts.play.debrief.consequences.alreadyChosen({ value: 'south' })],
-    ['A', texts.play.debrief.consequences.ignoredReport({ value: 'south' })],
-  ])('of an ignored report, if %s had accepted it, says "%s"', (holders, consequence) => {
+    ['ABD', texts.play.debrief.truth.chosen({ value: 'south' })],
+    ['A', texts.play.debrief.truth.holders({ value: 'south', ballot: 11, count: 1 })],
+  ])('of an ignored report, if %s had accepted it, says "%s"', (holders, caption) => {
     expect(explain(withMajority().self, { kind: 'propose', request: 1, value: 'north' }, holders)).toMatchObject({
       decision: 'You proposed north.',
-      consequence,
+      truth: { caption },
       advice: { caption: texts.mistakes.ignoredReport.advice({ reported: 'south' }) },
     })
   })

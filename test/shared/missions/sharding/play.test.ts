@@ -129,7 +129,9 @@ describe('the debrief', () => {
     cluster.wait(7_000)
     expect(deleteEarly().truth.caption).toContain('not yet')
     cluster.respondToMove('install-shard')
-    expect(deleteEarly().consequence).toBe(texts.play.debrief.consequence.hadArrived({ peer: 'E' }))
+    expect(deleteEarly().truth.caption).toBe(
+      texts.play.debrief.truth.arrival({ peer: 'E', hasArrived: true, shard: 3 }),
+    )
   })
 })
 
